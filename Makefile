@@ -35,10 +35,11 @@ compat: build ## Show that what was stored with a release, and written against o
 	$(BIN)/compat -bin $(BIN)
 
 SCALE ?= 1
+BASE ?=
 BENCHFLAGS ?=
-bench: build ## Compare CPU time with peers; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
-	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./peers ./engine ./broker ./benthos
-	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(BENCHFLAGS)
+bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
+	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
+	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
 
 BENCHTIME ?= 0.2s
 microbench: ## Benchmarks with allocations: every kernel, codec and node; HTTP in, subscription out; an idle hop

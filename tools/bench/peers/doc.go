@@ -3,6 +3,7 @@
 //
 //	make bench               # everything, about 15 minutes
 //	make bench SCALE=20      # a twentieth of the records
+//	make bench BASE=COMMIT   # the working tree against a commit
 //	peers -bin DIR [-scale N] [-runs N] [-only REGEXP] [-readme FILE] [-noise PERCENT]
 //
 // One record is {"id":int,"value":"80 to 120 characters","tenant":"t0 to t999","amount":float,
@@ -27,6 +28,14 @@
 //     pages that the linker left in memory do not count.
 //   - Everything listens on loopback. What was started is ended by its process id, also when the
 //     benchmark ends early.
+//
+// # Against a commit
+//
+// With -base no peer runs. The commit is built below the folder of the programs, and each row runs in
+// nine pairs (-pairs) of the two builds, which take turns in going first. The figure is the median of the
+// pairs' ratios of CPU time, today over base. When the middle half of the ratios spreads more than 3 %
+// to either side, the row runs as many pairs again; all of them count, and the table says so. The
+// command fails when a median is above 1.03 or a result is lost.
 //
 // # Peers
 //

@@ -33,7 +33,7 @@ const (
 // result is one run.
 type result struct {
 	row     *row
-	product string // nervix or benthos
+	product string // nervix, base or benthos
 	lost    int    // expected results that never came; negative when too many came
 	rate    float64
 	cpu     float64 // of the product, seconds for a million records
@@ -51,7 +51,7 @@ func (b *bench) measure(r *row, withPeer bool) {
 		if withPeer && r.peer != "" {
 			b.once(r, d, b.benthos(r))
 		}
-		b.once(r, d, b.nervix(r))
+		b.once(r, d, b.nervix(r, "nervix", b.bin))
 	}
 }
 

@@ -26,8 +26,8 @@ type child struct {
 	log     string // file of what it printed
 }
 
-// programs are those that are measured.
-var programs = []string{"benthos", "engine", "nervix-server"}
+// programs are those of Nervix that are measured.
+var programs = []string{"engine", "nervix-server"}
 
 // coolDown lets the system forget a program's pages. How many of them a process maps depends on how they
 // came into memory: of one that has just been linked it may be 15 MB more than of the same one later.

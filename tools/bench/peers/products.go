@@ -33,12 +33,12 @@ func (b *bench) config(folder, name string) string {
 }
 
 // nervix runs a whole server for rows whose ways in and out are the server's own, and the program
-// engine for the others, and for all when profiles are wanted.
-func (b *bench) nervix(r *row) *product {
+// engine for the others, and for all when profiles are wanted. Its programs are in the folder bin.
+func (b *bench) nervix(r *row, name, bin string) *product {
 	if r.out != byFile && b.profiles == "" {
-		return &product{"nervix", func(s *setting) *child { return b.server(r, s) }}
+		return &product{name, func(s *setting) *child { return b.server(r, s, bin) }}
 	}
-	return &product{"nervix", func(s *setting) *child {
+	return &product{name, func(s *setting) *child {
 		arguments := []string{"-graph", b.config("graphs", r.graph), "-in", strings.ToLower(string(r.in))}
 		if r.out != byFile {
 			arguments = append(arguments, "-sink", "")
@@ -46,17 +46,17 @@ func (b *bench) nervix(r *row) *product {
 		if b.profiles != "" {
 			arguments = append(arguments, "-profile", filepath.Join(b.profiles, r.name+".prof"))
 		}
-		return b.start("nervix", s.environment, filepath.Join(b.bin, "engine"), arguments...)
+		return b.start("nervix", s.environment, filepath.Join(bin, "engine"), arguments...)
 	}}
 }
 
 const sessionAddress = "127.0.0.1:14391"
 
 // server starts nervix-server with an empty store and sets the graph up with nervix-cli.
-func (b *bench) server(r *row, s *setting) *child {
+func (b *bench) server(r *row, s *setting, bin string) *child {
 	store := filepath.Join(b.dir, "store")
 	check(os.RemoveAll(store))
-	process := b.start("nervix", s.environment, filepath.Join(b.bin, "nervix-server"),
+	process := b.start("nervix", s.environment, filepath.Join(bin, "nervix-server"),
 		"--db-path", store, "--grpc-listen", sessionAddress, "--http-listen", "", "--https-listen", "", "--observability-listen", "")
 	awaitPort(process, sessionAddress)
 	text, err := os.ReadFile(b.config("graphs", r.graph))
@@ -64,7 +64,7 @@ func (b *bench) server(r *row, s *setting) *child {
 	script := filepath.Join(b.dir, "graph.nspl")
 	expanded := os.Expand(string(text), func(name string) string { return value(s.environment, name) })
 	check(os.WriteFile(script, []byte(expanded), 0o644))
-	client := b.start("client", nil, filepath.Join(b.bin, "nervix-cli"), "--address", sessionAddress, "--file", script)
+	client := b.start("client", nil, filepath.Join(bin, "nervix-cli"), "--address", sessionAddress, "--file", script)
 	<-client.exited
 	if client.err != nil {
 		fatal("the graph was not set up: see %s", client.log)

@@ -21,8 +21,16 @@ func (b *bench) median(r *row, product string, figure func(*result) float64) (fl
 	if len(list) == 0 {
 		return 0, false
 	}
-	slices.Sort(list)
-	return (list[(len(list)-1)/2] + list[len(list)/2]) / 2, true
+	return quantile(list, 0.5), true
+}
+
+// quantile interpolates between the two nearest values.
+func quantile(values []float64, q float64) float64 {
+	sorted := slices.Sorted(slices.Values(values))
+	at := q * float64(len(sorted)-1)
+	below := int(at)
+	above := min(below+1, len(sorted)-1)
+	return sorted[below] + (sorted[above]-sorted[below])*(at-float64(below))
 }
 
 func cpuOf(r *result) float64  { return r.cpu }
