@@ -82,7 +82,7 @@ func (d *deduplicator) admit(r *rows, columns []arrow.Array) (fresh []int32, res
 		reserved = d.recent.reserve(fresh, r.acks)
 	}
 	for _, repetition := range repeated {
-		if d.recent.follow(repetition.of, r.acks.Row(int(repetition.row))) {
+		if share := r.acks.Row(int(repetition.row)); d.recent.follow(repetition.of, share) || d.recent.awaitSave(repetition.of, share) {
 			r.acks.Remove(int(repetition.row))
 		}
 	}

@@ -24,6 +24,8 @@ type savedRecent struct {
 	// they are saved.
 	confirmed []uint64
 	waiting   []ack.Share
+	// unwritten tells that captured keys are not durable: their write is under way, or has failed.
+	unwritten bool
 }
 
 // settle ends the way of a reserved key's row. It tells whether the row's share was taken over, to wait until
@@ -54,11 +56,27 @@ func (k *recentKeys) settle(r *reservation, row int32, err error, share ack.Shar
 		k.saved.confirmed = append(k.saved.confirmed, number)
 	}
 	k.saved.waiting = append(append(k.saved.waiting, share), followers...)
+	k.urge()
+	return true, nil
+}
+
+// awaitSave lets the share of a repetition wait until the key of an entry is saved, and tells whether it
+// does. Otherwise a source whose save failed would be acknowledged for simply trying again.
+func (k *recentKeys) awaitSave(number uint64, share ack.Share) bool {
+	durable := number < k.saved.next && len(k.saved.confirmed) == 0 && !k.saved.unwritten
+	if durable || !k.saved.kept || k.entry(number).open {
+		return false
+	}
+	k.saved.waiting = append(k.saved.waiting, share)
+	k.urge()
+	return true
+}
+
+func (k *recentKeys) urge() {
 	select {
 	case k.urgent <- struct{}{}:
 	default:
 	}
-	return true, nil
 }
 
 // savedKeys are the columns of saved keys.
@@ -110,14 +128,17 @@ func (k *recentKeys) Capture(_ context.Context, whole bool) (state.Changes, erro
 	if len(keys.seen) > 0 {
 		changes.Tables = func() (state.Table, state.Table, error) { return keys.table() }
 	}
-	if waiting := k.saved.waiting; len(waiting) > 0 {
+	if waiting := k.saved.waiting; len(waiting) > 0 || len(keys.seen) > 0 {
 		changes.Settled = func(err error) {
+			k.lock.Lock()
+			k.saved.unwritten = err != nil
+			k.lock.Unlock()
 			for _, share := range waiting {
 				share.Resolve(err)
 			}
 		}
 	}
-	k.saved = savedRecent{kept: true, next: k.next}
+	k.saved = savedRecent{kept: true, next: k.next, unwritten: len(keys.seen) > 0}
 	return changes, nil
 }
 
