@@ -59,6 +59,8 @@ func TestSeriesFollowTheGraphAndEndWithIt(t *testing.T) {
 	settled(t, b.feed(`{"tenant":"a","amount":1}`, `{"tenant":7}`, `{"tenant":"c","amount":3}`))
 	b.await("delivery", count(2))
 
+	// A group is counted right after its source has heard of it.
+	require.Eventually(t, func() bool { return b.measured("nervix_ack_pending")[""] == 0 }, 30*time.Second, time.Millisecond)
 	require.Equal(t, map[string]float64{"outcome=success": 2, "outcome=failure": 1}, b.measured("nervix_ack_outcomes_total"))
 	require.Equal(t, map[string]float64{"": 0}, b.measured("nervix_ack_pending"))
 	require.Equal(t, map[string]float64{
