@@ -41,6 +41,8 @@ type store struct {
 	cache                                    int64 // bytes of the block cache that the databases share
 	limits                                   resource.Limits
 	uploads                                  int
+	minFree                                  uint64
+	rebuildLog                               bool
 }
 
 func configure(s *setting.Server) configuration {
@@ -50,6 +52,7 @@ func configure(s *setting.Server) configuration {
 			root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),
 			resources: filepath.Join(s.DBPath, "resources"), nodes: filepath.Join(s.DBPath, "nodes"), cache: int64(s.StoreCacheSize),
 			limits: resource.Limits{Files: uint64(s.ResourceMaxFiles), Bytes: uint64(s.ResourceMaxSize)}, uploads: s.ResourceMaxUploads,
+			minFree: uint64(s.StoreMinFree), rebuildLog: s.RebuildConsensusLog,
 		},
 		consensus: consensus.Config{
 			Self:      consensus.Member{ID: consensus.MemberIDOf(s.NodeID), Node: s.NodeID},

@@ -8,15 +8,25 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
+
+	"nervix/generated/failure"
 )
 
 // health answers /livez, /readyz and /metrics (runtime semantics, section 13.2).
-type health struct{ ready atomic.Bool }
+type health struct {
+	ready atomic.Bool
+	// unfit is why the store takes no changes; nil while it does.
+	unfit atomic.Pointer[failure.StoreUnfit]
+}
 
 func (h *health) server(registry *prometheus.Registry) *http.Server {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /livez", func(w http.ResponseWriter, _ *http.Request) { answer(w, http.StatusOK, "live") })
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
+		if unfit := h.unfit.Load(); unfit != nil {
+			answer(w, http.StatusServiceUnavailable, "the store "+unfit.Condition)
+			return
+		}
 		if h.ready.Load() {
 			answer(w, http.StatusOK, "ready")
 			return

@@ -8,6 +8,8 @@ import (
 	"os"
 	"os/signal"
 	"runtime/debug"
+	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -35,9 +37,31 @@ func main() {
 	}
 	command := newCommand(os.Stdout, os.Stderr)
 	if err := command.Execute(); err != nil {
-		fmt.Fprintln(os.Stderr, "nervix-server:", err)
-		os.Exit(exitCode(err))
+		exit(err)
 	}
+}
+
+// exiting is never unlocked: when several databases fail at once, only the first one is heard.
+var exiting sync.Mutex
+
+// exit ends the process with a failure, from any goroutine.
+func exit(err error) {
+	exiting.Lock()
+	fmt.Fprintln(os.Stderr, "nervix-server:", lastWords(err))
+	os.Exit(exitCode(err))
+}
+
+// lastWords puts a failure of the store on one line, with what to do about it.
+func lastWords(err error) string {
+	typed, ok := errors.AsType[failure.Failure](err)
+	if !ok || typed.Class() != failure.ClassStorage {
+		return err.Error()
+	}
+	line := strings.ReplaceAll(strings.TrimSpace(err.Error()), "\n", "; ")
+	if typed.Hint() != "" {
+		line += "; " + typed.Hint()
+	}
+	return line
 }
 
 // exitCode follows the class of the failure.

@@ -58,6 +58,12 @@ func (n *node) watch() {
 	m.RaftAppliedIndex.Watch(func() float64 { return float64(n.consensus.Status().Applied.Index) })
 	m.CommandHistory.Watch(func() float64 { return float64(n.state.View().History()) })
 	m.TransactionsLive.Watch(n.liveTransactions)
+	m.StoreHealthy.Watch(func() float64 {
+		if n.health.unfit.Load() == nil {
+			return 1
+		}
+		return 0
+	})
 	m.StoreSizeBytes.Watch(func() float64 { return storeSize(n.config.store.root) })
 	m.Sessions.Watch(func() float64 { return float64(n.sessions.Queues().Sessions) })
 	m.IntakeInFlight.Watch(func() float64 { return float64(n.intake.InFlight()) })

@@ -30,6 +30,7 @@ import (
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/nats"
+	"nervix/runtime/database"
 	"nervix/runtime/execution"
 	nodestate "nervix/runtime/state"
 )
@@ -43,13 +44,14 @@ type node struct {
 	registry *prometheus.Registry
 	metrics  *metric.Families
 
-	budget    *budget.Budget
-	lock      io.Closer
-	state     *state.Machine
-	nodes     *nodestate.Store
-	consensus *consensus.Node
-	resources *resource.Store
-	intake    *intake.Server
+	budget      *budget.Budget
+	lock        io.Closer
+	directories database.Directories
+	state       *state.Machine
+	nodes       *nodestate.Store
+	consensus   *consensus.Node
+	resources   *resource.Store
+	intake      *intake.Server
 	// certificates are what the HTTPS listener presents; nil without one.
 	certificates *intake.Certificates
 	host         *execution.Host
@@ -77,6 +79,11 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 	}
 	if n.config.memory, err = watermarks(n.config.memory); err != nil {
 		return nil, err
+	}
+	if !n.config.store.exists() {
+		if err := settings.ValidateWithoutStoredPassword(); err != nil {
+			return nil, err
+		}
 	}
 	if n.lock, err = lockStore(n.config.store.root); err != nil {
 		return nil, err
@@ -142,6 +149,7 @@ func (n *node) assemble(password string) {
 	applied := application.New(n.state.View, n.host, n.metrics, n.log)
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, applied, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
+	c.commands.Writable = n.directories.Check
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.sessions = session.New(c.sessions, &conversation.Server{
@@ -185,6 +193,11 @@ func (n *node) recoverState(ctx context.Context) error {
 			return n.consensus.Err()
 		case <-ctx.Done():
 			return ctx.Err()
+		}
+	}
+	if u, exists := n.state.View().User(n.settings.SuperuserName); !exists || u.Secret == nil {
+		if err := n.settings.ValidateWithoutStoredPassword(); err != nil {
+			return err
 		}
 	}
 	n.sweepResources()

@@ -39,6 +39,11 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 		n.budget.Run(serving)
 		return nil
 	})
+	n.checkDisk()
+	group.Go(func() error {
+		n.watchDisk(serving)
+		return nil
+	})
 	if err := n.recoverState(serving); err != nil {
 		n.drain(context.Background()) // domains that are up already
 		_ = health.Close()

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"io"
 	"os"
 	"path/filepath"
@@ -13,25 +14,23 @@ import (
 	"nervix/controlplane/resource"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/runtime/database"
 	nodestate "nervix/runtime/state"
 )
-
-// lockName is the file that the process which uses a store holds locked.
-const lockName = "LOCK"
 
 // lockStore makes the directory of the store and takes it for this process. It fails with
 // failure.StoreLocked while another one has it.
 func lockStore(path string) (io.Closer, error) {
-	if err := os.MkdirAll(path, 0o700); err != nil {
-		return nil, (&failure.StoreUnavailable{Path: path}).WithCause(err)
+	if err := os.MkdirAll(path, database.Private); err != nil {
+		return nil, database.Unavailable(path, err)
 	}
-	name := filepath.Join(path, lockName)
+	name := filepath.Join(path, database.LockName)
 	file, err := os.OpenFile(name, os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
-		return nil, (&failure.StoreUnavailable{Path: path}).WithCause(err)
+		return nil, database.Unavailable(path, err)
 	}
 	if err := file.Close(); err != nil {
-		return nil, (&failure.StoreUnavailable{Path: path}).WithCause(err)
+		return nil, database.Unavailable(path, err)
 	}
 	lock, err := vfs.Default.Lock(name)
 	if err != nil {
@@ -41,25 +40,95 @@ func lockStore(path string) (io.Closer, error) {
 	return lock, nil
 }
 
+// exists tells whether an earlier process left any of the databases.
+func (s store) exists() bool {
+	return database.Exists(s.state) || database.Exists(s.consensus) || database.Exists(s.nodes)
+}
+
+func (s store) directories() []string {
+	return []string{s.root, s.state, s.consensus, s.nodes, s.resources}
+}
+
 // openStores opens the content of resources, the state machine's store, the log over it and the store
-// of node state. The databases share one block cache.
+// of node state. The databases share one block cache, and the first one that fails ends the process.
 func (n *node) openStores(ctx context.Context) (err error) {
-	if n.resources, err = resource.Open(n.config.store.resources, n.config.store.limits, n.config.store.uploads); err != nil {
+	s := n.config.store
+	n.announceStore()
+	n.makePrivate()
+	if n.resources, err = resource.Open(s.resources, s.limits, s.uploads); err != nil {
 		return err
 	}
-	cache := pebble.NewCache(n.config.store.cache)
+	env := &database.Environment{Cache: pebble.NewCache(s.cache), Logger: n.log, Fatal: exit, Directories: &n.directories}
 	// The databases hold the cache for as long as they are open.
-	defer cache.Unref()
-	if n.state, err = state.OpenCached(nil, n.config.store.state, cache); err != nil {
+	defer env.Cache.Unref()
+	if n.state, err = state.OpenIn(nil, s.state, env); err != nil {
 		return err
 	}
-	if n.nodes, err = nodestate.Open(nil, n.config.store.nodes, cache); err != nil {
+	if n.nodes, err = nodestate.Open(nil, s.nodes, env); err != nil {
 		return err
 	}
 	config := n.config.consensus
-	config.StateMachine, config.Cache, config.Events = n.state, cache, n.consensusEvents()
-	n.consensus, err = consensus.Open(ctx, config)
-	return err
+	config.StateMachine, config.Environment, config.Events = n.state, env, n.consensusEvents()
+	if n.consensus, err = n.openLog(ctx, config); err != nil {
+		return err
+	}
+	n.directories.Reserve = s.minFree
+	for _, dir := range s.directories() {
+		if err := n.directories.Add(dir); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// announceStore writes the first line of the log. It shows a wrong path or a volume that is not mounted.
+func (n *node) announceStore() {
+	s := n.config.store
+	path, err := filepath.Abs(s.root)
+	if err != nil {
+		path = s.root
+	}
+	if !s.exists() {
+		n.log.Info("creating a new store", "path", path)
+		return
+	}
+	n.log.Info("opening the existing store", "path", path)
+	// The log is created last, so that no interrupted first start leaves it without the others.
+	if !database.Exists(s.consensus) {
+		return
+	}
+	if !database.Exists(s.state) {
+		n.log.Warn("the state store is missing: it is built again if the consensus log holds all of it", "path", s.state)
+	}
+	if !database.Exists(s.nodes) {
+		n.log.Warn("the node state is missing: recent keys, windows, materialized rows and offsets start empty", "path", s.nodes)
+	}
+}
+
+// openLog starts consensus, over a new log if the old one is damaged and the operator asked for that.
+func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error) {
+	opened, damage := consensus.Open(ctx, config)
+	rebuild := n.config.store.rebuildLog
+	switch {
+	case damage == nil && rebuild:
+		n.log.Warn("the consensus log is sound and stays; start without --rebuild-consensus-log")
+		return opened, nil
+	case !errors.Is(damage, failure.CodeStoreDamaged):
+		return opened, damage
+	case !n.state.Whole():
+		return nil, new(failure.LogNotRebuilt{
+			Reason: "the state is damaged too",
+			Advice: "restore the store from a copy, or accept the loss of the newest commands and start again with --rebuild-consensus-log",
+		}).WithCause(damage)
+	case !rebuild:
+		return nil, damage
+	}
+	aside, err := consensus.RebuildLog(config)
+	if err != nil {
+		return nil, err
+	}
+	n.log.Warn("the consensus log was rebuilt from the state", "old", aside, "error", damage)
+	return consensus.Open(ctx, config)
 }
 
 // sweepResources reports versions whose content is missing, and removes content that no recorded

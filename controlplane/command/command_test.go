@@ -300,6 +300,12 @@ func TestSuperuser(t *testing.T) {
 	changed, err := n.service.Authenticate(t.Context(), "admin", "two")
 	require.NoError(t, err)
 	require.Greater(t, changed.Revision, first.Revision)
+	n.reopen(func(c *Config) { c.Password = "" })
+	_, err = n.service.Authenticate(t.Context(), "admin", "")
+	require.ErrorIs(t, err, failure.CodeAuthenticationFailed)
+	kept, err := n.service.Authenticate(t.Context(), "admin", "two")
+	require.NoError(t, err)
+	require.Equal(t, changed.Revision, kept.Revision)
 }
 
 func TestTransactionScenario(t *testing.T) {

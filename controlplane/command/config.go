@@ -59,8 +59,11 @@ type Config struct {
 	PlainOnly bool
 	// Bindings judge the content of resources; nil takes it unread.
 	Bindings registry.Bindings
-	// Superuser and Password are the user that always exists.
+	// Superuser and Password are the user that always exists. An empty password keeps the stored one.
 	Superuser, Password string
+	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
+	// ones go on. Default: never.
+	Writable func() error
 	// Leading tells whether this node leads with everything applied. Default: always.
 	Leading func() bool
 	// Clock gives the time of the leader. Default: time.Now.
@@ -79,6 +82,9 @@ type Config struct {
 func (c *Config) prepare() {
 	if c.Clock == nil {
 		c.Clock = time.Now
+	}
+	if c.Writable == nil {
+		c.Writable = func() error { return nil }
 	}
 	if c.Leading == nil {
 		c.Leading = func() bool { return true }

@@ -47,12 +47,15 @@ func (s *Service) configure(ctx context.Context) error {
 	return s.settle(ctx, &record.Configure{Settings: s.config.Settings})
 }
 
-// enrol stores the superuser when its password is another one.
+// enrol stores the superuser when it is new or is given another password.
 func (s *Service) enrol(ctx context.Context) error {
 	if s.config.Superuser == "" {
 		return nil
 	}
 	if u, ok := s.View().User(s.config.Superuser); ok {
+		if s.config.Password == "" {
+			return nil
+		}
 		err := s.hasher.Check(ctx, u, u.Name, s.config.Password)
 		if err == nil || ctx.Err() != nil {
 			return err

@@ -108,6 +108,9 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if err := s.View().Timely(e.Reference, s.now()); err != nil {
 		return nil, err
 	}
+	if err := s.config.Writable(); err != nil {
+		return nil, err
+	}
 	bound, err := s.bound(r)
 	if err != nil {
 		return nil, err

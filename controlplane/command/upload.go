@@ -27,6 +27,9 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 	if err := s.Guard(r.Session, r.Statement); err != nil {
 		return nil, err
 	}
+	if err := s.config.Writable(); err != nil {
+		return nil, err
+	}
 	view := s.View()
 	if err := view.Admissible(e.Reference, s.now()); err != nil {
 		return nil, err

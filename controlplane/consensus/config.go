@@ -4,9 +4,10 @@ import (
 	"context"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3/raftpb"
+
+	"nervix/runtime/database"
 )
 
 // Config says how a Node runs. Zero values of Limits, Timing, FS, Clock and Events take defaults.
@@ -15,8 +16,8 @@ type Config struct {
 	Self Member
 	// Dir is the directory of the dedicated database, `<db-path>/consensus` (CP-026).
 	Dir string
-	// Cache is the block cache of the database, which may be shared. Default: a small one of its own.
-	Cache *pebble.Cache
+	// Environment is what the database shares with the others of the process. It may be nil.
+	Environment *database.Environment
 	// FS holds Dir. Default: the operating system's.
 	FS vfs.FS
 	// StateMachine applies what commits. The owner closes it after the node.

@@ -113,8 +113,12 @@ func (c *core) recover(cfg *Config) error {
 		}
 	}
 	if c.applied.Index < c.log.start.Index || c.applied.Index > c.log.last().Index {
-		return mismatch("the state is applied to %s but the log holds (%s, %s]",
+		err := mismatch("the state is applied to %s but the log holds (%s, %s]",
 			c.applied, c.log.start, c.log.last())
+		if c.applied.Index > c.log.last().Index {
+			return damagedLog(cfg.Dir, err)
+		}
+		return err
 	}
 	if term, err := c.log.Term(c.applied.Index); err != nil || term != c.applied.Term {
 		return mismatch("the state is applied to %s but the log holds term %d there",

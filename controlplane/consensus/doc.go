@@ -19,6 +19,7 @@
 //
 // A failed write, a corrupt record or a failed Apply ends the node with ConsensusFaulted; a write of
 // unknown fate is never retried in place. A crash of the process at any point is safe.
+// The only member of a cluster can replace a damaged log with RebuildLog.
 //
 // # Snapshots
 //

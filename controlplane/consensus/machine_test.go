@@ -38,7 +38,7 @@ func journalKey(index uint64) []byte {
 }
 
 func openJournal(fs vfs.FS, dir string) (*journal, error) {
-	db, err := pebble.Open(dir, &pebble.Options{FS: fs, Logger: storeLogger{}, MemTableSize: 256 << 10})
+	db, err := pebble.Open(dir, &pebble.Options{FS: fs, Logger: quiet{pebble.DefaultLogger}, MemTableSize: 256 << 10})
 	if err != nil {
 		return nil, err
 	}
@@ -248,3 +248,8 @@ func (s *seat) lead(t testing.TB) {
 		}
 	}
 }
+
+// quiet drops what a database that a test opens by itself has to tell.
+type quiet struct{ pebble.Logger }
+
+func (quiet) Infof(string, ...any) {}

@@ -55,7 +55,7 @@ type Result struct {
 
 // Open opens or creates the consensus database, reconciles it with the state machine, and starts the
 // member. A sole voter leads within milliseconds; Leadership tells when. It fails with
-// InvalidConsensusConfig, CorruptRecord, ConsensusMismatch, StoreUnavailable or StoreWrite. ctx bounds nothing after Open.
+// InvalidConsensusConfig, CorruptRecord, ConsensusMismatch or like database.Open. ctx bounds nothing after Open.
 func Open(ctx context.Context, cfg Config) (*Node, error) {
 	if err := cfg.prepare(); err != nil {
 		return nil, err
@@ -80,6 +80,9 @@ func Open(ctx context.Context, cfg Config) (*Node, error) {
 	}
 	n.nonce = binary.BigEndian.Uint64(nonce[:])
 	if err := n.openStorage(); err != nil {
+		if errors.Is(err, failure.CodeCorruptRecord) {
+			err = damagedLog(cfg.Dir, err)
+		}
 		return nil, err
 	}
 	n.ctx, n.cancel = context.WithCancel(context.WithoutCancel(ctx))
@@ -91,15 +94,12 @@ func Open(ctx context.Context, cfg Config) (*Node, error) {
 }
 
 func (n *Node) openStorage() error {
-	if err := n.cfg.FS.MkdirAll(n.cfg.Dir, 0o755); err != nil {
-		return fmt.Errorf("create the consensus directory: %w", err)
-	}
-	if err := removeStaged(n.cfg.FS, n.cfg.Dir); err != nil {
-		return err
-	}
-	log, err := openLogStore(n.cfg.FS, n.cfg.Cache, n.cfg.Dir, n.cfg.Self.ID, n.cfg.Limits.ReadBytes)
+	log, err := openLogStore(n.cfg.FS, n.cfg.Environment, n.cfg.Dir, n.cfg.Self.ID, n.cfg.Limits.ReadBytes)
 	if err != nil {
 		return err
+	}
+	if err := removeStaged(n.cfg.FS, n.cfg.Dir); err != nil {
+		return errors.Join(err, log.close())
 	}
 	log.synced = n.observeSync
 	n.core, err = newCore(&n.cfg, log)

@@ -3,22 +3,19 @@ package consensus
 import (
 	"encoding/binary"
 	"errors"
-	"fmt"
 	"math"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
 	"nervix/generated/failure"
+	"nervix/runtime/database"
 )
 
-// Sizes of the dedicated database. The log is written once, read rarely and dropped soon, so that a
-// small cache is enough.
+// Sizes of the dedicated database.
 const (
-	storeCacheBytes    = 8 << 20
 	storeMemTableBytes = 16 << 20
 	storeOpenFiles     = 128
 )
@@ -52,7 +49,7 @@ type entryMeta struct {
 // one goroutine. The membership it hands out initially comes from the state machine, whose atomic
 // write stores it beside the applied position; a second copy could only contradict the first.
 type logStore struct {
-	db        *pebble.DB
+	db        *database.DB
 	readLimit uint64 // of one read, in bytes
 	hard      hardState
 	start     Position    // the entry before the first stored one
@@ -62,27 +59,15 @@ type logStore struct {
 	describe  func() *raftpb.Snapshot // of the state machine's present position
 	synced    func(entries int, bytes uint64, took time.Duration)
 	err       error // first failed read, which the algorithm turns into a panic
-	dead      bool  // the database failed a write
 }
 
-// openLogStore opens or creates the database in dir and checks every stored entry. A nil cache is a
-// small one of its own.
-func openLogStore(fs vfs.FS, cache *pebble.Cache, dir string, self MemberID, readLimit uint64) (*logStore, error) {
-	options := &pebble.Options{
-		FS:                 fs,
-		Cache:              cache,
-		CacheSize:          storeCacheBytes,
-		MemTableSize:       storeMemTableBytes,
-		MaxOpenFiles:       storeOpenFiles,
-		FormatMajorVersion: pebble.FormatNewest,
-		Logger:             storeLogger{},
-	}
-	db, err := pebble.Open(dir, options)
+// openLogStore opens or creates the database in dir and checks every stored entry.
+func openLogStore(fs vfs.FS, env *database.Environment, dir string, self MemberID, readLimit uint64) (*logStore, error) {
+	db, err := database.Open(database.Config{
+		FS: fs, Dir: dir, MemTableSize: storeMemTableBytes, OpenFiles: storeOpenFiles, Subject: logSubject, Remedy: logRemedy,
+	}, env)
 	if err != nil {
-		if pebble.IsCorruptionError(err) {
-			return nil, corruptDatabase(err)
-		}
-		return nil, (&failure.StoreUnavailable{Path: dir}).WithCause(err)
+		return nil, err
 	}
 	s := &logStore{db: db, readLimit: readLimit}
 	if err := s.load(self); err != nil {
@@ -97,7 +82,7 @@ func (s *logStore) load(self MemberID) error {
 		return err
 	}
 	if !found {
-		return s.db.Set(keyIdentity, encodeIdentity(self), pebble.Sync)
+		return s.db.Set(keyIdentity, encodeIdentity(self))
 	}
 	if owner != self {
 		return mismatch("the database belongs to member %s, not %s", owner, self)
@@ -135,35 +120,29 @@ func (s *logStore) remember(e *raftpb.Entry, size int) {
 
 // scan decodes the stored entries of [lo, hi) in order until visit returns false. A failure sticks.
 func (s *logStore) scan(lo, hi uint64, visit func(e *raftpb.Entry, size int) bool) error {
-	iter, err := s.db.NewIter(&pebble.IterOptions{LowerBound: entryKey(lo), UpperBound: entryKey(hi)})
-	if err != nil {
-		return s.fail(err)
+	if s.err != nil {
+		return s.err
 	}
-	for ok := iter.First(); ok && s.err == nil; ok = iter.Next() {
-		e, err := decodeEntry(iter.Value())
-		if err == nil && string(iter.Key()) != string(entryKey(e.GetIndex())) {
+	err := s.db.Scan(entryKey(lo), entryKey(hi), func(key, value []byte) bool {
+		e, err := decodeEntry(value)
+		if err == nil && string(key) != string(entryKey(e.GetIndex())) {
 			err = corrupt("log entry", "stored under another index than %d", e.GetIndex())
 		}
 		if err != nil {
 			_ = s.fail(err)
-			break
+			return false
 		}
-		if !visit(e, len(iter.Value())) {
-			break
-		}
-	}
-	if err := iter.Close(); err != nil {
-		return s.fail(err)
+		return visit(e, len(value))
+	})
+	if s.err == nil {
+		s.err = err
 	}
 	return s.err
 }
 
 func (s *logStore) fail(err error) error {
 	if s.err == nil {
-		if pebble.IsCorruptionError(err) {
-			err = corruptDatabase(err)
-		}
-		s.err = (&failure.StoreRead{Subject: "the consensus log"}).WithCause(err)
+		s.err = (&failure.StoreRead{Subject: logSubject}).WithCause(err)
 	}
 	return s.err
 }
@@ -179,19 +158,14 @@ func (s *logStore) last() Position {
 // synced append is durable when it returns, and so is everything appended before it.
 func (s *logStore) append(entries []*raftpb.Entry, hard *hardState, sync bool) error {
 	batch := s.db.NewBatch()
-	defer batch.Close()
 	if hard != nil {
-		if err := batch.Set(keyHardState, encodeHardState(*hard), nil); err != nil {
-			return err
-		}
+		batch.Set(keyHardState, encodeHardState(*hard))
 	}
 	var added uint64
 	sizes := make([]int, len(entries))
 	for i, e := range entries {
 		record := encodeEntry(e)
-		if err := batch.Set(entryKey(e.GetIndex()), record, nil); err != nil {
-			return err
-		}
+		batch.Set(entryKey(e.GetIndex()), record)
 		sizes[i] = len(record)
 		added += uint64(len(record))
 	}
@@ -201,9 +175,7 @@ func (s *logStore) append(entries []*raftpb.Entry, hard *hardState, sync bool) e
 			return corrupt("log", "append at %d does not meet the log (%s, %s]", first, s.start, s.last())
 		}
 		if s.last().Index >= end {
-			if err := batch.DeleteRange(entryKey(end), entryKey(s.last().Index+1), nil); err != nil {
-				return err
-			}
+			batch.DeleteRange(entryKey(end), entryKey(s.last().Index+1))
 		}
 	}
 	if err := s.commit(batch, len(entries), added, sync); err != nil {
@@ -229,32 +201,16 @@ func (s *logStore) forgetFrom(index uint64) {
 	s.meta = s.meta[:keep]
 }
 
-func (s *logStore) commit(batch *pebble.Batch, entries int, bytes uint64, sync bool) error {
+func (s *logStore) commit(batch *database.Batch, entries int, bytes uint64, sync bool) error {
 	if !sync {
-		return s.apply(batch, pebble.NoSync)
+		return batch.CommitUnsynced()
 	}
 	begin := time.Now()
-	err := s.apply(batch, pebble.Sync)
+	err := batch.Commit()
 	if err == nil && s.synced != nil {
 		s.synced(entries, bytes, time.Since(begin))
 	}
 	return err
-}
-
-// apply commits the batch. The database reports a failed journal write through its logger, which
-// panics; here it becomes an error again.
-func (s *logStore) apply(batch *pebble.Batch, options *pebble.WriteOptions) (err error) {
-	defer func() {
-		switch complaint := recover().(type) {
-		case nil:
-		case storeFailure:
-			s.dead = true
-			err = (&failure.StoreWrite{Operation: "an append to the consensus log"}).WithCause(complaint)
-		default:
-			panic(complaint)
-		}
-	}()
-	return batch.Commit(options)
 }
 
 // compact drops every entry up to index, which the state machine holds durably. It needs no sync: a
@@ -269,13 +225,8 @@ func (s *logStore) compact(index uint64) error {
 	}
 	start := Position{Index: index, Term: term}
 	batch := s.db.NewBatch()
-	defer batch.Close()
-	if err := batch.DeleteRange(entryKey(0), entryKey(index+1), nil); err != nil {
-		return err
-	}
-	if err := batch.Set(keyStart, encodePosition(recordStart, start), nil); err != nil {
-		return err
-	}
+	batch.DeleteRange(entryKey(0), entryKey(index+1))
+	batch.Set(keyStart, encodePosition(recordStart, start))
 	if err := s.commit(batch, 0, 0, false); err != nil {
 		return err
 	}
@@ -291,10 +242,7 @@ func (s *logStore) compact(index uint64) error {
 // beginInstall records durably that the state machine is about to be replaced by a snapshot.
 func (s *logStore) beginInstall(at Position) error {
 	batch := s.db.NewBatch()
-	defer batch.Close()
-	if err := batch.Set(keyInstall, encodePosition(recordInstall, at), nil); err != nil {
-		return err
-	}
+	batch.Set(keyInstall, encodePosition(recordInstall, at))
 	return s.commit(batch, 0, 0, true)
 }
 
@@ -306,20 +254,15 @@ func (s *logStore) installing() (Position, bool, error) {
 }
 
 // abandonInstall forgets an installation that never reached the state machine.
-func (s *logStore) abandonInstall() error { return s.db.Delete(keyInstall, pebble.Sync) }
+func (s *logStore) abandonInstall() error { return s.db.Delete(keyInstall) }
 
 // finishInstall replaces the log by the snapshot's position, after the state machine has it.
 func (s *logStore) finishInstall(at Position, hard hardState) error {
 	batch := s.db.NewBatch()
-	defer batch.Close()
-	if err := errors.Join(
-		batch.DeleteRange(entryKey(0), entryKey(math.MaxUint64), nil),
-		batch.Set(keyStart, encodePosition(recordStart, at), nil),
-		batch.Set(keyHardState, encodeHardState(hard), nil),
-		batch.Delete(keyInstall, nil),
-	); err != nil {
-		return err
-	}
+	batch.DeleteRange(entryKey(0), entryKey(math.MaxUint64))
+	batch.Set(keyStart, encodePosition(recordStart, at))
+	batch.Set(keyHardState, encodeHardState(hard))
+	batch.Delete(keyInstall)
 	if err := s.commit(batch, 0, 0, true); err != nil {
 		return err
 	}
@@ -327,15 +270,7 @@ func (s *logStore) finishInstall(at Position, hard hardState) error {
 	return nil
 }
 
-// close releases the database. After a failed write its own closing complaints say nothing new.
-func (s *logStore) close() (err error) {
-	if !s.dead {
-		return s.db.Close()
-	}
-	defer func() { _ = recover() }()
-	_ = s.db.Close()
-	return nil
-}
+func (s *logStore) close() error { return s.db.Close() }
 
 // InitialState implements raft.Storage.
 func (s *logStore) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
@@ -391,40 +326,12 @@ func (s *logStore) LastIndex() (uint64, error) { return s.last().Index, nil }
 // is opened when the message leaves, see snapshotSender.
 func (s *logStore) Snapshot() (*raftpb.Snapshot, error) { return s.describe(), nil }
 
-func loadRecord[T any](db *pebble.DB, key []byte, decode func([]byte) (T, error)) (T, bool, error) {
+func loadRecord[T any](db *database.DB, key []byte, decode func([]byte) (T, error)) (T, bool, error) {
 	var none T
-	value, closer, err := db.Get(key)
-	if errors.Is(err, pebble.ErrNotFound) {
-		return none, false, nil
-	}
-	if err != nil {
-		return none, false, (&failure.StoreRead{Subject: "the consensus database"}).WithCause(err)
+	value, err := db.Get(key)
+	if value == nil {
+		return none, false, err
 	}
 	v, err := decode(value)
-	if closeErr := closer.Close(); err == nil {
-		err = closeErr
-	}
 	return v, err == nil, err
-}
-
-// storeFailure carries a fatal complaint of the database to the goroutine that was writing.
-type storeFailure string
-
-// Error implements error.
-func (f storeFailure) Error() string { return string(f) }
-
-func corruptDatabase(cause error) error {
-	return (&failure.CorruptRecord{
-		Record: "the consensus database", Reason: "its storage reports damage",
-	}).WithCause(cause)
-}
-
-// storeLogger keeps the database silent and turns its fatal complaints into a panic, because it must
-// not return from them. Outside a write, where nobody recovers, that ends the process like any crash.
-type storeLogger struct{}
-
-func (storeLogger) Infof(string, ...any)  {}
-func (storeLogger) Errorf(string, ...any) {}
-func (storeLogger) Fatalf(format string, args ...any) {
-	panic(storeFailure(fmt.Sprintf(format, args...)))
 }

@@ -175,7 +175,7 @@ func TestLogStoreMatchesModel(t *testing.T) {
 // damage replaces a stored record behind the store's back.
 func damage(t *testing.T, fs vfs.FS, key []byte, f func([]byte) []byte) {
 	t.Helper()
-	db, err := pebble.Open("/consensus", &pebble.Options{FS: fs, Logger: storeLogger{}})
+	db, err := pebble.Open("/consensus", &pebble.Options{FS: fs, Logger: quiet{pebble.DefaultLogger}})
 	require.NoError(t, err)
 	value, closer, err := db.Get(key)
 	require.NoError(t, err)

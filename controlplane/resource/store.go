@@ -11,6 +11,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/record"
+	"nervix/runtime/database"
 )
 
 // Names inside the directory of a content, and of what is not complete.
@@ -36,10 +37,10 @@ type Store struct {
 // failure.StoreUnavailable.
 func Open(root string, limits Limits, uploads int) (*Store, error) {
 	if err := os.MkdirAll(root, 0o700); err != nil {
-		return nil, new(failure.StoreUnavailable{Path: root}).WithCause(err)
+		return nil, database.Unavailable(root, err)
 	}
 	if err := syncDirectory(filepath.Dir(root)); err != nil {
-		return nil, new(failure.StoreUnavailable{Path: root}).WithCause(err)
+		return nil, database.Unavailable(root, err)
 	}
 	return &Store{root: root, limits: limits, uploads: make(chan struct{}, uploads)}, nil
 }

@@ -2,13 +2,11 @@ package state
 
 import (
 	"bytes"
-	"context"
 	"math/rand/v2"
 	"strings"
 	"sync"
 	"testing"
 
-	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
@@ -133,16 +131,14 @@ func TestStoreHoldsDefinitionsOnly(t *testing.T) {
 		kindModel:     func(b []byte) error { _, err := model.DecodeModel(b); return err },
 		kindExecution: func(b []byte) error { _, err := record.DecodeExecution(b); return err },
 	}
-	iterator, err := l.machine.db.NewIterWithContext(context.Background(), &pebble.IterOptions{LowerBound: []byte{generations[0]}})
-	require.NoError(t, err)
 	seen := map[byte]int{}
-	for iterator.First(); iterator.Valid(); iterator.Next() {
-		kind := iterator.Key()[1]
+	require.NoError(t, l.machine.db.Scan([]byte{generations[0]}, nil, func(key, value []byte) bool {
+		kind := key[1]
 		decode, known := kinds[kind]
 		require.True(t, known, "a record of the kind %q", kind)
-		require.NoError(t, decode(iterator.Value()))
+		require.NoError(t, decode(value))
 		seen[kind]++
-	}
-	require.NoError(t, iterator.Close())
+		return true
+	}))
 	require.Equal(t, map[byte]int{kindProgress: 1, kindSettings: 1, kindDomain: 1, kindModel: 2, kindExecution: 2}, seen)
 }

@@ -11,8 +11,8 @@
 // with the last step that names them; attempts to pause are a history apart from the plan.
 //
 // Readers take a View: an immutable, coherent state that costs one pointer to get. Watch tells
-// when a newer one exists and may skip views (CP-030). A store that was written by another shape of
-// the records is refused; there is no conversion.
+// when a newer one exists and may skip views (CP-030). The records of every release are read as they
+// are; a store of a later release is refused.
 //
 // Main types:
 //   - Machine implements consensus.StateMachine.

@@ -3,15 +3,15 @@ package state
 import (
 	"bytes"
 	"encoding/hex"
+	"errors"
 	"fmt"
-
-	"github.com/cockroachdb/pebble/v2"
 
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
+	"nervix/runtime/database"
 )
 
 // loader collects the records of one generation.
@@ -21,21 +21,16 @@ type loader struct {
 	models  map[string][]model.Model
 }
 
-// read decodes one generation of a database or of a snapshot of one. It fails with
+// read decodes one generation of a database. It fails with
 // failure.CorruptRecord or failure.StoreRead.
-func read(from pebble.Reader, live byte) (*View, error) {
-	iterator, err := from.NewIter(&pebble.IterOptions{LowerBound: []byte{live}, UpperBound: []byte{live + 1}})
-	if err != nil {
-		return nil, new(failure.StoreRead{Subject: "the state store"}).WithCause(err)
-	}
+func read(from *database.DB, live byte) (*View, error) {
 	l := &loader{view: newView(), models: map[string][]model.Model{}}
-	for ok := iterator.First(); ok && err == nil; ok = iterator.Next() {
-		err = l.add(iterator.Key()[1:], iterator.Value())
-	}
-	if closing := iterator.Close(); err == nil && closing != nil {
-		err = new(failure.StoreRead{Subject: "the state store"}).WithCause(closing)
-	}
-	if err != nil {
+	var malformed error
+	err := from.Scan([]byte{live}, []byte{live + 1}, func(key, value []byte) bool {
+		malformed = l.add(key[1:], value)
+		return malformed == nil
+	})
+	if err := errors.Join(err, malformed); err != nil {
 		return nil, err
 	}
 	return l.finish()

@@ -2,16 +2,16 @@ package state
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
 	"io"
 
-	"github.com/cockroachdb/pebble/v2"
-
 	"nervix/controlplane/consensus"
 	"nervix/generated/canonical"
 	"nervix/generated/failure"
+	"nervix/runtime/database"
 )
 
 // Bounds of a snapshot stream. A stream is the format as a length and text, then records as the
@@ -19,62 +19,60 @@ import (
 const (
 	maxKeyBytes    = 1 << 16
 	maxFormatBytes = 1 << 8
-	// stageBytes is how much of a restored state one batch holds.
+	// stageBytes is how much of a stream is read from or written to the store at a time.
 	stageBytes = 1 << 20
 )
 
 // source streams one generation of a snapshot of the store.
 type source struct {
-	snapshot *pebble.Snapshot
-	iterator *pebble.Iterator
+	snapshot database.Snapshot
 	view     *View
 	pending  []byte
-	// drained tells that every record was encoded, ended that the end was.
-	drained, ended bool
+	// next is the first key that is not encoded yet; nil once the end of the stream is.
+	next []byte
 }
 
 // Snapshot opens a consistent view of the durable state.
 func (m *Machine) Snapshot() (consensus.SnapshotSource, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	s := &source{snapshot: m.db.NewSnapshot(), view: m.view.Load()}
-	iterator, err := s.snapshot.NewIter(&pebble.IterOptions{LowerBound: []byte{m.live}, UpperBound: []byte{m.live + 1}})
-	if err != nil {
-		return nil, errors.Join(new(failure.StoreRead{Subject: "a snapshot of the state"}).WithCause(err), s.snapshot.Close())
-	}
-	s.iterator = iterator
-	s.pending = appendBytes(nil, []byte(Format))
-	s.drained = !iterator.First()
-	return s, nil
+	return &source{snapshot: m.db.Snapshot(), view: m.view.Load(), pending: appendBytes(nil, format.Stamp()), next: []byte{m.live}}, nil
 }
 
 // Read gives the next part of the stream.
 func (s *source) Read(p []byte) (int, error) {
-	if len(s.pending) == 0 && !s.fill() {
-		if err := s.iterator.Error(); err != nil {
-			return 0, new(failure.StoreRead{Subject: "a snapshot of the state"}).WithCause(err)
+	if len(s.pending) == 0 {
+		if err := s.fill(); err != nil {
+			return 0, err
 		}
-		return 0, io.EOF
 	}
 	n := copy(p, s.pending)
 	s.pending = s.pending[n:]
 	return n, nil
 }
 
-// fill encodes the next record, or the end once; it tells whether there is something to read.
-func (s *source) fill() bool {
-	switch {
-	case s.iterator.Error() != nil || s.ended:
-		return false
-	case s.drained:
-		s.pending = binary.AppendUvarint(s.pending[:0], 0)
-		s.ended = true
-		return true
+// fill encodes the next records, and the end behind the last one. After that it returns io.EOF.
+func (s *source) fill() error {
+	if s.next == nil {
+		return io.EOF
 	}
-	s.pending = appendBytes(s.pending[:0], s.iterator.Key()[1:])
-	s.pending = appendBytes(s.pending, s.iterator.Value())
-	s.drained = !s.iterator.Next()
-	return true
+	var part, next []byte
+	err := s.snapshot.Scan(s.next, []byte{s.next[0] + 1}, func(key, value []byte) bool {
+		if len(part) >= stageBytes {
+			next = bytes.Clone(key)
+			return false
+		}
+		part = appendBytes(appendBytes(part, key[1:]), value)
+		return true
+	})
+	if err != nil {
+		return err
+	}
+	if next == nil {
+		part = appendBytes(part, nil)
+	}
+	s.pending, s.next = part, next
+	return nil
 }
 
 // Applied gives the position and membership of the snapshot.
@@ -83,7 +81,7 @@ func (s *source) Applied() (consensus.Position, consensus.Membership) {
 }
 
 // Close releases the snapshot.
-func (s *source) Close() error { return errors.Join(s.iterator.Close(), s.snapshot.Close()) }
+func (s *source) Close() error { return s.snapshot.Close() }
 
 func appendBytes(b, value []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(value))), value...)
@@ -111,13 +109,10 @@ func (m *Machine) Restore(ctx context.Context, r io.Reader, at consensus.Positio
 		return err
 	}
 	batch := m.db.NewBatch()
-	defer batch.Close()
-	if err := batch.DeleteRange([]byte{m.live}, []byte{m.live + 1}, nil); err != nil {
-		return new(failure.StoreWrite{Operation: "a restored state"}).WithCause(err)
-	}
-	err = m.commit(batch, "a restored state",
-		write{generation(next, key(kindProgress, "")), progress}, write{keyLive, []byte{next}})
-	if err != nil {
+	batch.DeleteRange([]byte{m.live}, []byte{m.live + 1})
+	batch.Set(generation(next, key(kindProgress, "")), progress)
+	batch.Set(keyLive, []byte{next})
+	if err := batch.Commit(); err != nil {
 		return err
 	}
 	m.live = next
@@ -128,15 +123,14 @@ func (m *Machine) Restore(ctx context.Context, r io.Reader, at consensus.Positio
 // receive stores the records of a stream in a generation, in bounded batches. The switch of the
 // generation syncs them.
 func (m *Machine) receive(ctx context.Context, r *bufio.Reader, into byte) error {
-	format, err := readBytes(r, maxFormatBytes)
+	stamp, err := readBytes(r, maxFormatBytes)
 	if err != nil {
 		return err
 	}
-	if string(format) != Format {
-		return &failure.ForeignStore{Path: m.path, Found: short(string(format)), Expected: short(Format)}
+	if err := format.Accept(m.path, stamp); err != nil {
+		return err
 	}
 	batch := m.db.NewBatch()
-	defer func() { _ = batch.Close() }()
 	for {
 		stored, err := readBytes(r, maxKeyBytes)
 		if err != nil {
@@ -149,23 +143,17 @@ func (m *Machine) receive(ctx context.Context, r *bufio.Reader, into byte) error
 		if err != nil {
 			return err
 		}
-		if err := batch.Set(generation(into, stored), value, nil); err != nil {
-			return new(failure.StoreWrite{Operation: "a received state"}).WithCause(err)
-		}
-		if batch.Len() >= stageBytes {
-			if err := errors.Join(ctx.Err(), batch.Commit(pebble.NoSync), batch.Close()); err != nil {
-				return new(failure.StoreWrite{Operation: "a received state"}).WithCause(err)
+		batch.Set(generation(into, stored), value)
+		if batch.Size() >= stageBytes {
+			if err := errors.Join(ctx.Err(), batch.CommitUnsynced()); err != nil {
+				return err
 			}
-			batch = m.db.NewBatch()
 		}
 	}
 	if _, err := r.ReadByte(); err != io.EOF {
 		return errors.Join(malformed(), err)
 	}
-	if err := batch.Commit(pebble.NoSync); err != nil {
-		return new(failure.StoreWrite{Operation: "a received state"}).WithCause(err)
-	}
-	return nil
+	return batch.CommitUnsynced()
 }
 
 // readBytes reads one length and the bytes that follow. The length bounds the memory only as far

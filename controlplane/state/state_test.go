@@ -196,7 +196,7 @@ func TestUndecodableCommandsAreRefused(t *testing.T) {
 func TestForeignStoreIsRefused(t *testing.T) {
 	fs := vfs.NewMem()
 	l := newLog(t, fs)
-	require.NoError(t, l.machine.db.Set(keyFormat, []byte("1:other"), nil))
+	require.NoError(t, l.machine.db.Set(keyFormat, []byte("1:other")))
 	require.NoError(t, l.machine.Close())
 	_, err := Open(fs, "state")
 	require.ErrorIs(t, err, failure.CodeForeignStore)
@@ -394,8 +394,8 @@ func FuzzRestore(f *testing.F) {
 	m, err := Open(vfs.NewMem(), "state")
 	require.NoError(f, err)
 	f.Cleanup(func() { require.NoError(f, m.Close()) })
-	f.Add(appendBytes(nil, []byte(Format)))
-	f.Add(append(appendBytes(nil, []byte(Format)), 0))
+	f.Add(appendBytes(nil, format.Stamp()))
+	f.Add(append(appendBytes(nil, format.Stamp()), 0))
 	f.Fuzz(func(t *testing.T, stream []byte) {
 		_ = m.Restore(t.Context(), bytes.NewReader(stream), consensus.Position{Index: 1, Term: 1}, consensus.Membership{})
 		_ = m.View().Domains()

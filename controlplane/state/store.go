@@ -8,23 +8,22 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/record"
+	"nervix/runtime/database"
 )
 
 // Sizes of the database. Everything in it is also in memory, so that reads need no cache.
 const (
 	memTableBytes = 8 << 20
-	cacheBytes    = 1 << 20
 	openFiles     = 64
 )
 
-// Format tells the shape of the store: the layout of its keys and that of its records.
-const Format = "1:" + record.Fingerprint
+// format is the shape of the store: the layout of its keys and that of its records.
+var format = &database.Format{Key: keyFormat, Layout: "1", Fingerprint: record.Fingerprint, Readable: record.Readable}
 
 // Keys outside of generations. The live generation is the prefix of all records; a restore fills
 // the other one and then switches.
@@ -37,7 +36,7 @@ const generations = "ab"
 
 // Machine is the replicated state machine. It implements consensus.StateMachine.
 type Machine struct {
-	db   *pebble.DB
+	db   *database.DB
 	path string
 
 	mu      sync.Mutex // applying, restoring, and opening a snapshot
@@ -49,21 +48,19 @@ type Machine struct {
 var _ consensus.StateMachine = (*Machine)(nil)
 
 // Open opens or creates the store in a directory of a file system; nil is the operating system's.
-// It fails with failure.StoreUnavailable, failure.ForeignStore, failure.CorruptRecord or
-// failure.StoreRead. The machine must be closed after the consensus node that drives it.
-func Open(fs vfs.FS, dir string) (*Machine, error) { return OpenCached(fs, dir, nil) }
+// It fails like database.Open, or with failure.CorruptRecord. The machine must be closed after the
+// consensus node that drives it.
+func Open(fs vfs.FS, dir string) (*Machine, error) { return OpenIn(fs, dir, nil) }
 
-// OpenCached is Open with a block cache that may be shared; nil is a small one of its own.
-func OpenCached(fs vfs.FS, dir string, cache *pebble.Cache) (*Machine, error) {
-	if fs == nil {
-		fs = vfs.Default
-	}
-	db, err := pebble.Open(dir, &pebble.Options{
-		FS: fs, Cache: cache, Logger: quiet{}, FormatMajorVersion: pebble.FormatNewest,
-		MemTableSize: memTableBytes, CacheSize: cacheBytes, MaxOpenFiles: openFiles,
-	})
+// OpenIn is Open in the environment of a server.
+func OpenIn(fs vfs.FS, dir string, env *database.Environment) (*Machine, error) {
+	db, err := database.Open(database.Config{
+		FS: fs, Dir: dir, Format: format, MemTableSize: memTableBytes, OpenFiles: openFiles,
+		Subject: "the state store", Remedy: "restore the store from a copy",
+		AfterCut: "they are applied again if the consensus log holds them",
+	}, env)
 	if err != nil {
-		return nil, new(failure.StoreUnavailable{Path: dir}).WithCause(err)
+		return nil, err
 	}
 	m := &Machine{db: db, path: dir, changed: make(chan struct{})}
 	if err := m.load(); err != nil {
@@ -74,19 +71,12 @@ func OpenCached(fs vfs.FS, dir string, cache *pebble.Cache) (*Machine, error) {
 
 // load reads the whole store, or prepares a new one.
 func (m *Machine) load() error {
-	format, err := m.get(keyFormat)
+	live, err := m.db.Get(keyLive)
 	if err != nil {
 		return err
 	}
-	if format == nil {
+	if live == nil {
 		return m.create()
-	}
-	if string(format) != Format {
-		return &failure.ForeignStore{Path: m.path, Found: short(string(format)), Expected: short(Format)}
-	}
-	live, err := m.get(keyLive)
-	if err != nil {
-		return err
 	}
 	if len(live) != 1 || !strings.Contains(generations, string(live)) {
 		return &failure.CorruptRecord{Record: "live generation", Reason: "it is none that exists"}
@@ -107,43 +97,17 @@ func (m *Machine) load() error {
 func (m *Machine) create() error {
 	m.live = generations[0]
 	m.view.Store(newView())
-	batch := m.db.NewBatch()
-	defer batch.Close()
-	return m.commit(batch, "the new store",
-		write{keyFormat, []byte(Format)}, write{keyLive, []byte{m.live}})
+	return m.db.Set(keyLive, []byte{m.live})
 }
+
+// Whole is false when Open went on without the damaged end of the journal.
+func (m *Machine) Whole() bool { return m.db.Whole() }
 
 // clear removes a generation that an interrupted restore has left.
 func (m *Machine) clear(generation byte) error {
-	if err := m.db.DeleteRange([]byte{generation}, []byte{generation + 1}, pebble.NoSync); err != nil {
-		return new(failure.StoreWrite{Operation: "the removal of a superseded state"}).WithCause(err)
-	}
-	return nil
-}
-
-// commit writes a batch, with more writes to fixed keys, and syncs it.
-func (m *Machine) commit(batch *pebble.Batch, operation string, more ...write) error {
-	for _, w := range more {
-		if err := batch.Set(w.key, w.value, nil); err != nil {
-			return new(failure.StoreWrite{Operation: operation}).WithCause(err)
-		}
-	}
-	if err := batch.Commit(pebble.Sync); err != nil {
-		return new(failure.StoreWrite{Operation: operation}).WithCause(err)
-	}
-	return nil
-}
-
-func (m *Machine) get(key []byte) ([]byte, error) {
-	value, closer, err := m.db.Get(key)
-	if errors.Is(err, pebble.ErrNotFound) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, new(failure.StoreRead{Subject: "the state store"}).WithCause(err)
-	}
-	defer closer.Close()
-	return append([]byte{}, value...), nil
+	batch := m.db.NewBatch()
+	batch.DeleteRange([]byte{generation}, []byte{generation + 1})
+	return batch.CommitUnsynced()
 }
 
 // Apply applies entries as one atomic, synced write (CP-022).
@@ -152,7 +116,6 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 	defer m.mu.Unlock()
 	view := m.view.Load()
 	batch := m.db.NewBatch()
-	defer batch.Close()
 	results := make([]any, len(entries))
 	for i, entry := range entries {
 		var writes []write
@@ -166,9 +129,7 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 			view.Membership = entry.Membership
 		case consensus.EntryNone:
 		}
-		if err := stage(batch, m.live, writes); err != nil {
-			return nil, new(failure.StoreWrite{Operation: "an applied command"}).WithCause(err)
-		}
+		stage(batch, m.live, writes)
 	}
 	if len(entries) == 0 {
 		return results, nil
@@ -179,7 +140,8 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 	if err != nil {
 		return nil, err
 	}
-	if err := m.commit(batch, "a range of applied commands", write{generation(m.live, key(kindProgress, "")), progress}); err != nil {
+	batch.Set(generation(m.live, key(kindProgress, "")), progress)
+	if err := batch.Commit(); err != nil {
 		return nil, err
 	}
 	m.publish(view)
@@ -187,18 +149,14 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 }
 
 // stage adds the writes of one command to a batch.
-func stage(batch *pebble.Batch, live byte, writes []write) error {
+func stage(batch *database.Batch, live byte, writes []write) {
 	for _, w := range writes {
-		full := generation(live, w.key)
-		if w.value == nil {
-			if err := batch.Delete(full, nil); err != nil {
-				return err
-			}
-		} else if err := batch.Set(full, w.value, nil); err != nil {
-			return err
+		if full := generation(live, w.key); w.value == nil {
+			batch.Delete(full)
+		} else {
+			batch.Set(full, w.value)
 		}
 	}
-	return nil
 }
 
 func encodeProgress(v *View) ([]byte, error) {
@@ -246,16 +204,4 @@ func other(g byte) byte {
 		return generations[1]
 	}
 	return generations[0]
-}
-
-// short gives the start of a format for people.
-func short(format string) string { return format[:min(len(format), 18)] }
-
-// quiet drops what the database logs; what matters reaches callers as errors.
-type quiet struct{}
-
-func (quiet) Infof(string, ...any)  {}
-func (quiet) Errorf(string, ...any) {}
-func (quiet) Fatalf(format string, args ...any) {
-	panic(fmt.Sprintf("state store: "+format, args...))
 }

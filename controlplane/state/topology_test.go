@@ -100,15 +100,13 @@ func TestReportsShareTopologies(t *testing.T) {
 	require.NoError(t, l.append(first, 11, step, content).Refusal)
 	require.False(t, l.append(second, 12, step).Stale)
 	count := func(kind byte) (n int) {
-		iterator, err := l.machine.db.NewIter(nil)
-		require.NoError(t, err)
-		for ok := iterator.First(); ok; ok = iterator.Next() {
-			if k := iterator.Key(); k[0] == l.machine.live && k[1] == kind {
+		require.NoError(t, l.machine.db.Scan(nil, nil, func(k, _ []byte) bool {
+			if k[0] == l.machine.live && k[1] == kind {
 				require.True(t, bytes.HasPrefix(k[2:], fmt.Appendf(nil, "%x", digest)))
 				n++
 			}
-		}
-		require.NoError(t, iterator.Close())
+			return true
+		}))
 		return n
 	}
 	require.Equal(t, []int{1, 3, 2}, []int{count(kindTopology), count(kindNode), count(kindEdge)})
@@ -171,7 +169,7 @@ func TestIncompleteTopologiesAreRefused(t *testing.T) {
 			l.domain()
 			id, _ := l.begin(2, "admin")
 			require.NoError(t, l.append(id, 11, record.Step{Number: 1, First: 1, Last: 1, Before: digest}, content).Refusal)
-			require.NoError(t, l.machine.db.Delete(generation(l.machine.live, missing), nil))
+			require.NoError(t, l.machine.db.Delete(generation(l.machine.live, missing)))
 			require.NoError(t, l.machine.Close())
 			reopened, err := Open(fs, "state")
 			require.NoError(t, err)

@@ -91,10 +91,18 @@ func code(binary Binary) *jen.File {
 			validation(g, setting)
 		}
 		for _, rule := range binary.Rules {
-			g.Add(ruleCheck(binary, rule))
+			if rule.Method == "" {
+				g.Add(ruleCheck(binary, rule))
+			}
 		}
 		g.Return(jen.Id("found").Dot("join").Call())
 	})
+	for _, rule := range binary.Rules {
+		if rule.Method != "" {
+			method(rule.Method+" checks a rule that Validate leaves out: its setting "+rule.Doc+".", rule.Method, nil, jen.Error()).
+				Block(jen.Var().Id("found").Id("faults"), ruleCheck(binary, rule), jen.Return(jen.Id("found").Dot("join").Call()))
+		}
+	}
 
 	file.Add(emit.Doc(name + "Settings describes the settings in the order of the reference page. The result is the caller's own."))
 	file.Func().Id(name + "Settings").Params().Index().Id("Description").Block(jen.Return(jen.Index().Id("Description").ValuesFunc(func(g *jen.Group) {

@@ -101,14 +101,14 @@ func TestOpenListenerNeedsPassword(t *testing.T) {
 	server := setting.NewServer()
 	for _, address := range []string{"127.0.0.1:1", "localhost:1", "[::1]:1"} {
 		server.GRPCListen = address
-		require.NoError(t, server.Validate(), address)
+		require.NoError(t, server.ValidateWithoutStoredPassword(), address)
 	}
 	for _, address := range []string{":1", "0.0.0.0:1", "db.example:1"} {
 		server.GRPCListen = address
 		server.SuperuserPassword = ""
-		require.ErrorContains(t, server.Validate(), "must be a loopback address while the superuser has no password")
+		require.ErrorContains(t, server.ValidateWithoutStoredPassword(), "must be a loopback address while the superuser has no password")
 		server.SuperuserPassword = "hunter2"
-		require.NoError(t, server.Validate())
+		require.NoError(t, server.ValidateWithoutStoredPassword())
 	}
 }
 

@@ -56,8 +56,10 @@ type Rule struct {
 	Unless   []string `yaml:"unless"`
 	// Exclusive settings must not be given together.
 	Exclusive []string `yaml:"exclusive"`
-	Doc       string   `yaml:"doc"`
-	Basis     []string `yaml:"basis"`
+	// Method takes the rule out of Validate, for a rule that applies only when the program finds so.
+	Method string   `yaml:"method"`
+	Doc    string   `yaml:"doc"`
+	Basis  []string `yaml:"basis"`
 }
 
 // Environment is the name of the environment twin.

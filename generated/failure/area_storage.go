@@ -13,8 +13,9 @@ import (
 //
 // Code store_unavailable, class Storage. Basis: CP-026.
 type StoreUnavailable struct {
-	Path  string
-	cause error
+	Path   string
+	Advice string
+	cause  error
 }
 
 // Message gives the text of the failure itself.
@@ -37,15 +38,19 @@ func (f *StoreUnavailable) Class() Class {
 	return ClassStorage
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *StoreUnavailable) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
 func (f *StoreUnavailable) Fields() []Field {
 	return []Field{
 		{"Path", f.Path},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -61,6 +66,314 @@ func (f *StoreUnavailable) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *StoreUnavailable) WithCause(cause error) *StoreUnavailable {
+	f.cause = cause
+	return f
+}
+
+// StoreFailed reports: a write or a sync of a database failed, which ends the server.
+//
+// Code store_failed, class Storage. Basis: CP-024.
+type StoreFailed struct {
+	Path   string
+	Advice string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *StoreFailed) Message() string {
+	return "the store at '" + f.Path + "' cannot be written"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StoreFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives store_failed.
+func (f *StoreFailed) Code() Code {
+	return CodeStoreFailed
+}
+
+// Class gives Storage.
+func (f *StoreFailed) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *StoreFailed) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice + "; nothing that was saved before is lost"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StoreFailed) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StoreFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StoreFailed) Is(target error) bool {
+	return target == CodeStoreFailed || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StoreFailed) WithCause(cause error) *StoreFailed {
+	f.cause = cause
+	return f
+}
+
+// StoreDamaged reports: files of a database are missing or do not hold what was written.
+//
+// Code store_damaged, class Storage.
+type StoreDamaged struct {
+	Subject string
+	Path    string
+	Advice  string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *StoreDamaged) Message() string {
+	return f.Subject + " at '" + f.Path + "' is damaged"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StoreDamaged) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives store_damaged.
+func (f *StoreDamaged) Code() Code {
+	return CodeStoreDamaged
+}
+
+// Class gives Storage.
+func (f *StoreDamaged) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *StoreDamaged) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StoreDamaged) Fields() []Field {
+	return []Field{
+		{"Subject", f.Subject},
+		{"Path", f.Path},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StoreDamaged) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StoreDamaged) Is(target error) bool {
+	return target == CodeStoreDamaged || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StoreDamaged) WithCause(cause error) *StoreDamaged {
+	f.cause = cause
+	return f
+}
+
+// JournalDamaged reports: a journal lacks writes that were synced; no crash explains that.
+//
+// Code journal_damaged, class Storage.
+type JournalDamaged struct {
+	Path   string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *JournalDamaged) Message() string {
+	return "the journal '" + f.Path + "' is damaged: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *JournalDamaged) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives journal_damaged.
+func (f *JournalDamaged) Code() Code {
+	return CodeJournalDamaged
+}
+
+// Class gives Storage.
+func (f *JournalDamaged) Class() Class {
+	return ClassStorage
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *JournalDamaged) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *JournalDamaged) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *JournalDamaged) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *JournalDamaged) Is(target error) bool {
+	return target == CodeJournalDamaged || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *JournalDamaged) WithCause(cause error) *JournalDamaged {
+	f.cause = cause
+	return f
+}
+
+// StoreUnfit reports: a directory of the running server has little room, or is missing, replaced
+// or read-only.
+//
+// Code store_unfit, class Storage.
+type StoreUnfit struct {
+	Path      string
+	Condition string
+	Advice    string
+	cause     error
+}
+
+// Message gives the text of the failure itself.
+func (f *StoreUnfit) Message() string {
+	return "the store takes no changes: '" + f.Path + "' " + f.Condition
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StoreUnfit) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives store_unfit.
+func (f *StoreUnfit) Code() Code {
+	return CodeStoreUnfit
+}
+
+// Class gives Storage.
+func (f *StoreUnfit) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *StoreUnfit) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StoreUnfit) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Condition", f.Condition},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StoreUnfit) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StoreUnfit) Is(target error) bool {
+	return target == CodeStoreUnfit || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StoreUnfit) WithCause(cause error) *StoreUnfit {
+	f.cause = cause
+	return f
+}
+
+// LogNotRebuilt reports: a new log can start only from the whole state of a cluster's only
+// member.
+//
+// Code log_not_rebuilt, class Storage.
+type LogNotRebuilt struct {
+	Reason string
+	Advice string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *LogNotRebuilt) Message() string {
+	return "the consensus log is not rebuilt: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *LogNotRebuilt) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives log_not_rebuilt.
+func (f *LogNotRebuilt) Code() Code {
+	return CodeLogNotRebuilt
+}
+
+// Class gives Storage.
+func (f *LogNotRebuilt) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *LogNotRebuilt) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *LogNotRebuilt) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *LogNotRebuilt) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *LogNotRebuilt) Is(target error) bool {
+	return target == CodeLogNotRebuilt || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *LogNotRebuilt) WithCause(cause error) *LogNotRebuilt {
 	f.cause = cause
 	return f
 }
@@ -233,7 +546,8 @@ func (f *StoreRead) WithCause(cause error) *StoreRead {
 	return f
 }
 
-// ForeignStore reports: stored data has another fingerprint; there is no conversion.
+// ForeignStore reports: stored data was written by a later release, or by a build that is no
+// release.
 //
 // Code foreign_store, class Storage.
 type ForeignStore struct {
@@ -263,9 +577,9 @@ func (f *ForeignStore) Class() Class {
 	return ClassStorage
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *ForeignStore) Hint() string {
-	return ""
+	return "use the release that wrote it, or a later one"
 }
 
 // Fields lists the non-sensitive subject fields.

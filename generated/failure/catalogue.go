@@ -238,6 +238,11 @@ const (
 
 	// Area storage.
 	CodeStoreUnavailable Code = "store_unavailable"
+	CodeStoreFailed      Code = "store_failed"
+	CodeStoreDamaged     Code = "store_damaged"
+	CodeJournalDamaged   Code = "journal_damaged"
+	CodeStoreUnfit       Code = "store_unfit"
+	CodeLogNotRebuilt    Code = "log_not_rebuilt"
 	CodeStoreLocked      Code = "store_locked"
 	CodeStoreWrite       Code = "store_write"
 	CodeStoreRead        Code = "store_read"
@@ -2365,10 +2370,65 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeStoreUnavailable,
+			Hint:    "{Advice}",
 			Message: "the store at '{Path}' cannot be opened",
 			Name:    "StoreUnavailable",
 			New: func() Failure {
 				return &StoreUnavailable{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassStorage,
+			Code:    CodeStoreFailed,
+			Hint:    "{Advice}; nothing that was saved before is lost",
+			Message: "the store at '{Path}' cannot be written",
+			Name:    "StoreFailed",
+			New: func() Failure {
+				return &StoreFailed{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassStorage,
+			Code:    CodeStoreDamaged,
+			Hint:    "{Advice}",
+			Message: "{Subject} at '{Path}' is damaged",
+			Name:    "StoreDamaged",
+			New: func() Failure {
+				return &StoreDamaged{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassStorage,
+			Code:    CodeJournalDamaged,
+			Message: "the journal '{Path}' is damaged: {Reason}",
+			Name:    "JournalDamaged",
+			New: func() Failure {
+				return &JournalDamaged{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassStorage,
+			Code:    CodeStoreUnfit,
+			Hint:    "{Advice}",
+			Message: "the store takes no changes: '{Path}' {Condition}",
+			Name:    "StoreUnfit",
+			New: func() Failure {
+				return &StoreUnfit{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassStorage,
+			Code:    CodeLogNotRebuilt,
+			Hint:    "{Advice}",
+			Message: "the consensus log is not rebuilt: {Reason}",
+			Name:    "LogNotRebuilt",
+			New: func() Failure {
+				return &LogNotRebuilt{}
 			},
 		},
 		{
@@ -2405,6 +2465,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeForeignStore,
+			Hint:    "use the release that wrote it, or a later one",
 			Message: "the store at '{Path}' was written by another shape ({Found}, not {Expected})",
 			Name:    "ForeignStore",
 			New: func() Failure {

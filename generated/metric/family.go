@@ -50,6 +50,9 @@ type Families struct {
 	RaftSnapshotsTotal prometheus.Counter
 	// StoreSyncSeconds: time of one synced write of the log.
 	StoreSyncSeconds prometheus.Observer
+	// StoreHealthy: 1 while the directories of the store are in place, are writable and have room; at
+	// 0 changes are refused.
+	StoreHealthy Watched
 	// StoreSizeBytes: bytes of all files below the store's directory.
 	StoreSizeBytes Watched
 	// MessagesTotal: records received or sent.
@@ -165,6 +168,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		RaftProposalSeconds:         r.histogram("nervix_raft_proposal_seconds", "Time from a proposal to its durable application or its refusal.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0}),
 		RaftSnapshotsTotal:          r.counter("nervix_raft_snapshots_total", "Log compactions to a snapshot."),
 		StoreSyncSeconds:            r.histogram("nervix_store_sync_seconds", "Time of one synced write of the log.", []float64{0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0}),
+		StoreHealthy:                Watched{r.watched("nervix_store_healthy", "1 while the directories of the store are in place, are writable and have room; at 0 changes are refused.")},
 		StoreSizeBytes:              Watched{r.watched("nervix_store_size_bytes", "Bytes of all files below the store's directory.")},
 		MessagesTotal:               NodeCounter{r.counters("nervix_messages_total", "Records received or sent.", "domain", "target_kind", "target", "physical_node_id", "direction", "relay", "peer_kind", "peer")},
 		BatchesTotal:                NodeCounter{r.counters("nervix_batches_total", "Batches received or sent.", "domain", "target_kind", "target", "physical_node_id", "direction", "relay", "peer_kind", "peer")},

@@ -41,9 +41,9 @@ type Server struct {
 	// environment NERVIX_SUPERUSER_NAME, default admin, not empty.
 	SuperuserName string
 	// SuperuserPassword: password of the superuser; only its hash is kept. Prefer the file, flags are
-	// visible in process lists. Empty lets the superuser in without a password, which is accepted on
-	// a loopback listener only. Flag --superuser-password, environment NERVIX_SUPERUSER_PASSWORD,
-	// empty by default.
+	// visible in process lists. Empty keeps the stored password. A superuser that never had one gets
+	// in without, which is accepted on a loopback listener only. Flag --superuser-password,
+	// environment NERVIX_SUPERUSER_PASSWORD, empty by default.
 	SuperuserPassword string
 	// SuperuserPasswordFile: file whose first line is the password of the superuser. Flag
 	// --superuser-password-file, environment NERVIX_SUPERUSER_PASSWORD_FILE, empty by default.
@@ -103,6 +103,14 @@ type Server struct {
 	// stays for members that lag. Flag --snapshot-log-entries, environment
 	// NERVIX_SNAPSHOT_LOG_ENTRIES, default 10000, at least 100.
 	SnapshotLogEntries int
+	// RebuildConsensusLog: sets a damaged consensus log aside and starts a new one from the stored
+	// state. A sound log stays. Refused for a cluster of several nodes. Flag --rebuild-consensus-log,
+	// environment NERVIX_REBUILD_CONSENSUS_LOG, default false.
+	RebuildConsensusLog bool
+	// StoreMinFree: free room on the disk of the store below which changes are refused and /readyz
+	// answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Flag --store-min-free,
+	// environment NERVIX_STORE_MIN_FREE, default 0B.
+	StoreMinFree Bytes
 	// StoreCacheSize: block cache that the state, the log and the node state share. Flag
 	// --store-cache-size, environment NERVIX_STORE_CACHE_SIZE, default 64MiB, at least 1MiB.
 	StoreCacheSize Bytes
@@ -232,6 +240,7 @@ func NewServer() *Server {
 		ProposalQueue:                 256,
 		ProposalSizeLimit:             4 * MiB,
 		RaftTick:                      100 * time.Millisecond,
+		RebuildConsensusLog:           false,
 		ResourceMaxFiles:              10000,
 		ResourceMaxSize:               1 * GiB,
 		ResourceMaxUploads:            4,
@@ -245,6 +254,7 @@ func NewServer() *Server {
 		SnapshotLogEntries:            10000,
 		StateSnapshotInterval:         1 * time.Second,
 		StoreCacheSize:                64 * MiB,
+		StoreMinFree:                  0,
 		SuperuserName:                 "admin",
 		TransactionIdleTimeout:        30 * time.Minute,
 		TransactionMaxOpen:            128,
@@ -266,7 +276,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.HTTPSListen, "https-listen", "", s.HTTPSListen, "Address of the endpoint listener for virtual hosts with TLS; empty turns it off. Environment: NERVIX_HTTPS_LISTEN")
 	flags.StringVarP(&s.ObservabilityListen, "observability-listen", "", s.ObservabilityListen, "Address of /livez, /readyz and /metrics; empty turns it off. Environment: NERVIX_OBSERVABILITY_LISTEN")
 	flags.StringVarP(&s.SuperuserName, "superuser-name", "", s.SuperuserName, "Name of the user that exists from the first start. Environment: NERVIX_SUPERUSER_NAME")
-	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty lets the superuser in without a password, which is accepted on a loopback listener only. Environment: NERVIX_SUPERUSER_PASSWORD")
+	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only. Environment: NERVIX_SUPERUSER_PASSWORD")
 	flags.StringVarP(&s.SuperuserPasswordFile, "superuser-password-file", "", s.SuperuserPasswordFile, "File whose first line is the password of the superuser. Environment: NERVIX_SUPERUSER_PASSWORD_FILE")
 	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Sessions one node holds at a time. Environment: NERVIX_SESSION_LIMIT")
 	flags.IntVarP(&s.SessionRequestQueue, "session-request-queue", "", s.SessionRequestQueue, "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol. Environment: NERVIX_SESSION_REQUEST_QUEUE")
@@ -283,6 +293,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.VarP(&s.ProposalSizeLimit, "proposal-size-limit", "", "Size of one change in the log. Environment: NERVIX_PROPOSAL_SIZE_LIMIT")
 	flags.DurationVarP(&s.RaftTick, "raft-tick", "", s.RaftTick, "Heartbeat interval; an election starts after ten silent ticks. Environment: NERVIX_RAFT_TICK")
 	flags.IntVarP(&s.SnapshotLogEntries, "snapshot-log-entries", "", s.SnapshotLogEntries, "Applied log entries after which the log is compacted; a quarter of them stays for members that lag. Environment: NERVIX_SNAPSHOT_LOG_ENTRIES")
+	flags.BoolVarP(&s.RebuildConsensusLog, "rebuild-consensus-log", "", s.RebuildConsensusLog, "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes. Environment: NERVIX_REBUILD_CONSENSUS_LOG")
+	flags.VarP(&s.StoreMinFree, "store-min-free", "", "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Environment: NERVIX_STORE_MIN_FREE")
 	flags.VarP(&s.StoreCacheSize, "store-cache-size", "", "Block cache that the state, the log and the node state share. Environment: NERVIX_STORE_CACHE_SIZE")
 	flags.DurationVarP(&s.StateSnapshotInterval, "state-snapshot-interval", "", s.StateSnapshotInterval, "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once. Environment: NERVIX_STATE_SNAPSHOT_INTERVAL")
 	flags.IntVarP(&s.ResourceMaxFiles, "resource-max-files", "", s.ResourceMaxFiles, "Files of one uploaded version. Environment: NERVIX_RESOURCE_MAX_FILES")
@@ -464,14 +476,21 @@ func (s *Server) Validate() error {
 	if givenTexts(s.SuperuserPassword, s.SuperuserPasswordFile) > 1 {
 		found.add("superuser-password", "NERVIX_SUPERUSER_PASSWORD", "must not be given together with --superuser-password-file")
 	}
-	if s.SuperuserPasswordFile == "" && s.SuperuserPassword == "" && !isLoopback(s.GRPCListen) {
-		found.add("grpc-listen", "NERVIX_GRPC_LISTEN", "must be a loopback address while the superuser has no password")
-	}
 	if s.MemoryHighWatermark != 0 && s.MemoryLowWatermark != 0 && s.MemoryLowWatermark >= s.MemoryHighWatermark {
 		found.add("memory-low-watermark", "NERVIX_MEMORY_LOW_WATERMARK", "must be below --memory-high-watermark")
 	}
 	if s.MemoryLimit != 0 && s.MemoryHighWatermark > s.MemoryLimit {
 		found.add("memory-high-watermark", "NERVIX_MEMORY_HIGH_WATERMARK", "must not be above --memory-limit")
+	}
+	return found.join()
+}
+
+// ValidateWithoutStoredPassword checks a rule that Validate leaves out: its setting must be a
+// loopback address while the superuser has no password.
+func (s *Server) ValidateWithoutStoredPassword() error {
+	var found faults
+	if s.SuperuserPasswordFile == "" && s.SuperuserPassword == "" && !isLoopback(s.GRPCListen) {
+		found.add("grpc-listen", "NERVIX_GRPC_LISTEN", "must be a loopback address while the superuser has no password")
 	}
 	return found.join()
 }
@@ -653,6 +672,20 @@ func ServerSettings() []Description {
 			Flag:        "snapshot-log-entries",
 			Group:       "Consensus and storage",
 			Type:        "int",
+		},
+		{
+			Default:     "false",
+			Environment: "NERVIX_REBUILD_CONSENSUS_LOG",
+			Flag:        "rebuild-consensus-log",
+			Group:       "Consensus and storage",
+			Type:        "bool",
+		},
+		{
+			Default:     "0B",
+			Environment: "NERVIX_STORE_MIN_FREE",
+			Flag:        "store-min-free",
+			Group:       "Consensus and storage",
+			Type:        "bytes",
 		},
 		{
 			Default:     "64MiB",

@@ -1,15 +1,11 @@
 package state
 
-import (
-	"github.com/cockroachdb/pebble/v2"
-
-	"nervix/generated/checkpoint"
-)
+import "nervix/generated/checkpoint"
 
 // LoadOffsets gives the positions of a source that were saved last; nil when none were. It fails with
 // failure.CorruptRecord or failure.StoreRead.
 func (s *Store) LoadOffsets(place Place) (*checkpoint.Offsets, error) {
-	data, err := get(s.db, place.key(spaceOffsets))
+	data, err := s.db.Get(place.key(spaceOffsets))
 	if data == nil || err != nil {
 		return nil, err
 	}
@@ -25,7 +21,9 @@ func (s *Store) LoadOffsets(place Place) (*checkpoint.Offsets, error) {
 func (s *Store) SaveOffsets(place Place, offsets *checkpoint.Offsets) error {
 	data, err := offsets.Encode()
 	if err == nil {
-		err = s.db.Set(place.key(spaceOffsets), data, pebble.Sync)
+		batch := s.db.NewBatch()
+		batch.Set(place.key(spaceOffsets), data)
+		err = s.save(batch)
 	}
 	return written("the offsets of "+place.Kind+" '"+place.Name+"'", err)
 }

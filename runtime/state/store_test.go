@@ -10,7 +10,6 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
-	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
@@ -288,7 +287,7 @@ func TestDamageIsNoticed(t *testing.T) {
 	part := newTexts()
 	part.set(7, "secret")
 	require.NoError(t, store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
-	good, err := get(store.db, place.section(0))
+	good, err := store.db.Get(place.section(0))
 	require.NoError(t, err)
 	load := func() error {
 		_, err := store.Load(place, meaning, numbers, func(Section) error { return nil })
@@ -297,17 +296,17 @@ func TestDamageIsNoticed(t *testing.T) {
 	for at := range good {
 		bad := append([]byte{}, good...)
 		bad[at] ^= 0x20
-		require.NoError(t, store.db.Set(place.section(0), bad, pebble.NoSync))
+		require.NoError(t, store.db.Set(place.section(0), bad))
 		var damaged *failure.CorruptRecord
 		require.ErrorAs(t, load(), &damaged)
 		require.NotContains(t, damaged.Error(), "secret")
 		require.Contains(t, damaged.Error(), "relay 'rates' in domain 'shop'")
 	}
-	require.NoError(t, store.db.Delete(place.section(0), pebble.NoSync))
+	require.NoError(t, store.db.Delete(place.section(0)))
 	require.Error(t, load())
-	require.NoError(t, store.db.Set(place.section(0), good, pebble.NoSync))
+	require.NoError(t, store.db.Set(place.section(0), good))
 	require.NoError(t, load())
-	require.NoError(t, store.db.Set(place.key(spaceHeaders), []byte{1}, pebble.NoSync))
+	require.NoError(t, store.db.Set(place.key(spaceHeaders), []byte{1}))
 	require.Error(t, load())
 }
 
@@ -315,7 +314,7 @@ func TestDamageIsNoticed(t *testing.T) {
 func TestForeignStore(t *testing.T) {
 	fs := vfs.NewMem()
 	store := open(t, fs)
-	require.NoError(t, store.db.Set([]byte{spaceFormat}, []byte("other"), pebble.Sync))
+	require.NoError(t, store.db.Set([]byte{spaceFormat}, []byte("other")))
 	require.NoError(t, store.Close())
 	var foreign *failure.ForeignStore
 	_, err := Open(fs, "nodes", nil)
@@ -370,7 +369,7 @@ func TestOffsetsAreDurable(t *testing.T) {
 	found, err = crashed.LoadOffsets(place)
 	require.NoError(t, err)
 	require.Nil(t, found)
-	require.NoError(t, crashed.db.Set(other.key(spaceOffsets), []byte("damaged"), nil))
+	require.NoError(t, crashed.db.Set(other.key(spaceOffsets), []byte("damaged")))
 	_, err = crashed.LoadOffsets(other)
 	require.ErrorIs(t, err, failure.CodeCorruptRecord)
 	require.NoError(t, crashed.PurgeDomain(place.Domain))

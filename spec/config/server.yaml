@@ -25,7 +25,7 @@ settings:
   - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off.", basis: ["runtime-semantics §13"]}
   - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off.", basis: ["runtime-semantics §13.2"]}
   - {flag: superuser-name, type: string, group: Access, default: admin, required: true, doc: "Name of the user that exists from the first start."}
-  - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty lets the superuser in without a password, which is accepted on a loopback listener only."}
+  - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only."}
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
   - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Sessions one node holds at a time."}
   - {flag: session-request-queue, type: int, group: Sessions, default: "64", minimum: "1", maximum: "4096", doc: "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol."}
@@ -42,6 +42,8 @@ settings:
   - {flag: proposal-size-limit, type: bytes, group: Consensus and storage, default: 4MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one change in the log."}
   - {flag: raft-tick, type: duration, group: Consensus and storage, default: 100ms, minimum: 10ms, maximum: 1s, doc: "Heartbeat interval; an election starts after ten silent ticks."}
   - {flag: snapshot-log-entries, type: int, group: Consensus and storage, default: "10000", minimum: "100", doc: "Applied log entries after which the log is compacted; a quarter of them stays for members that lag."}
+  - {flag: rebuild-consensus-log, type: bool, group: Consensus and storage, default: "false", doc: "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes."}
+  - {flag: store-min-free, type: bytes, group: Consensus and storage, default: 0B, doc: "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less."}
   - {flag: store-cache-size, type: bytes, group: Consensus and storage, default: 64MiB, minimum: 1MiB, doc: "Block cache that the state, the log and the node state share."}
   - {flag: state-snapshot-interval, type: duration, group: Consensus and storage, default: 1s, minimum: 10ms, maximum: 10m, doc: "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once.", basis: ["runtime-semantics §1"]}
   - {flag: resource-max-files, type: int, group: Resources, default: "10000", minimum: "1", maximum: "65536", doc: "Files of one uploaded version."}
@@ -71,6 +73,6 @@ rules:
   - {less: command-retry-validity, than: transaction-tombstone-retention, or_equal: true, doc: "must not be longer than --transaction-tombstone-retention", basis: [CP-187]}
   - {less: transaction-max-open-per-owner, than: transaction-max-open, or_equal: true, doc: "must not be above --transaction-max-open", basis: [CP-186]}
   - {exclusive: [superuser-password, superuser-password-file], doc: "must not be given together with --superuser-password-file"}
-  - {loopback: grpc-listen, unless: [superuser-password, superuser-password-file], doc: "must be a loopback address while the superuser has no password"}
+  - {loopback: grpc-listen, unless: [superuser-password, superuser-password-file], method: ValidateWithoutStoredPassword, doc: "must be a loopback address while the superuser has no password"}
   - {less: memory-low-watermark, than: memory-high-watermark, unless_zero: [memory-low-watermark, memory-high-watermark], doc: "must be below --memory-high-watermark", basis: ["runtime-semantics §7.5"]}
   - {less: memory-high-watermark, than: memory-limit, or_equal: true, unless_zero: [memory-limit], doc: "must not be above --memory-limit"}

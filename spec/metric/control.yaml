@@ -22,4 +22,5 @@ families:
   - {name: raft_proposal_seconds, type: histogram, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5], doc: "Time from a proposal to its durable application or its refusal"}
   - {name: raft_snapshots_total, type: counter, doc: "Log compactions to a snapshot"}
   - {name: store_sync_seconds, type: histogram, buckets: [0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1], doc: "Time of one synced write of the log"}
+  - {name: store_healthy, type: watched, doc: "1 while the directories of the store are in place, are writable and have room; at 0 changes are refused"}
   - {name: store_size_bytes, type: watched, doc: "Bytes of all files below the store's directory"}

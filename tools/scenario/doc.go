@@ -1,6 +1,7 @@
 // Package scenario holds the acceptance tests: scripts that start real server processes, talk to
 // them through the real terminal client and over HTTP, and assert what a user sees. They read like
-// documentation. testdata/control shows the control plane, testdata/flow the flow of data.
+// documentation. testdata/control shows the control plane, testdata/flow the flow of data,
+// testdata/disk what happens when the store is in trouble.
 //
 // A scenario is a testscript file (*.txtar) with these commands beside the built-in ones. All
 // waits are bounded and end with their condition; nothing sleeps. -v shows every step, and a

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/runtime/database"
+)
+
+const diskCheckInterval = time.Second
+
+// makePrivate closes the directories that exist already to other users. A directory that this user
+// does not own, such as the root of a volume, must not keep the server from starting.
+func (n *node) makePrivate() {
+	for _, dir := range n.config.store.directories() {
+		info, err := os.Stat(dir)
+		if err != nil || !info.IsDir() || info.Mode().Perm() == database.Private {
+			continue
+		}
+		if info.Mode()&fs.ModeSticky != 0 {
+			// Closing a directory like /tmp would break the machine.
+			n.log.Warn("the store is in a directory that users share; only the directories below it are private", "path", dir)
+		} else if err := os.Chmod(dir, database.Private); err != nil {
+			n.log.Warn("a directory of the store stays open to other users", "error", err)
+		}
+	}
+}
+
+// watchDisk checks the directories of the store until the context ends.
+func (n *node) watchDisk(ctx context.Context) {
+	ticker := time.NewTicker(diskCheckInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+			n.checkDisk()
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// checkDisk publishes the condition of the store, and logs it when it has changed.
+func (n *node) checkDisk() {
+	now, _ := errors.AsType[*failure.StoreUnfit](n.directories.Check())
+	switch before := n.health.unfit.Swap(now); {
+	case now != nil && (before == nil || before.Condition != now.Condition):
+		n.log.Warn(now.Error(), "code", now.Code(), "advice", now.Hint())
+	case now == nil && before != nil:
+		n.log.Info("the store takes changes again")
+	}
+}

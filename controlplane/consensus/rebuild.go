@@ -1,0 +1,63 @@
+package consensus
+
+import (
+	"errors"
+	"fmt"
+
+	"nervix/generated/failure"
+	"nervix/runtime/database"
+)
+
+const (
+	logSubject = "the consensus log"
+	logRemedy  = "a single node goes on from its state when it is started with --rebuild-consensus-log"
+)
+
+func damagedLog(dir string, cause error) error {
+	return new(failure.StoreDamaged{Subject: logSubject, Path: dir, Advice: logRemedy}).WithCause(cause)
+}
+
+// RebuildLog moves the log's directory aside and starts a new log behind the state machine's position.
+// It returns where the old one is. It is for a log that Open refused with StoreDamaged.
+//
+// No answered proposal is lost, because a proposal is answered only after the state machine holds it.
+// That is true of a sole member alone: one of several would forget its vote, and entries that a quorum
+// counted on. Those get LogNotRebuilt. After a crash in here Open refuses the log again.
+func RebuildLog(cfg Config) (aside string, err error) {
+	if err := cfg.prepare(); err != nil {
+		return "", err
+	}
+	applied, membership := cfg.StateMachine.Applied()
+	if err := rebuildable(cfg.Self, membership); err != nil {
+		return "", err
+	}
+	for number := 1; err == nil; number++ {
+		aside = fmt.Sprintf("%s.damaged-%d", cfg.Dir, number)
+		_, err = cfg.FS.Stat(aside)
+	}
+	if err := cfg.FS.Rename(cfg.Dir, aside); err != nil {
+		return "", database.Unavailable(cfg.Dir, err)
+	}
+	log, err := openLogStore(cfg.FS, cfg.Environment, cfg.Dir, cfg.Self.ID, cfg.Limits.ReadBytes)
+	if err != nil {
+		return "", err
+	}
+	return aside, errors.Join(log.finishInstall(applied, hardState{term: applied.Term, commit: applied.Index}), log.close())
+}
+
+func rebuildable(self Member, membership Membership) error {
+	switch members := membership.Members; {
+	case len(members) == 0:
+		return &failure.LogNotRebuilt{Reason: "the state is empty", Advice: "restore the store from a copy"}
+	case len(members) > 1:
+		return &failure.LogNotRebuilt{
+			Reason: fmt.Sprintf("the cluster has %d members", len(members)),
+			Advice: "remove this node from the cluster and add it again with an empty store",
+		}
+	case !membership.soleVoter(self.ID):
+		return &failure.LogNotRebuilt{
+			Reason: fmt.Sprintf("the state belongs to node '%s'", members[0].Node), Advice: "start the node under that name",
+		}
+	}
+	return nil
+}

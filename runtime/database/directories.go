@@ -1,0 +1,103 @@
+package database
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+
+	"nervix/generated/failure"
+)
+
+// LockName is the file that a process holds locked in a store and in each of its databases.
+const LockName = "LOCK"
+
+// The default reserve is enough to flush every database once. A small disk keeps a share instead.
+const (
+	defaultReserve = 64 << 20
+	reserveShare   = 10
+)
+
+// Directories checks the directories of an open store. The checks are a few system calls and write
+// nothing. They may run concurrently once the calls of Add have ended.
+type Directories struct {
+	// Reserve is the room in bytes below which a disk counts as full; 0 chooses it by the disk.
+	Reserve uint64
+	known   []knownFile
+}
+
+type knownFile struct {
+	path string
+	info fs.FileInfo
+}
+
+// Add remembers which directory is at a path, and its lock file if it has one. The lock file shows a
+// directory that was emptied. It is held open, so no later file can have its identity.
+func (d *Directories) Add(dir string) error {
+	info, err := os.Stat(dir)
+	if err != nil {
+		return Unavailable(dir, err)
+	}
+	d.known = append(d.known, knownFile{dir, info})
+	lock := filepath.Join(dir, LockName)
+	if info, err := os.Stat(lock); err == nil {
+		d.known = append(d.known, knownFile{lock, info})
+	}
+	return nil
+}
+
+// InPlace fails with failure.StoreUnfit when a directory is missing or replaced.
+func (d *Directories) InPlace() error {
+	if d == nil {
+		return nil
+	}
+	const advice = "put the directory back; a restart finds only what is at this path"
+	for _, known := range d.known {
+		switch info, err := os.Stat(known.path); {
+		case errors.Is(err, fs.ErrNotExist):
+			return &failure.StoreUnfit{Path: known.path, Condition: "is missing", Advice: advice}
+		case err != nil:
+			return new(failure.StoreUnfit{Path: known.path, Condition: "cannot be reached", Advice: "check the disk and the permissions"}).WithCause(err)
+		case !os.SameFile(info, known.info):
+			return &failure.StoreUnfit{Path: known.path, Condition: "was replaced", Advice: advice}
+		}
+	}
+	return nil
+}
+
+// Check fails with failure.StoreUnfit unless every directory is in place, is writable and has room.
+func (d *Directories) Check() error {
+	if err := d.InPlace(); err != nil {
+		return err
+	}
+	for _, known := range d.known {
+		if !known.info.IsDir() {
+			continue
+		}
+		// The mode counts for a privileged user too: whoever set it wanted no writes.
+		if info, err := os.Stat(known.path); err == nil && (info.Mode()&0o200 == 0 || !writable(known.path)) {
+			return &failure.StoreUnfit{Path: known.path, Condition: "is read-only", Advice: "make the directory writable"}
+		}
+		if err := d.room(known.path); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// room passes a file system that does not tell its size.
+func (d *Directories) room(dir string) error {
+	usage, err := vfs.Default.GetDiskUsage(dir)
+	reserve := d.Reserve
+	if reserve == 0 {
+		reserve = min(defaultReserve, usage.TotalBytes/reserveShare)
+	}
+	if err != nil || usage.TotalBytes == 0 || usage.AvailBytes >= reserve {
+		return nil
+	}
+	condition := fmt.Sprintf("has little room: less than %.1f MiB are free on its disk", float64(reserve)/(1<<20))
+	return &failure.StoreUnfit{Path: dir, Condition: condition, Advice: "make room on the disk"}
+}

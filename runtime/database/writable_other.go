@@ -1,0 +1,6 @@
+//go:build !unix
+
+package database
+
+// writable has nothing to add to the mode of a directory on this system.
+func writable(string) bool { return true }
