@@ -65,7 +65,7 @@ func (d *Domain) adoptNode(ctx context.Context, env *node.Environment, planned *
 		if err != nil {
 			return false, err
 		}
-		return running.task.Adopt(ctx, next)
+		return running.task.Adopt(next), nil
 	case *revision.Emitter:
 		return d.emitters[planned.Identity].AdoptFlush(ctx, plan), nil
 	}

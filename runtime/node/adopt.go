@@ -14,11 +14,14 @@ import (
 // construction, flush and error policies, MAX TIME. Buffers and branch state stay. The new task
 // was prepared from the new plan and never ran. It is false when the plans differ in structure,
 // and then nothing was changed.
-func (t *Task) Adopt(ctx context.Context, next *Task) (bool, error) {
+//
+// Adopt does not wait, because the task may stand at a closed gate or behind a broken sink. The batch
+// in process ends by the old values; every batch that the task takes later meets the new ones.
+func (t *Task) Adopt(next *Task) bool {
 	if !t.sameStructure(next) {
-		return false, nil
+		return false
 	}
-	err := t.Call(ctx, func(ctx context.Context) {
+	t.offer(func(ctx context.Context) {
 		for i := range t.inputs {
 			t.adoptCollect(ctx, i, next.inputs[i].collect)
 		}
@@ -33,7 +36,20 @@ func (t *Task) Adopt(ctx context.Context, next *Task) (bool, error) {
 			work.adopt(next.work.(*processor))
 		}
 	})
-	return err == nil, err
+	return true
+}
+
+// offer leaves a hot change for the goroutine of the task. It replaces one that still waits: each sets all values.
+func (t *Task) offer(change func(context.Context)) {
+	t.offered.Store(&change)
+	t.wakeUp()
+}
+
+// adoptOffered applies the hot change that waits, if there is one.
+func (t *Task) adoptOffered(ctx context.Context) {
+	if t.offered.Load() != nil {
+		(*t.offered.Swap(nil))(ctx)
+	}
 }
 
 // Inherit takes over the rows that wait for state at a predecessor that was halted; they are the first ones
@@ -72,6 +88,7 @@ func (t *Task) processInherited(ctx context.Context) {
 	t.measure()
 }
 
+// sameStructure runs beside the task, and reads only what no hot change writes.
 func (t *Task) sameStructure(next *Task) bool {
 	if t.identity != next.identity || len(t.inputs) != len(next.inputs) || len(t.outputs) != len(next.outputs) {
 		return false
@@ -138,7 +155,7 @@ func (o *output) setPolicy(next *flush.Buffer) {
 }
 
 func (p *processor) adopt(next *processor) {
-	p.plan, p.filter, p.keySchema = next.plan, next.filter, next.keySchema
+	p.filter, p.keySchema = next.filter, next.keySchema
 	if d, isDeduplicator := p.operation.(*deduplicator); isDeduplicator {
 		d.maxTime = next.operation.(*deduplicator).maxTime
 	}

@@ -15,7 +15,7 @@ import (
 // node operation and the routes.
 type processor struct {
 	task   *Task
-	plan   *revision.Processor
+	plan   *revision.Processor // as it was built, without hot changes
 	filter *program.Filter
 	// keySchema is the branch schema when some program reads the key; nil otherwise.
 	keySchema *revision.Schema

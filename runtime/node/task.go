@@ -43,6 +43,7 @@ type Task struct {
 
 	notify   chan struct{}
 	requests chan request
+	offered  atomic.Pointer[func(context.Context)] // a hot change that is not applied yet
 	// dropped are evicted branches whose state is still here.
 	dropLock sync.Mutex
 	dropped  []*branch.Key
@@ -297,6 +298,7 @@ func (t *Task) serve(ctx context.Context) {
 }
 
 func (t *Task) answer(ctx context.Context, req request) {
+	t.adoptOffered(ctx)
 	req.run(ctx)
 	close(req.done)
 }
@@ -313,6 +315,7 @@ func (t *Task) step(ctx context.Context) bool {
 		worked = true
 		t.moves.Add(1)
 		in.received.count(b)
+		t.adoptOffered(ctx) // after Take: the batch may be younger than the change
 		t.take(ctx, i, b)
 	}
 	if !worked && t.poll(ctx) {
@@ -347,6 +350,7 @@ func (t *Task) forgetEvicted(b *batch.Batch) {
 
 // wake does what is due: collected input, ticks of the operation and flushes of the routes.
 func (t *Task) wake(ctx context.Context) {
+	t.adoptOffered(ctx)
 	t.states.retry(ctx)
 	t.processDue(ctx)
 	now := t.clock.Now()
