@@ -2,13 +2,16 @@ package execution
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 )
 
 // rest lets the rows of a bubble go as far as they can.
@@ -73,5 +76,48 @@ func TestHotChangeInFrontOfAClosedGate(t *testing.T) {
 		rest()
 		require.Len(t, b.await("the row at the gate", count(1)), 1, "the other one waits for the new flush")
 		b.await("the new flush", count(2))
+	})
+}
+
+// jam breaks the sink and feeds rows until every node waits for the one behind it.
+func (b *bench) jam() (attempts []connector.Attempt) {
+	b.sink.fail(errBroken)
+	for i := range 6 {
+		attempts = append(attempts, b.feed(fmt.Sprintf(`{"tenant":"a","amount":%d}`, i)))
+		rest()
+	}
+	return attempts
+}
+
+// Hot changes of nodes that a sink holds up return at once and cost no row.
+func TestHotChangeBehindABrokenSink(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		b.run(b.passing("pass"))
+		attempts := b.jam()
+		next := b.passing("pass")
+		next.Nodes[1].Plan.(*revision.Emitter).Flush = revision.Flush{Interval: int64(time.Second), MaxBytes: 1 << 30}
+		b.inPlace(next, &revision.Dynamic{Nodes: []revision.DynamicNode{{Node: next.Nodes[1].Identity}, {Node: next.Nodes[2].Identity}}})
+		b.sink.fail(nil)
+		rest()
+		require.Len(t, b.await("the row in delivery", count(1)), 1, "the others wait for the new flush")
+		require.Len(t, b.await("the new flush", count(len(attempts))), len(attempts))
+	})
+}
+
+// A pause behind a broken sink is refused in time. The domain still stops, and starts with another sink.
+func TestBrokenSinkIsReplacedAcrossAStop(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		r := b.passing("pass")
+		b.run(r)
+		attempts := b.jam()
+		began := time.Now()
+		_, err := b.host.Pause(t.Context(), "shop", []string{"out"}, false)
+		require.ErrorIs(t, err, failure.CodeEntityDrainTimeout)
+		require.Equal(t, len(attempts), b.move(1, passive(r), &revision.Lifecycle{Mode: revision.BuildModePassive}).Abandoned)
+		require.Equal(t, b.host.config.GateTimeout+b.host.config.DrainTimeout, time.Since(began))
+		b.sink = &store{changed: make(chan struct{})}
+		b.move(2, b.passing("pass"), &revision.Lifecycle{})
+		b.feed(`{"tenant":"a","amount":1}`)
+		b.await("delivery", count(1))
 	})
 }

@@ -184,7 +184,7 @@ func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRe
 			for i := range change.Nodes {
 				nodes[i] = change.Nodes[i].Node
 			}
-			return current.dynamic(ctx, desired, nodes)
+			return current.dynamic(desired, nodes)
 		})
 	case *revision.EntitySwap:
 		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change) })

@@ -11,12 +11,12 @@ import (
 )
 
 // dynamic applies a revision that changes nothing but hot-applicable values.
-func (d *Domain) dynamic(ctx context.Context, desired *revision.ExecutionRevision, nodes []revision.Identity) error {
+func (d *Domain) dynamic(desired *revision.ExecutionRevision, nodes []revision.Identity) error {
 	env, err := d.environment(desired, d.snapshot.Load())
 	if err != nil {
 		return err
 	}
-	if err := d.adoptNodes(ctx, env, nodes); err != nil {
+	if err := d.adoptNodes(env, nodes); err != nil {
 		return err
 	}
 	d.complete(env)
@@ -24,13 +24,13 @@ func (d *Domain) dynamic(ctx context.Context, desired *revision.ExecutionRevisio
 }
 
 // adoptNodes applies hot changes in place; some may be applied when it fails.
-func (d *Domain) adoptNodes(ctx context.Context, env *node.Environment, nodes []revision.Identity) error {
+func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) error {
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
 		if planned.Identity.Kind == revision.NodeKindRelay || !slices.Contains(nodes, planned.Identity) {
 			continue
 		}
-		applied, err := d.adoptNode(ctx, env, planned)
+		applied, err := d.adoptNode(env, planned)
 		if !applied || err != nil {
 			return errors.Join(errNotDynamic, err)
 		}
@@ -54,7 +54,7 @@ func (d *Domain) complete(env *node.Environment) {
 }
 
 // adoptNode prepares a node from its new plan and gives the running one what is hot-applicable.
-func (d *Domain) adoptNode(ctx context.Context, env *node.Environment, planned *revision.Node) (bool, error) {
+func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool, error) {
 	running, exists := d.status(planned.Identity)
 	if !exists {
 		return false, nil
@@ -67,7 +67,8 @@ func (d *Domain) adoptNode(ctx context.Context, env *node.Environment, planned *
 		}
 		return running.task.Adopt(next), nil
 	case *revision.Emitter:
-		return d.emitters[planned.Identity].AdoptFlush(ctx, plan), nil
+		d.emitters[planned.Identity].AdoptFlush(plan)
+		return true, nil
 	}
 	return false, nil
 }
@@ -99,7 +100,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 		return err
 	}
 	if len(change.Dynamic) > 0 {
-		err = d.adoptNodes(ctx, env, change.Dynamic)
+		err = d.adoptNodes(env, change.Dynamic)
 	}
 	if err == nil {
 		err = d.retire(drain, leaving, made)

@@ -65,15 +65,15 @@ type Emitter struct {
 // Readiness gives the state of the connection; nil before the first publication.
 func (e *Emitter) Readiness() *Readiness { return e.work.status.Load() }
 
-// AdoptFlush applies a new flush policy; pending rows stay. It is false when the node is ending.
-func (e *Emitter) AdoptFlush(ctx context.Context, plan *revision.Emitter) bool {
-	return e.Call(ctx, func(context.Context) {
+// AdoptFlush applies a new flush policy; pending rows stay. Like Adopt it does not wait.
+func (e *Emitter) AdoptFlush(plan *revision.Emitter) {
+	e.offer(func(context.Context) {
 		e.work.plan = plan
 		e.work.buffer.SetPolicy(plan.Flush)
 		if send := e.work.failed.send; send != nil {
 			send.buffer.SetPolicy(plan.Flush) // error records follow the flush of their route
 		}
-	}) == nil
+	})
 }
 
 // CloseSink releases the connection after the task has stopped.
