@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
+	"nervix/runtime/connector"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 )
@@ -300,6 +301,8 @@ func (d *Domain) adopt(desired *revision.ExecutionRevision) {
 const (
 	// aliveCadence is how often pending work reports progress to its sources.
 	aliveCadence = 100 * time.Millisecond
+	// drainPoll is how often a drain looks at work that no flush hurries, such as a group in decoding.
+	drainPoll = 100 * time.Microsecond
 	// branchScan is the default of Config.BranchScan.
 	branchScan = 30 * time.Second
 )
@@ -443,7 +446,11 @@ func (d *Domain) empty(ctx context.Context, tasks []*node.Task) {
 			return
 		}
 		busy := slices.ContainsFunc(tasks, func(task *node.Task) bool { return !task.Idle() })
-		if !busy && moves(tasks) == before {
+		switch {
+		case moves(tasks) != before:
+		case busy:
+			connector.Pause(ctx, drainPoll)
+		default:
 			return
 		}
 	}

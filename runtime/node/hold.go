@@ -70,3 +70,17 @@ func (n *Ingestor) Pressed() bool {
 	defer h.lock.Unlock()
 	return h.causes[metric.HoldMemoryPressure] != nil
 }
+
+// enter counts a group as entering, or gives the hold that keeps it out. Either the group sees a new hold, or
+// the drain that follows the hold sees the group. The first look keeps refused groups out of the count.
+func (n *ingestor) enter() *connector.Held {
+	if held := n.holds.current.Load(); held != nil {
+		return held
+	}
+	n.entering.Add(1)
+	held := n.holds.current.Load()
+	if held != nil {
+		n.entering.Add(-1)
+	}
+	return held
+}

@@ -62,6 +62,7 @@ type ingestor struct {
 	first codec.Decoder
 
 	holds    holds
+	entering atomic.Int64 // groups that have passed the holds and are not queued yet
 	status   atomic.Pointer[Readiness]
 	received *edge
 	failures ingestFailures
@@ -87,9 +88,10 @@ func (n *ingestor) acknowledges() bool { return n.plan.Delivery.Mode != revision
 
 // Admit implements connector.Admission.
 func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
-	if held := n.holds.current.Load(); held != nil {
+	if held := n.enter(); held != nil {
 		return nil, held
 	}
+	defer n.entering.Add(-1)
 	if size(payloads) <= sharedBytes {
 		return n.admitShared(ctx, payloads)
 	}

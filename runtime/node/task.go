@@ -224,8 +224,11 @@ func (t *Task) drop(keys []*branch.Key) {
 	t.work.drop(keys)
 }
 
-// Idle tells whether nothing is queued, processed or buffered.
+// Idle tells whether nothing is decoded, queued, processed or buffered. It looks in the order in which rows move.
 func (t *Task) Idle() bool {
+	if n, isIngestor := t.work.(*ingestor); isIngestor && (n.entering.Load() > 0 || n.held() > 0) {
+		return false
+	}
 	for _, in := range t.inputs {
 		if in.consumer.Inbox.Len() > 0 {
 			return false
@@ -306,8 +309,8 @@ func (t *Task) answer(ctx context.Context, req request) {
 // step processes one batch from each input and tells whether there was any.
 func (t *Task) step(ctx context.Context) bool {
 	worked := false
+	t.working.Store(true)
 	for i, in := range t.inputs {
-		t.working.Store(true)
 		b := in.consumer.Inbox.Take()
 		if b == nil {
 			continue
