@@ -159,8 +159,8 @@ func (t *Task) Hold(ctx context.Context) error {
 	if g == nil {
 		return nil
 	}
+	g.held.Store(true) // not by the request, which may outlast its caller and the Release
 	return t.Call(ctx, func(ctx context.Context) {
-		g.held.Store(true)
 		for out := range t.buffered() {
 			out.flushAll(ctx)
 		}

@@ -187,3 +187,29 @@ func TestGeneratorFollowsThePace(t *testing.T) {
 		})
 	}
 }
+
+// A generator goes on after a pause that gave up waiting for it.
+func TestHoldThatTimedOutIsReleased(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		d := stateful(t, revision.StateAbsenceSkip)
+		d.env.Clock = clock.NewPaced(&revision.Clock{Period: 1, Wall: time.Now().UnixNano(), Logical: 1e9, Rate: 1e-6})
+		d.generate(nil)
+		d.keep(3, order{"a", 1})
+		gate := d.env.Relays[1].Gate()
+		require.NoError(t, gate.Close(t.Context())) // any backpressure does
+		d.task.Attach()
+		d.task.Start()
+		time.Sleep(time.Second)
+		synctest.Wait()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+		defer cancel()
+		require.ErrorIs(t, d.task.Hold(ctx), context.DeadlineExceeded)
+		d.task.Release() // as execution.hold does when it fails
+		gate.Open()
+		time.Sleep(10 * time.Second) // a round every 100 ms
+		synctest.Wait()
+		rounds := len(d.published(1))
+		d.task.Stop(ack.ErrStopped)
+		require.Greater(t, rounds, 50, "the generator goes on")
+	})
+}
