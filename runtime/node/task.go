@@ -155,8 +155,14 @@ func (t *Task) Stop(err error) {
 	t.reportLoss(err)
 }
 
-// Call runs a function on the task's goroutine and waits for it.
+// Call runs a function on the task's goroutine and waits for it. A task that has ended gives
+// relay.ErrClosed, whatever the context.
 func (t *Task) Call(ctx context.Context, run func(ctx context.Context)) error {
+	select {
+	case <-t.ended:
+		return relay.ErrClosed
+	default:
+	}
 	req := request{run: run, done: make(chan struct{})}
 	select {
 	case t.requests <- req:

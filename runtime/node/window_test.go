@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"math"
 	"testing"
 
@@ -38,4 +39,23 @@ func TestWindowsAtTheEndsOfTime(t *testing.T) {
 		}
 		w.arm(state)
 	}
+}
+
+// A domain whose drain took too long saves its windows with a context that has ended.
+func TestWindowsOfAnEndedTaskAreCaptured(t *testing.T) {
+	bound := revision.WindowBound{Messages: 10}
+	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
+	part := d.task.Saved()
+	d.task.Attach()
+	d.task.Start()
+	d.task.Stop(ack.ErrStopped)
+	late, cancel := context.WithCancel(t.Context())
+	cancel()
+	failed := 0
+	for range 16 { // the queue of requests has room for as many
+		if _, err := part.Capture(late, true); err != nil {
+			failed++
+		}
+	}
+	require.Zero(t, failed, "of 16")
 }
