@@ -15,15 +15,6 @@ type Clock interface {
 	Until(instant int64) time.Duration
 }
 
-// Wall is the clock of unpaced domains.
-type Wall struct{}
-
-// Now is the wall time.
-func (Wall) Now() int64 { return time.Now().UnixNano() }
-
-// Until is the rest of the wall time.
-func (w Wall) Until(instant int64) time.Duration { return max(0, time.Duration(Sub(instant, w.Now()))) }
-
 // Add gives an instant that lies a time after another. Beyond the range of instants it is the last
 // one, or the first.
 func Add(instant, after int64) int64 {

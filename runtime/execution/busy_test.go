@@ -3,6 +3,7 @@ package execution
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -11,6 +12,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -119,5 +121,19 @@ func TestBrokenSinkIsReplacedAcrossAStop(t *testing.T) {
 		b.move(2, b.passing("pass"), &revision.Lifecycle{})
 		b.feed(`{"tenant":"a","amount":1}`)
 		b.await("delivery", count(1))
+	})
+}
+
+// Buffered rows leave in time when the clock of the system is set back.
+func TestRowsLeaveAfterTheClockIsSetBack(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		var set atomic.Int64
+		b.host.config.Wall = clock.NewWall(func() int64 { return time.Now().UnixNano() + set.Load() })
+		b.run(b.unique(&revision.Flush{Interval: int64(time.Second), MaxBytes: 1 << 30}))
+		b.feed(`{"tenant":"a","amount":1}`)
+		rest()
+		set.Store(-int64(time.Hour))
+		b.feed(`{"tenant":"a","amount":2}`)
+		b.await("the flush", count(2))
 	})
 }

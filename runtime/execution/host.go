@@ -51,6 +51,8 @@ type Config struct {
 	// SaveInterval is the longest time between a change of node state and its capture for the store.
 	// Default 1 s.
 	SaveInterval time.Duration
+	// Wall is the wall clock. Default: that of the machine.
+	Wall clock.Wall
 
 	alarm *clock.Alarm // the host's own
 }

@@ -58,7 +58,7 @@ func newKeptState(saved saved) *keptState {
 func (k *keptState) clockOf(mapping *revision.Clock) clock.Clock {
 	if mapping == nil {
 		k.clock = nil
-		return clock.Wall{}
+		return k.saved.config.Wall
 	}
 	if k.clock != nil && k.clock.Mapping().Equal(mapping) {
 		return k.clock

@@ -52,7 +52,7 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 		schemas = program.Schemas{Branch: builder.key, Aggregate: aggregateSchema(operation), State: builder.state}
 	case *revision.Reingest:
 		work.operation = &junction{task: task}
-		flushes = clock.Wall{}
+		flushes = env.Wall
 	case *revision.Generator:
 		generating = newGenerator(task, env.Relays[plan.States[0].Relay], operation.Interval)
 		work.operation = generating
@@ -136,7 +136,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	}
 	work.filter = builder.filter(plan.Filter, program.OperationFilterWhere)
 	for i := range plan.Routes {
-		builder.output(&plan.Routes[i], program.Schemas{Input: builder.input, Metadata: builder.metadata}, clock.Wall{})
+		builder.output(&plan.Routes[i], program.Schemas{Input: builder.input, Metadata: builder.metadata}, env.Wall)
 	}
 	if err := work.compileDecoder(builder.input); err != nil {
 		builder.fault(err)
@@ -181,7 +181,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 		sent: newEdge(env, planned.Identity, soleRelay(env, plan.Inputs), true), schema: columnar.ArrowSchema(output),
 		link: newConnection(env, planned.Identity),
 	}
-	task.work, task.clock = work, clock.Wall{}
+	task.work, task.clock = work, env.Wall
 	builder.dependencies(plan.States)
 	builder.inputs(plan.Inputs, plan.Detached, task.clock)
 	schemas := program.Schemas{Input: builder.input, State: builder.state}

@@ -26,6 +26,8 @@ type Environment struct {
 	Host     string
 	Revision *revision.ExecutionRevision
 	Clock    clock.Clock
+	// Wall is the clock of what runs on wall time in a paced domain too.
+	Wall clock.Wall
 	// Alarm makes short waits exact; it may be nil.
 	Alarm    *clock.Alarm
 	Reporter report.Reporter

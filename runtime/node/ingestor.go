@@ -233,7 +233,7 @@ func (n *ingestor) arrival(payloads connector.Payloads) int64 {
 	if n.paced != nil {
 		return n.paced.Now()
 	}
-	return payloads.Arrived
+	return n.task.env.Wall.At(payloads.Arrived)
 }
 
 // general counts a failure outside of any route and reports it, unless the policy ignores it.
