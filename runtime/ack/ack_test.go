@@ -221,15 +221,17 @@ func TestUniformSetsCountRows(t *testing.T) {
 	require.True(t, settled(first) && settled(second))
 }
 
-// A share is abandoned once every record that it stands for has ended without it.
+// A share is abandoned once every record that it stands for has ended without it, and so have their attempts.
 func TestAbandoned(t *testing.T) {
-	root := NewRoot(3, nil)
-	set := Records(root)
+	first, second := Records(NewRoot(2, nil)), Records(NewRoot(1, nil))
+	set := Shares([]Share{first.Row(0), second.Row(0), Records(NewRoot(1, nil)).Row(0)})
 	chained := Chain(set.Clone(), 3, func(int, error) {})
 	joined := Join([][]Share{{chained.Row(0), chained.Row(1)}, {chained.Row(2)}, {}})
 	require.False(t, joined.Row(0).Abandoned())
 	set.Fork(1)
 	set.Row(0).Resolve(errors.New("elsewhere"))
+	require.False(t, chained.Row(0).Abandoned(), "its attempt goes on")
+	first.Row(1).Resolve(nil)
 	require.True(t, chained.Row(0).Abandoned())
 	require.False(t, joined.Row(0).Abandoned(), "the other record of the group is open")
 	set.Row(1).Resolve(errors.New("elsewhere"))

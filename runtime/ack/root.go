@@ -21,6 +21,9 @@ type Root struct {
 	// above gives the shares that a record of this root stands for; nil for the root of a source.
 	above func(record int) []Share
 
+	// counter tells that the only record stands for rows whose source awaits nothing. See Uniform.
+	counter bool
+
 	failed atomic.Bool // some record has failed, so that errors is worth a look
 
 	lock     sync.Mutex
@@ -199,6 +202,9 @@ func (r *Root) fail(i int, err error) bool {
 }
 
 func (r *Root) finish() {
+	if r.tracker != nil && r.Failed() && !r.counter {
+		r.tracker.failures.Add(1)
+	}
 	r.lock.Lock()
 	if r.finished = true; r.done != nil {
 		close(r.done)

@@ -36,6 +36,7 @@ func Uniform(root *Root, rows int) Set {
 		root.resolve(0, 1, nil)
 		return Set{}
 	}
+	root.counter = true
 	root.add(0, rows-1)
 	return Set{uniform: Share{root: root}, rows: rows}
 }
@@ -185,16 +186,15 @@ func (s Share) Fork(n int) {
 }
 
 // Abandoned tells whether nobody waits for the outcome of an open share any more: every record of a
-// source that it stands for has ended already, which is to say that it has failed.
+// source that it stands for has failed in an attempt that is over, and comes again. While the attempt
+// goes on, its other records may need the row, such as to fill a window. A row to which a source without
+// acknowledgement contributed is never abandoned.
 func (s Share) Abandoned() bool {
-	if s.root == nil {
+	if s.root == nil || s.root.counter {
 		return false
-	}
-	if s.root.records[s.index].outcome.Load() != pending {
-		return true
 	}
 	if s.root.above == nil {
-		return false
+		return s.root.open.Load() == 0
 	}
 	above := s.root.above(int(s.index))
 	for _, share := range above {

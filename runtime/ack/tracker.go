@@ -3,6 +3,7 @@ package ack
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 )
 
 // Tracker knows the roots that are not settled, so that drains can wait for them, report what is
@@ -11,6 +12,8 @@ type Tracker struct {
 	// Settled is told of every root that ends: how many of its records succeeded and failed. It
 	// must be quick. Nil is told nothing; it is set before the first root.
 	Settled func(succeeded, failed int)
+
+	failures atomic.Uint64
 
 	lock sync.Mutex
 	open map[*Root]struct{}
@@ -23,6 +26,9 @@ func (t *Tracker) Outstanding() int {
 	defer t.lock.Unlock()
 	return len(t.open)
 }
+
+// Failures counts the awaited attempts that ended with a failure. No share becomes abandoned while it stands still.
+func (t *Tracker) Failures() uint64 { return t.failures.Load() }
 
 // Alive reports progress for every open root.
 func (t *Tracker) Alive() {

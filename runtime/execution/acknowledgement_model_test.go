@@ -15,9 +15,16 @@ import (
 type modelAttempt struct {
 	open   int
 	failed bool
+	outer  []*modelAttempt // those that it stands for behind a deduplicator
+	over   bool            // it failed before the graph was last calm
 }
 
 func (a *modelAttempt) settled() bool { return a.failed || a.open == 0 }
+
+// failing tells whether the attempt has failed since the graph was last calm.
+func (a *modelAttempt) failing() bool {
+	return a.failed && !a.over || slices.ContainsFunc(a.outer, (*modelAttempt).failing)
+}
 
 // modelRow is a row on its way with the attempts that it stands for. Attempts are nil behind a
 // consumer that upstream does not wait for.
@@ -52,6 +59,9 @@ type model struct {
 	delivered map[string][]string // by emitter
 	nodes     map[*element]*modelNode
 	live      []string // tenants with a branch, least recently ingested first
+	attempts  []*modelAttempt
+	// met are the attempts whose rows a retaining node has looked at since the graph was last calm.
+	met []*modelAttempt
 }
 
 // modelNode is what one processor remembers.
@@ -72,9 +82,27 @@ func newModel(g *graph) *model {
 // ingest brings a record from a source into the graph.
 func (m *model) ingest(source int, tenant string, amount int64) *modelAttempt {
 	a := &modelAttempt{open: 1}
+	m.attempts = append(m.attempts, a)
 	m.touch(tenant)
 	m.publish(source, modelRow{tenant, amount, []*modelAttempt{a}})
 	return a
+}
+
+// abandoned tells a retaining node whether all records of a row come again.
+func (m *model) abandoned(row modelRow) bool {
+	m.met = append(m.met, row.attempts...)
+	return len(row.attempts) > 0 && !slices.ContainsFunc(row.attempts, func(a *modelAttempt) bool { return !a.over })
+}
+
+// calm ends a step. It is false when an attempt failed in it while a retaining node looked at its row: which of the
+// two came first is left open.
+func (m *model) calm() bool {
+	raced := slices.ContainsFunc(m.met, (*modelAttempt).failing)
+	m.met = nil
+	for _, a := range m.attempts {
+		a.over = a.failed
+	}
+	return !raced
 }
 
 // touch counts an ingestion of a branch, and ends the one that was idle longest.
@@ -153,7 +181,10 @@ func (m *model) consume(e *element, relay int, row modelRow) {
 		m.window(e, node, branch, row)
 	case correlating:
 		m.correlate(e, node, branch, relay, row)
-	case passing, reordering, reingesting:
+	case reordering:
+		m.met = append(m.met, row.attempts...)
+		m.route(e, row)
+	case passing, reingesting:
 		m.route(e, row)
 	}
 }
@@ -161,7 +192,7 @@ func (m *model) consume(e *element, relay int, row modelRow) {
 // watch runs a row through something that does not keep it, and tells how it went: nobody has to
 // wait for that, because the model ends one row before it begins the next.
 func (m *model) watch(row modelRow, went func(ok bool), run func(modelRow)) {
-	inner := &modelAttempt{open: 1}
+	inner := &modelAttempt{open: 1, outer: row.attempts}
 	if row.attempts == nil {
 		run(row)
 		return // a source that waits for nothing keeps its key
@@ -175,7 +206,7 @@ func (m *model) watch(row modelRow, went func(ok bool), run func(modelRow)) {
 }
 
 func (m *model) window(e *element, node *modelNode, branch string, row modelRow) {
-	node.windows[branch] = append(node.windows[branch], row)
+	node.windows[branch] = slices.DeleteFunc(append(node.windows[branch], row), m.abandoned)
 	for len(node.windows[branch]) >= e.width {
 		rows := node.windows[branch]
 		out := modelRow{tenant: row.tenant}
@@ -201,6 +232,8 @@ func (m *model) correlate(e *element, node *modelNode, branch string, relay int,
 		side = right
 	}
 	others := node.waiting[1-side]
+	m.met = append(m.met, row.attempts...)
+	others[branch] = slices.DeleteFunc(others[branch], m.abandoned)
 	at := slices.IndexFunc(others[branch], func(r modelRow) bool { return r.id() == row.id() })
 	if at < 0 {
 		node.waiting[side][branch] = append(node.waiting[side][branch], row)

@@ -189,6 +189,9 @@ func TestAcknowledgementsAgainstModel(t *testing.T) {
 				}
 			}
 			r.calm(t)
+			if !m.calm() {
+				return
+			}
 			compare(t, g, r, m, records)
 		}
 		// A stop fails what is left.

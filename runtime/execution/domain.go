@@ -308,16 +308,23 @@ const (
 )
 
 // keepAlive reports progress for what the domain holds: as long as the process runs, no row of an
-// open attempt is lost.
+// open attempt is lost. It also tells the tasks when records have failed.
 func (d *Domain) keepAlive(ctx context.Context) {
 	ticker := time.NewTicker(aliveCadence)
 	defer ticker.Stop()
+	reviewed := uint64(0)
 	for {
 		select {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
 			d.tracker.Alive()
+		}
+		if failures := d.tracker.Failures(); failures != reviewed {
+			reviewed = failures
+			for _, task := range d.snapshot.Load().Tasks {
+				task.Review()
+			}
 		}
 	}
 }

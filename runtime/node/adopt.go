@@ -82,8 +82,7 @@ func (t *Task) processInherited(ctx context.Context) {
 	list := t.inherited
 	t.inherited = nil
 	for _, each := range list {
-		t.moves.Add(1)
-		t.process(ctx, each.input, each.batch)
+		t.resume(ctx, each.input, each.batch)
 	}
 	t.measure()
 }

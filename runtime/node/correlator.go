@@ -128,9 +128,17 @@ func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32, held boo
 		return
 	}
 	var unmatched, partners []int32
+	waited, doubted := other.live, c.task.env.Tracker.Failures() > 0
 	for i, row := range selected {
+		if doubted && dismiss(r.acks.Row(int(row))) {
+			r.acks.Remove(int(row))
+			continue
+		}
 		var share ack.Share
 		matched, failed := c.matches(r, i, row, other)
+		if doubted {
+			matched = other.withoutAbandoned(matched)
+		}
 		if held && (failed != nil || len(matched) > 0) {
 			share = r.acks.Remove(int(row))
 		}
@@ -145,6 +153,8 @@ func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32, held boo
 	}
 	if partners != nil {
 		c.takePartners(r, other, partners)
+	}
+	if other.live < waited {
 		other.compact()
 		c.arm(other)
 	}
@@ -168,10 +178,8 @@ func (c *correlator) consume(r *rows, row int32, share ack.Share, other *waiting
 	p.low = append(p.low, min(r.low[row], chosen.low))
 	p.high = append(p.high, max(r.high[row], chosen.high))
 	var group []ack.Share
-	for _, part := range [2]ack.Share{share, chosen.share} {
-		if part != (ack.Share{}) {
-			group = append(group, part)
-		}
+	if share != (ack.Share{}) || chosen.share != (ack.Share{}) {
+		group = []ack.Share{share, chosen.share} // an empty one tells that the pair cannot be made again
 	}
 	p.groups = append(p.groups, group)
 	for _, row := range matched {
@@ -258,7 +266,9 @@ func (c *correlator) tick(ctx context.Context, now int64) {
 				ended = append(ended, int32(row))
 			}
 		}
-		c.expire(ctx, w, ended)
+		if ended = w.withoutAbandoned(ended); len(ended) > 0 {
+			c.expire(ctx, w, ended)
+		}
 		w.compact()
 		c.arm(w)
 	}

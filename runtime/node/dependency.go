@@ -34,6 +34,8 @@ type dependencies struct {
 	yielding atomic.Bool
 	// keeping tells that rows wait for the end of a pause, whatever the states.
 	keeping atomic.Bool
+	// doubted tells that rows may have been abandoned.
+	doubted atomic.Bool
 	// uncounted tells that what waits does not count as queued.
 	uncounted bool
 }
@@ -210,7 +212,7 @@ func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	selections := divide(b, verdicts)
 	parts := b.Split(selections[bind], selections[skip], selections[wait])
 	parts[skip].Acks.Resolve(nil)
-	d.park(input, parts[wait])
+	d.park(input, d.task.withoutAbandoned(parts[wait]))
 	d.pass(ctx, input, parts[bind], bound, keys, selections[bind])
 }
 
@@ -322,6 +324,9 @@ func (d *dependencies) retry(ctx context.Context) {
 	if d.yielding.Load() {
 		d.reject(ack.ErrStopped)
 	}
+	if d.doubted.CompareAndSwap(true, false) {
+		d.review()
+	}
 	keeping := d.keeping.Load()
 	if d.count(!keeping); keeping {
 		return
@@ -330,9 +335,15 @@ func (d *dependencies) retry(ctx context.Context) {
 		return
 	}
 	for _, p := range d.release() {
-		d.task.moves.Add(1)
-		d.resolve(ctx, p.input, p.batch)
-		d.task.forgetEvicted(p.batch)
+		d.task.resume(ctx, p.input, p.batch)
+	}
+}
+
+// resume processes rows that have waited for state.
+func (t *Task) resume(ctx context.Context, input int, b *batch.Batch) {
+	t.moves.Add(1)
+	if b = t.withoutAbandoned(b); b.Rows > 0 {
+		t.process(ctx, input, b)
 	}
 }
 

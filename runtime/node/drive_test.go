@@ -65,7 +65,7 @@ func (d *driven) batch(orders ...order) (*batch.Batch, *ack.Root) {
 		times[i] = d.clock.now
 	}
 	columns := []arrow.Array{tenants.NewArray(), amounts.NewArray()}
-	root := ack.NewRoot(len(orders), nil)
+	root := ack.NewRoot(len(orders), d.env.Tracker)
 	b := &batch.Batch{Schema: d.env.Relays[0].Schema, Columns: columns, Rows: len(orders), Low: times, High: times, Acks: ack.Records(root)}
 	b.Keys.Table, b.Keys.Row, _ = d.env.Branches[0].Assign(columns[:1], len(orders), d.clock.now)
 	return b, root

@@ -157,6 +157,9 @@ func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
 	}
 	for _, pending := range merged {
 		if o.order != nil {
+			if pending = o.task.withoutAbandoned(pending); pending.Rows == 0 {
+				continue
+			}
 			pending = o.sorted(pending)
 		}
 		o.publish(ctx, pending)

@@ -77,7 +77,8 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 	r.restrictRoutes(ctx, w.task, &result)
 	values := newArguments(result.Columns)
 	held := r.acks.Tracked() && !r.acks.Unobserved()
-	w.find(r.keys)
+	failures := w.task.env.Tracker.Failures()
+	w.find(r.keys, failures)
 	for i := range r.count() {
 		row := i
 		if r.frame.Selection != nil {
@@ -89,7 +90,9 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 		}
 		var share ack.Share
 		if held {
-			share = r.acks.Remove(row)
+			if share = r.acks.Remove(row); failures > 0 && dismiss(share) {
+				continue
+			}
 		}
 		state := w.found[0]
 		if r.keys.Row != nil {
@@ -103,8 +106,8 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 	w.emit(ctx, r.frame.Now, &r.frame)
 }
 
-// find looks the windows of a batch up, once per branch.
-func (w *windowProcessor) find(keys batch.Keys) {
+// find looks the windows of a batch up and reviews them, once per branch.
+func (w *windowProcessor) find(keys batch.Keys, failures uint64) {
 	w.found = w.found[:0]
 	table := keys.Table
 	if len(table) == 0 {
@@ -116,6 +119,7 @@ func (w *windowProcessor) find(keys batch.Keys) {
 			state = newWindow(key, len(w.plan.Arguments.Blocks))
 			w.windows[key] = state
 		}
+		w.review(state, failures)
 		w.found = append(w.found, state)
 	}
 }
@@ -314,6 +318,7 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 		if state == nil {
 			break
 		}
+		w.review(state, w.task.env.Tracker.Failures())
 		before := state.bytes
 		for state.met(w.plan.Width, now) {
 			w.close(state, now, now)

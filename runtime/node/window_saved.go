@@ -134,13 +134,18 @@ func (w *window) copy() capturedWindow {
 	for _, kept := range w.departed {
 		c.departed = append(c.departed, departures{slices.Clone(kept.until), slices.Clone(kept.values)})
 	}
-	for row := len(w.shares) - 1; row >= 0; row-- {
-		if w.shares[row] != (ack.Share{}) {
-			c.times = slices.Delete(c.times, row, row+1)
-			for i := range c.values {
-				c.values[i].remove(row)
-			}
+	if w.shares == nil {
+		return c
+	}
+	var unawaited []int32
+	for row, share := range w.shares {
+		if share == (ack.Share{}) {
+			unawaited = append(unawaited, int32(row))
 		}
+	}
+	c.times = take(c.times, unawaited)
+	for i := range c.values {
+		c.values[i].keep(unawaited)
 	}
 	return c
 }
@@ -161,18 +166,19 @@ func (s *series) size() int64 {
 	return bytes + columnar.Bytes(s.lists)
 }
 
-func (s *series) remove(row int) {
+// keep forgets all but the given rows.
+func (s *series) keep(rows []int32) {
 	switch {
 	case s.integers != nil:
-		s.integers = slices.Delete(s.integers, row, row+1)
+		s.integers = take(s.integers, rows)
 	case s.naturals != nil:
-		s.naturals = slices.Delete(s.naturals, row, row+1)
+		s.naturals = take(s.naturals, rows)
 	case s.reals != nil:
-		s.reals = slices.Delete(s.reals, row, row+1)
+		s.reals = take(s.reals, rows)
 	case s.texts != nil:
-		s.texts = slices.Delete(s.texts, row, row+1)
+		s.texts = take(s.texts, rows)
 	case s.lists != nil:
-		s.lists = slices.Delete(s.lists, row, row+1)
+		s.lists = take(s.lists, rows)
 	}
 }
 

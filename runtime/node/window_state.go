@@ -28,8 +28,9 @@ type window struct {
 	// departed are the values that left and still count, by accumulator; nil without any.
 	departed []departures
 
-	bytes   int64 // of the retained rows
-	unsaved bool
+	bytes    int64  // of the retained rows
+	reviewed uint64 // the count of failures at which no row was abandoned
+	unsaved  bool
 }
 
 // series holds one argument's values of the retained rows, in the slice that fits its type. The
@@ -106,6 +107,15 @@ func (w *window) leave(leaving int) {
 	w.bytes -= 8 * int64(leaving)
 	for i := range w.values {
 		w.bytes -= w.values[i].shift(leaving)
+	}
+}
+
+// keep forgets all but the given rows of a window that has shares.
+func (w *window) keep(rows []int32) {
+	w.times, w.shares, w.bytes = take(w.times, rows), take(w.shares, rows), 8*int64(len(rows))
+	for i := range w.values {
+		w.values[i].keep(rows)
+		w.bytes += w.values[i].size()
 	}
 }
 

@@ -1,0 +1,84 @@
+package node
+
+import (
+	"slices"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+)
+
+// A source delivers a record again once it has failed or was given up. Nodes that retain rows therefore drop
+// the abandoned copy before it takes part in a result: the record would count twice otherwise.
+
+// dismiss settles a share if it is abandoned, and tells whether it was. The share fails, so that a deduplicator
+// upstream takes its key back.
+func dismiss(share ack.Share) bool {
+	if !share.Abandoned() {
+		return false
+	}
+	share.Resolve(ack.ErrStopped)
+	return true
+}
+
+// withoutAbandoned dismisses the abandoned rows of a batch and gives the others, which may be none.
+func (t *Task) withoutAbandoned(b *batch.Batch) *batch.Batch {
+	if b.Acks.Unobserved() || t.env.Tracker.Failures() == 0 {
+		return b
+	}
+	kept := make([]int32, 0, b.Rows)
+	for row := range b.Rows {
+		if dismiss(b.Acks.Row(row)) {
+			b.Acks.Remove(row)
+		} else {
+			kept = append(kept, int32(row))
+		}
+	}
+	return b.Take(kept)
+}
+
+// review dismisses the abandoned rows of a window, unless the count of failures is that of its last review.
+func (w *windowProcessor) review(state *window, failures uint64) {
+	if state.reviewed == failures {
+		return
+	}
+	if state.reviewed = failures; !slices.ContainsFunc(state.shares, ack.Share.Abandoned) {
+		return
+	}
+	var kept []int32
+	for row, share := range state.shares {
+		if !dismiss(share) {
+			kept = append(kept, int32(row))
+		}
+	}
+	w.bytes -= state.bytes
+	state.keep(kept)
+	w.bytes += state.bytes
+	w.arm(state)
+}
+
+// withoutAbandoned ends the abandoned ones of some waiting rows and gives the others, in the same list.
+func (w *waiting) withoutAbandoned(rows []int32) []int32 {
+	return slices.DeleteFunc(rows, func(row int32) bool {
+		if !dismiss(w.rows[row].share) {
+			return false
+		}
+		w.end(row)
+		return true
+	})
+}
+
+// Review tells the task that records have failed. Abandoned rows that wait for state then leave without being
+// tried: they take the room in the queue that their repetition needs.
+func (t *Task) Review() {
+	if t.states != nil {
+		t.states.doubted.Store(true)
+		t.wakeUp()
+	}
+}
+
+// review dismisses the abandoned rows that wait for state.
+func (d *dependencies) review() {
+	for _, p := range d.release() {
+		d.park(p.input, d.task.withoutAbandoned(p.batch))
+	}
+}

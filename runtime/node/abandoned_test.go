@@ -1,0 +1,62 @@
+package node
+
+import (
+	"context"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+)
+
+func TestAbandonedRowsLeaveAReorderer(t *testing.T) {
+	d := drive(t, reordering(100, revision.Flush{Interval: 100, MaxBytes: 1 << 40}))
+	d.feed(0, order{"a", 2}).Abandon(context.Canceled)
+	d.feed(0, order{"a", 2}, order{"a", 1})
+	d.at(200)
+	require.Equal(t, []string{"a 1, a 2"}, d.published(1))
+	d.feed(0, order{"a", 3}).Abandon(context.Canceled)
+	d.at(400)
+	require.Empty(t, d.published(1))
+}
+
+func TestAbandonedRowsLeaveACorrelator(t *testing.T) {
+	d := correlating(t, revision.MatchOrderEarliest)
+	d.feed(0, order{"a", 1}, order{"b", 1}).Abandon(context.Canceled)
+	partner := d.feed(1, order{"a", 1})
+	late, root := d.batch(order{"a", 1})
+	root.Abandon(context.Canceled)
+	d.task.take(t.Context(), 0, late)
+	require.Empty(t, d.published(1), "the partner waits for the repetition")
+	d.feed(0, order{"a", 1}, order{"b", 1})
+	require.Equal(t, []string{"a 1"}, d.published(1))
+	require.Equal(t, "<nil>", outcomes(partner))
+	d.at(200)
+	require.Equal(t, []string{"b 1"}, d.published(4))
+	require.Zero(t, d.task.remembers().remembered())
+}
+
+// Rows of a source without acknowledgement share one counter and never come again: the failure of one drops no other.
+func TestRowsThatDoNotComeAgainStay(t *testing.T) {
+	d := drive(t, reordering(100, revision.Flush{Interval: 100, MaxBytes: 1 << 40}))
+	b, _ := d.batch(order{"a", 1})
+	b.Acks = ack.Uniform(ack.NewRoot(1, d.env.Tracker), 2)
+	b.Acks.Remove(1).Resolve(context.Canceled)
+	d.task.take(t.Context(), 0, b)
+	d.feed(0, order{"a", 2}).Abandon(context.Canceled)
+	d.at(200)
+	require.Equal(t, []string{"a 1"}, d.published(1))
+}
+
+// A source repeats nothing before its whole attempt is over, so the window must close with the failed row.
+func TestFailedRowStaysWhileItsAttemptIsOpen(t *testing.T) {
+	bound := revision.WindowBound{Messages: 2}
+	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
+	d.feed(0, order{"a", 1}).Abandon(context.Canceled)
+	b, _ := d.batch(order{"a", 1}, order{"a", 2})
+	b.Acks.Row(0).Fork(1)
+	b.Acks.Row(0).Resolve(context.Canceled)
+	d.task.take(t.Context(), 0, b)
+	require.Zero(t, d.task.remembers().remembered())
+}
