@@ -77,6 +77,17 @@ func (t *Task) GiveState(state *State) {
 	}
 }
 
+// forgetEnded drops the given state of branches that ended before the domain could tell the task of evictions.
+func (t *Task) forgetEnded() {
+	if operation, is := t.operation().(*windowProcessor); is {
+		for key := range operation.windows {
+			if key.Evicted() {
+				operation.drop(key)
+			}
+		}
+	}
+}
+
 // operation is that of a processor; nil for other nodes.
 func (t *Task) operation() transform {
 	if work, isProcessor := t.work.(*processor); isProcessor {

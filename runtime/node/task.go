@@ -271,6 +271,7 @@ func (t *Task) run(ctx context.Context) {
 	defer close(t.ended)
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
+	t.forgetEnded()
 	t.processInherited(ctx)
 	for ctx.Err() == nil {
 		t.serve(ctx)

@@ -59,3 +59,21 @@ func TestWindowsOfAnEndedTaskAreCaptured(t *testing.T) {
 	}
 	require.Zero(t, failed, "of 16")
 }
+
+// A branch may end after a successor got its window and before the domain knows the successor.
+func TestBranchThatEndsDuringAnExchangeLeavesNoWindow(t *testing.T) {
+	bound := revision.WindowBound{Messages: 10}
+	plan := &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}}
+	d := drive(t, plan)
+	b, _ := d.batch(order{"a", 1})
+	b.Acks = ack.Set{}
+	d.task.take(t.Context(), 0, b)
+	next := d.prepare(plan)
+	next.GiveState(d.task.TakeState())
+	require.Positive(t, next.remembers().remembered())
+	d.evict("a")
+	next.Attach()
+	next.Start()
+	next.Stop(ack.ErrStopped)
+	require.Zero(t, next.remembers().remembered())
+}
