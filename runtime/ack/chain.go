@@ -73,11 +73,8 @@ func unobserved(sets []Set) bool {
 
 // joinUnobserved covers the rows of several unobserved sets with one counter, so that joining
 // groups of a source without acknowledgement costs nothing per row.
-func joinUnobserved(sets []Set) Set {
-	rows := 0
-	for _, set := range sets {
-		rows += set.rows
-	}
+// The count of rows includes those of untracked sets, which get a share of the counter too.
+func joinUnobserved(sets []Set, rows int) Set {
 	if rows == 0 {
 		return Set{}
 	}

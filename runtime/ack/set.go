@@ -244,7 +244,7 @@ func Concat(sets []Set, counts []int) Set {
 		return Set{uniform: sets[0].uniform, rows: rows}
 	}
 	if unobserved(sets) {
-		return joinUnobserved(sets)
+		return joinUnobserved(sets, rows)
 	}
 	shares := make([]Share, 0, rows)
 	for i, set := range sets {
