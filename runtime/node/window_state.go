@@ -84,7 +84,7 @@ func (w *window) met(width revision.WindowBound, at int64) bool {
 
 // leaving counts the rows that leave after an emission.
 func (w *window) leaving(step revision.WindowBound) int {
-	leaving := min(int(step.Messages), len(w.times))
+	leaving := int(min(step.Messages, uint64(len(w.times))))
 	if step.Duration > 0 && leaving < len(w.times) {
 		horizon := clock.Add(w.times[leaving], step.Duration)
 		leaving++ // also where the horizon is the end of time

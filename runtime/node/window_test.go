@@ -77,3 +77,13 @@ func TestBranchThatEndsDuringAnExchangeLeavesNoWindow(t *testing.T) {
 	next.Stop(ack.ErrStopped)
 	require.Zero(t, next.remembers().remembered())
 }
+
+// A step of more rows than there are empties the window.
+func TestStepBeyondTheLargestInt(t *testing.T) {
+	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{
+		Width: revision.WindowBound{Messages: 1 << 63, Duration: 10}, Step: revision.WindowBound{Messages: 1 << 63},
+	}})
+	d.feed(0, order{"a", 1})
+	d.at(100)
+	require.Zero(t, d.task.remembers().remembered())
+}
