@@ -30,6 +30,7 @@ type Domain struct {
 	nodes
 	pending []*node.Ingestor // built, and not known to be past their startup boundary
 
+	paused        *entityPause // the latest one; nil before the first
 	subscriptions subscriptions
 	cancel        context.CancelFunc
 	upkeep        sync.WaitGroup
@@ -392,6 +393,9 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	}
 	_, _ = hold(drain, d.snapshot.Load().Tasks) // a generator that cannot be held ends with its task
 	d.drain(drain, d.snapshot.Load().Tasks)
+	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
+	during(d.snapshot.Load().Tasks, (*node.Task).Freeze)
+	d.drain(drain, d.snapshot.Load().Tasks)
 	d.keepers.settle(drain)
 	abandoned := d.tracker.Outstanding()
 	d.closeIntakes(true)
@@ -463,8 +467,7 @@ func (d *Domain) empty(ctx context.Context, tasks []*node.Task) {
 	}
 }
 
-// during tells tasks how they treat rows that wait for materialized state (Yield or Keep), until the
-// returned function is called.
+// during switches a mode of tasks on, such as Yield or Freeze, until the returned function is called.
 func during(tasks []*node.Task, treat func(*node.Task, bool)) (resume func()) {
 	for _, task := range tasks {
 		treat(task, true)

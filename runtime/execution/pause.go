@@ -3,11 +3,12 @@ package execution
 import (
 	"context"
 	"slices"
+	"sync"
+	"sync/atomic"
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
-	"nervix/runtime/relay"
 )
 
 // Pause engages what a change asks for before it is recorded, and returns once the affected work
@@ -60,53 +61,74 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	return resume, ctx.Err()
 }
 
-// pause closes the gates of relays in the order of the flow. Behind each closed gate the consumers
-// finish what they hold before the next gate closes, so that nothing waits at a gate downstream.
+// entityPause is a set of gates that stay closed until end.
+type entityPause struct {
+	relays []string
+	end    func() // may be called again, from any goroutine
+	ended  atomic.Bool
+}
+
+// covers tells whether the pause is engaged for all of the relays.
+func (p *entityPause) covers(relays []string) bool {
+	return !p.ended.Load() && !slices.ContainsFunc(relays, func(name string) bool { return !slices.Contains(p.relays, name) })
+}
+
+// pause holds what feeds the relays and closes their gates. A swap takes over the pause that was engaged for it:
+// a second drain would wait for nodes that have come to the closed gates since, with rows of inputs that stay open.
 func (d *Domain) pause(ctx context.Context, relays []string) (resume func(), err error) {
+	if engaged := d.paused; engaged != nil {
+		if engaged.covers(relays) {
+			return engaged.end, nil
+		}
+		engaged.end()
+	}
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
-	var gates []*relay.Gate
-	var consumers []*node.Task
-	for _, name := range relays {
-		consumers = append(consumers, current.consumersOf(name)...)
-	}
-	// Rows that wait for state stay, but would keep publishers in front of the gates.
-	proceed := during(consumers, (*node.Task).Keep)
-	generate, err := hold(ctx, current.generating(relays))
-	resume = func() {
+	// What nodes retain stays with them: it would meet a gate.
+	proceed := during(current.consumersOf(relays...), (*node.Task).Keep)
+	thaw := during(current.tasks(func(f flow) bool { return meet(f.from, relays) && meet(f.to, relays) }), (*node.Task).Freeze)
+	generate, err := hold(ctx, current.tasks(func(f flow) bool { return f.begins(relays) }))
+	p := &entityPause{relays: relays}
+	p.end = sync.OnceFunc(func() {
+		p.ended.Store(true)
 		proceed()
+		thaw()
 		generate()
-		for _, gate := range gates {
-			gate.Open()
+		for _, name := range current.inFlowOrder(relays) {
+			current.Relays[name].Gate().Open()
 		}
 		release()
+	})
+	if d.paused = p; err != nil {
+		return p.end, err
 	}
-	if err != nil {
-		return resume, err
-	}
+	return p.end, d.closeGates(ctx, current, feeding, relays)
+}
+
+// closeGates closes the gates of relays in the order of the flow. Behind each closed gate the consumers
+// finish what they hold before the next gate closes, so that nothing waits at a gate downstream.
+func (d *Domain) closeGates(ctx context.Context, current *Snapshot, feeding []*node.Ingestor, relays []string) error {
 	// What the held ingestors have taken leaves while the gates are open. Behind a closed gate it would
 	// wait for the end of the pause, which waits for it when such an ingestor is exchanged.
 	sources := make([]*node.Task, len(feeding))
 	for i, ingestor := range feeding {
 		sources[i] = ingestor.Task
 	}
-	d.drain(ctx, sources)
+	d.empty(ctx, sources)
 	if err := ctx.Err(); err != nil {
-		return resume, err
+		return err
 	}
 	for _, name := range current.inFlowOrder(relays) {
-		gate := current.Relays[name].Gate()
-		gates = append(gates, gate)
-		if err := gate.Close(ctx); err != nil {
-			return resume, err
+		if err := current.Relays[name].Gate().Close(ctx); err != nil {
+			return err
 		}
 		// Nothing comes through the gate any more; inputs that stay open are not waited for.
 		if err := flush(ctx, current.consumersOf(name)); err != nil {
-			return resume, err
+			return err
 		}
 	}
-	return resume, nil
+	return nil
 }
 
 // hold makes generators idle; tasks of other nodes go on.
@@ -122,17 +144,6 @@ func hold(ctx context.Context, tasks []*node.Task) (release func(), err error) {
 		}
 	}
 	return release, nil
-}
-
-// generating lists the nodes without inputs that publish into one of the relays.
-func (s *Snapshot) generating(relays []string) []*node.Task {
-	var tasks []*node.Task
-	for _, f := range s.flows() {
-		if len(f.from) == 0 && slices.ContainsFunc(f.to, func(name string) bool { return slices.Contains(relays, name) }) {
-			tasks = append(tasks, s.byID[f.identity].task)
-		}
-	}
-	return tasks
 }
 
 // feeding lists the ingestors that publish into one of the relays.
@@ -163,89 +174,4 @@ func holdAll(ingestors []*node.Ingestor, hold string) (release func()) {
 			ingestor.Release(hold)
 		}
 	}
-}
-
-// flow is what a node takes from and gives to.
-type flow struct {
-	identity revision.Identity
-	from, to []string
-}
-
-// flows lists the consuming nodes of the revision.
-func (s *Snapshot) flows() []flow {
-	name := func(index uint32) string { return s.Revision.Relays[index].Name }
-	var list []flow
-	for i := range s.Revision.Nodes {
-		f := flow{identity: s.Revision.Nodes[i].Identity}
-		switch plan := s.Revision.Nodes[i].Plan.(type) {
-		case *revision.Processor:
-			for _, in := range plan.Inputs {
-				f.from = append(f.from, name(in.Relay))
-			}
-			for _, route := range plan.Routes {
-				f.to = append(f.to, name(route.Relay))
-				if route.OnError.Action == revision.ErrorActionSend {
-					f.to = append(f.to, name(route.OnError.Relay))
-				}
-			}
-			if correlator, is := plan.Operation.(*revision.Correlator); is {
-				for _, timeout := range [2]*uint32{correlator.LeftTimeout, correlator.RightTimeout} {
-					if timeout != nil {
-						f.to = append(f.to, name(*timeout))
-					}
-				}
-			}
-		case *revision.Emitter:
-			for _, in := range plan.Inputs {
-				f.from = append(f.from, name(in.Relay))
-			}
-			if plan.OnError.Action == revision.ErrorActionSend {
-				f.to = append(f.to, name(plan.OnError.Relay))
-			}
-		default:
-			continue
-		}
-		list = append(list, f)
-	}
-	return list
-}
-
-// consumersOf lists the tasks that take from a relay.
-func (s *Snapshot) consumersOf(name string) []*node.Task {
-	var tasks []*node.Task
-	for _, f := range s.flows() {
-		if slices.Contains(f.from, name) {
-			tasks = append(tasks, s.byID[f.identity].task)
-		}
-	}
-	return tasks
-}
-
-// inFlowOrder sorts relays so that each comes after those it is fed from. Relays of a cycle keep
-// the order of their names in the revision.
-func (s *Snapshot) inFlowOrder(relays []string) []string {
-	flows := s.flows()
-	var order []string
-	visited := map[string]bool{}
-	var visit func(name string)
-	visit = func(name string) {
-		if visited[name] {
-			return
-		}
-		visited[name] = true
-		for _, f := range flows {
-			if slices.Contains(f.to, name) {
-				for _, source := range f.from {
-					visit(source)
-				}
-			}
-		}
-		if slices.Contains(relays, name) && s.Relays[name] != nil {
-			order = append(order, name)
-		}
-	}
-	for i := range s.Revision.Relays {
-		visit(s.Revision.Relays[i].Name)
-	}
-	return order
 }

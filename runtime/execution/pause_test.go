@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/report"
 )
@@ -71,4 +72,72 @@ func TestExchangesUnderLoad(t *testing.T) {
 		next := b.passing("pass")
 		require.NoError(t, b.move(i+1, next, exchange(next.Nodes[i%3], "in", "out")).Cause)
 	}
+}
+
+// bySecond sums up the rows of a source in windows of a second.
+func (b *bench) bySecond() *revision.ExecutionRevision {
+	second := revision.WindowBound{Duration: int64(time.Second)}
+	r := b.with(base(), "sums", countAndSum(second, second), sumRoute())
+	r.Nodes[2].Plan.(*revision.Processor).Detached = true
+	return r
+}
+
+// A window that becomes due behind closed gates leaves after the swap, whichever node is exchanged.
+func TestWindowBecomesDueDuringAPause(t *testing.T) {
+	for exchanged := range 3 {
+		inBubble(t, func(t *testing.T, b *bench) {
+			r := b.bySecond()
+			b.run(r)
+			b.feed(`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":2}`)
+			b.pause("in", "out")
+			time.Sleep(2 * time.Second)
+			b.inPlace(r.Clone(), exchange(r.Nodes[exchanged], "in", "out"))
+			require.Equal(t, []string{`{"tenant":"a","amount":3}`}, b.await("the window", count(1)))
+		})
+	}
+}
+
+// A node downstream of a change may come to a closed gate with rows of an input that stays open.
+func TestOpenInputDoesNotHoldUpASwap(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		r := b.twoSteps()
+		r.Relays = append(r.Relays, revision.Relay{Name: "other", Branch: r.Relays[0].Branch, Capacity: 1})
+		r.Nodes[2].Plan.(*revision.Processor).Inputs[0].Relay = 3
+		r.Nodes[3].Plan.(*revision.Processor).Inputs = []revision.Input{{Relay: 0}, {Relay: 2}}
+		b.run(r)
+		b.pause("other", "mid", "out")
+		b.feed(`{"tenant":"a","amount":1}`)
+		rest()
+		b.inPlace(r.Clone(), exchange(r.Nodes[2], "other", "mid", "out"))
+		b.await("delivery", count(1))
+	})
+}
+
+// slowToEnd is a source that takes two seconds to end.
+type slowToEnd struct{ *pipe }
+
+func (s slowToEnd) Run(ctx context.Context, admission connector.Admission) error {
+	defer time.Sleep(2 * time.Second)
+	return s.pipe.Run(ctx, admission)
+}
+
+func (b *bench) endSlowly() {
+	b.host.config.Connectors["ENDPOINT"] = connector.System{
+		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) {
+			return slowToEnd{b.source}, nil
+		},
+	}
+}
+
+// A window that becomes due after the drain of a stop is kept for the next execution.
+func TestWindowBecomesDueDuringAStop(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		b.endSlowly()
+		r := b.bySecond()
+		r.Nodes[1].Plan.(*revision.Emitter).Flush = revision.Flush{Interval: int64(3 * time.Second), MaxBytes: 1 << 30}
+		b.run(r)
+		b.feed(`{"tenant":"a","amount":1}`)
+		b.move(1, r.Clone(), &revision.Rebuild{})
+		b.await("the window", count(1))
+	})
 }

@@ -74,7 +74,20 @@ func (t *Task) fanOut(ctx context.Context, r *rows) {
 	}
 }
 
-func (p *processor) deadline() (int64, bool)             { return p.operation.deadline() }
+// Freeze tells a processor whether its timers stand still: no window closes and no correlation ends by time.
+// What a drain has emptied then stays empty. Whatever became due meanwhile happens afterwards.
+func (t *Task) Freeze(on bool) {
+	t.frozen.Store(on)
+	t.wakeUp()
+}
+
+func (p *processor) deadline() (int64, bool) {
+	if p.task.frozen.Load() {
+		return 0, false
+	}
+	return p.operation.deadline()
+}
+
 func (p *processor) tick(ctx context.Context, now int64) { p.operation.tick(ctx, now) }
 func (p *processor) flush(context.Context)               {}
 

@@ -1,0 +1,106 @@
+package execution
+
+import (
+	"slices"
+
+	"nervix/generated/revision"
+	"nervix/runtime/node"
+)
+
+// flow is what a node takes from and gives to.
+type flow struct {
+	identity revision.Identity
+	from, to []string
+}
+
+// flows lists the consuming nodes of the revision.
+func (s *Snapshot) flows() []flow {
+	name := func(index uint32) string { return s.Revision.Relays[index].Name }
+	var list []flow
+	for i := range s.Revision.Nodes {
+		f := flow{identity: s.Revision.Nodes[i].Identity}
+		switch plan := s.Revision.Nodes[i].Plan.(type) {
+		case *revision.Processor:
+			for _, in := range plan.Inputs {
+				f.from = append(f.from, name(in.Relay))
+			}
+			for _, route := range plan.Routes {
+				f.to = append(f.to, name(route.Relay))
+				if route.OnError.Action == revision.ErrorActionSend {
+					f.to = append(f.to, name(route.OnError.Relay))
+				}
+			}
+			if correlator, is := plan.Operation.(*revision.Correlator); is {
+				for _, timeout := range [2]*uint32{correlator.LeftTimeout, correlator.RightTimeout} {
+					if timeout != nil {
+						f.to = append(f.to, name(*timeout))
+					}
+				}
+			}
+		case *revision.Emitter:
+			for _, in := range plan.Inputs {
+				f.from = append(f.from, name(in.Relay))
+			}
+			if plan.OnError.Action == revision.ErrorActionSend {
+				f.to = append(f.to, name(plan.OnError.Relay))
+			}
+		default:
+			continue
+		}
+		list = append(list, f)
+	}
+	return list
+}
+
+// meet tells whether two lists have a relay in common.
+func meet(some, others []string) bool {
+	return slices.ContainsFunc(some, func(name string) bool { return slices.Contains(others, name) })
+}
+
+// begins tells whether a node has no inputs and publishes into one of the relays.
+func (f flow) begins(relays []string) bool { return len(f.from) == 0 && meet(f.to, relays) }
+
+// tasks lists the tasks of the chosen nodes.
+func (s *Snapshot) tasks(chosen func(flow) bool) []*node.Task {
+	var tasks []*node.Task
+	for _, f := range s.flows() {
+		if chosen(f) {
+			tasks = append(tasks, s.byID[f.identity].task)
+		}
+	}
+	return tasks
+}
+
+// consumersOf lists the tasks that take from one of the relays.
+func (s *Snapshot) consumersOf(relays ...string) []*node.Task {
+	return s.tasks(func(f flow) bool { return meet(f.from, relays) })
+}
+
+// inFlowOrder sorts relays so that each comes after those it is fed from. Relays of a cycle keep
+// the order of their names in the revision.
+func (s *Snapshot) inFlowOrder(relays []string) []string {
+	flows := s.flows()
+	var order []string
+	visited := map[string]bool{}
+	var visit func(name string)
+	visit = func(name string) {
+		if visited[name] {
+			return
+		}
+		visited[name] = true
+		for _, f := range flows {
+			if slices.Contains(f.to, name) {
+				for _, source := range f.from {
+					visit(source)
+				}
+			}
+		}
+		if slices.Contains(relays, name) && s.Relays[name] != nil {
+			order = append(order, name)
+		}
+	}
+	for i := range s.Revision.Relays {
+		visit(s.Revision.Relays[i].Name)
+	}
+	return order
+}
