@@ -13,23 +13,20 @@ type flow struct {
 	from, to []string
 }
 
-// flows lists the consuming nodes of the revision.
+// flows lists the nodes of the revision, without relays.
 func (s *Snapshot) flows() []flow {
 	name := func(index uint32) string { return s.Revision.Relays[index].Name }
 	var list []flow
 	for i := range s.Revision.Nodes {
 		f := flow{identity: s.Revision.Nodes[i].Identity}
 		switch plan := s.Revision.Nodes[i].Plan.(type) {
+		case *revision.Ingestor:
+			f.to = s.targets(plan.Routes)
 		case *revision.Processor:
 			for _, in := range plan.Inputs {
 				f.from = append(f.from, name(in.Relay))
 			}
-			for _, route := range plan.Routes {
-				f.to = append(f.to, name(route.Relay))
-				if route.OnError.Action == revision.ErrorActionSend {
-					f.to = append(f.to, name(route.OnError.Relay))
-				}
-			}
+			f.to = s.targets(plan.Routes)
 			if correlator, is := plan.Operation.(*revision.Correlator); is {
 				for _, timeout := range [2]*uint32{correlator.LeftTimeout, correlator.RightTimeout} {
 					if timeout != nil {
@@ -50,6 +47,34 @@ func (s *Snapshot) flows() []flow {
 		list = append(list, f)
 	}
 	return list
+}
+
+// targets lists the relays of routes and of their error records.
+func (s *Snapshot) targets(routes []revision.Route) []string {
+	var names []string
+	for _, route := range routes {
+		names = append(names, s.Revision.Relays[route.Relay].Name)
+		if route.OnError.Action == revision.ErrorActionSend {
+			names = append(names, s.Revision.Relays[route.OnError.Relay].Name)
+		}
+	}
+	return names
+}
+
+// reached lists the relays that rows may enter while the given ones and their sources are drained.
+func (s *Snapshot) reached(relays []string) []string {
+	reached, left := slices.Clone(relays), s.flows()
+	for before := 0; before != len(left); {
+		before = len(left)
+		left = slices.DeleteFunc(left, func(f flow) bool {
+			drained := f.begins(relays) || meet(f.from, reached)
+			if drained {
+				reached = append(reached, f.to...)
+			}
+			return drained
+		})
+	}
+	return reached
 }
 
 // meet tells whether two lists have a relay in common.

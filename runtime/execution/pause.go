@@ -85,6 +85,7 @@ func (d *Domain) pause(ctx context.Context, relays []string) (resume func(), err
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
+	defer during(current.consumersOf(current.reached(relays)...), (*node.Task).MakeRoom)()
 	// What nodes retain stays with them: it would meet a gate.
 	proceed := during(current.consumersOf(relays...), (*node.Task).Keep)
 	thaw := during(current.tasks(func(f flow) bool { return meet(f.from, relays) && meet(f.to, relays) }), (*node.Task).Freeze)

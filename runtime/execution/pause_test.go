@@ -141,3 +141,22 @@ func TestWindowBecomesDueDuringAStop(t *testing.T) {
 		b.await("the window", count(1))
 	})
 }
+
+// The ingestor of a paused relay also feeds a node outside the pause, whose rows wait for state.
+func TestPauseDoesNotWaitForStateBesideIt(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		r := b.waiting(revision.AckModeParallel)
+		r.Relays = append(r.Relays, revision.Relay{Name: "other", Branch: r.Relays[0].Branch, Capacity: 1})
+		source := r.Nodes[0].Plan.(*revision.Ingestor)
+		source.Routes = append(source.Routes, source.Routes[0])
+		source.Routes[1].Relay = 3
+		b.run(r)
+		for range 3 {
+			b.feed(`{"tenant":"a","amount":1}`)
+			rest()
+		}
+		b.pause("other")
+		b.keep()
+		b.await("delivery during the pause", count(3))
+	})
+}

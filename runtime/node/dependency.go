@@ -34,6 +34,8 @@ type dependencies struct {
 	yielding atomic.Bool
 	// keeping tells that rows wait for the end of a pause, whatever the states.
 	keeping atomic.Bool
+	// roomy tells that publishers must get on although rows wait.
+	roomy atomic.Bool
 	// doubted tells that rows may have been abandoned.
 	doubted atomic.Bool
 	// uncounted tells that what waits does not count as queued.
@@ -328,7 +330,7 @@ func (d *dependencies) retry(ctx context.Context) {
 		d.review()
 	}
 	keeping := d.keeping.Load()
-	if d.count(!keeping); keeping {
+	if d.count(!keeping && !d.roomy.Load()); keeping {
 		return
 	}
 	if !d.changed() || len(d.parked) == 0 {
@@ -410,6 +412,15 @@ func (t *Task) Keep(on bool) {
 	}
 	t.states.keeping.Store(on)
 	t.wakeUp()
+}
+
+// MakeRoom tells a task whether a node upstream is being drained. Meanwhile the rows that wait for state need no
+// room in the queues of the task, so that the drain does not wait for their state.
+func (t *Task) MakeRoom(on bool) {
+	if t.states != nil {
+		t.states.roomy.Store(on)
+		t.wakeUp()
+	}
 }
 
 func (t *Task) wakeUp() {
