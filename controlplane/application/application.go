@@ -27,9 +27,9 @@ type Application struct {
 	domains map[string]*applied
 }
 
-// applied is what one domain runs. Its lock serialises installations.
+// applied is what one domain runs. Its turn holds a value while an installation runs.
 type applied struct {
-	lock     sync.Mutex
+	turn     chan struct{}
 	schedule *record.DomainSchedule
 	revision *revision.ExecutionRevision
 }
@@ -46,7 +46,7 @@ func (a *Application) domain(name string) *applied {
 	a.lock.Lock()
 	defer a.lock.Unlock()
 	if a.domains[name] == nil {
-		a.domains[name] = &applied{}
+		a.domains[name] = &applied{turn: make(chan struct{}, 1)}
 	}
 	return a.domains[name]
 }
@@ -56,8 +56,12 @@ func (a *Application) domain(name string) *applied {
 // could not be applied in place, so that the domain was rebuilt.
 func (a *Application) Prepare(ctx context.Context, name string) (widened bool, err error) {
 	d := a.domain(name)
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	select {
+	case d.turn <- struct{}{}:
+		defer func() { <-d.turn }()
+	case <-ctx.Done():
+		return false, context.Cause(ctx)
+	}
 	view := a.view()
 	committed, err := view.Domain(name)
 	if err != nil {

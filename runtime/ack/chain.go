@@ -23,11 +23,11 @@ func Intercept(parent Set, rows int, settled func(row int, err error, share Shar
 	child.parents = []Set{parent}
 	child.settled = func(row int, err error) { settled(row, err, parent.Row(row)) }
 	child.above = func(row int) []Share {
-if parent.shares == nil {
-return []Share{parent.uniform}
-}
-return parent.shares[row:row+1]
-}
+		if parent.shares == nil {
+			return []Share{parent.uniform}
+		}
+		return parent.shares[row : row+1]
+	}
 	return Records(child)
 }
 

@@ -7,6 +7,15 @@
 // complete. A stopped domain keeps its definitions for inspection and runs nothing. What DESCRIBE sums
 // up belongs to the domain and outlives its executions.
 //
+// Every wait has a bound and an owner that can end it:
+//
+//   - A task waits for a gate, a queue or its sink for as long as that takes. Its domain ends the wait by halting it.
+//   - A change waits for a task only in a drain, for Config.GateTimeout or Config.DrainTimeout, and never for one
+//     that its own gates may hold. A hot change waits for none.
+//   - Connectors are opened and sinks closed within the same times. A source bounds its own end.
+//   - A change waits for its turn, and for the startup of sources, until the context of its caller ends. The turn
+//     is all that it holds during a wait, and Host.Close ends the change that has it.
+//
 // The package plans nothing and reads no Model: a revision states every decision. Main types:
 // Host, Domain, Snapshot, Subscription.
 package execution

@@ -2,6 +2,7 @@ package execution
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -28,7 +29,6 @@ type Domain struct {
 	snapshot atomic.Pointer[Snapshot]
 
 	nodes
-	pending []*node.Ingestor // built, and not known to be past their startup boundary
 
 	paused        *entityPause // the latest one; nil before the first
 	subscriptions subscriptions
@@ -160,6 +160,8 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 
 // prepare makes the chosen nodes of a revision; with an error everything opened is closed again.
 func (d *Domain) prepare(ctx context.Context, env *node.Environment, chosen func(revision.Identity) bool) (nodes, error) {
+	ctx, cancel := context.WithTimeout(ctx, d.config.DrainTimeout)
+	defer cancel()
 	made := newNodes()
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
@@ -206,7 +208,6 @@ func (d *Domain) install(env *node.Environment, made nodes) {
 		identity := env.Revision.Nodes[i].Identity
 		if n := made.ingestors[identity]; n != nil {
 			d.ingestors[identity] = n
-			d.pending = append(d.pending, n)
 		}
 		if n := made.processors[identity]; n != nil {
 			d.kept.restore(env, n, &env.Revision.Nodes[i])
@@ -280,15 +281,12 @@ func startTasks(tasks []*node.Task) {
 	}
 }
 
-// activate opens the sources that are prepared.
-func (d *Domain) activate(ctx context.Context) error {
-	for len(d.pending) > 0 {
-		if err := d.pending[0].Open(ctx); err != nil {
-			return err
-		}
-		d.pending = d.pending[1:]
+// activate opens the sources that are not open yet, and gives all of them.
+func (d *Domain) activate() []*node.Ingestor {
+	for _, ingestor := range d.ingestors {
+		ingestor.Open()
 	}
-	return nil
+	return slices.Collect(maps.Values(d.ingestors))
 }
 
 // adopt records a revision that changes nothing here.

@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/content"
+	"nervix/runtime/node"
 	"nervix/runtime/report"
 	"nervix/runtime/state"
 )
@@ -64,13 +65,16 @@ type Host struct {
 	lock   sync.Mutex
 	slots  map[string]*slot
 	closed bool
+	// overdue ends when the time of Close is over, and with it the changes that still run.
+	overdue context.Context
+	abort   context.CancelFunc
 }
 
 // slot serialises the changes of one domain.
 type slot struct {
 	domain  string
-	change  sync.Mutex
-	current *Domain // nil until the first revision is applied
+	turn    chan struct{} // holds a value while a change runs
+	current *Domain       // nil until the first revision is applied
 	kept    *keptState
 }
 
@@ -87,6 +91,7 @@ func NewHost(config Config) *Host {
 	}
 	h := &Host{config: config, slots: map[string]*slot{}}
 	h.config.alarm = &h.alarm
+	h.overdue, h.abort = context.WithCancel(context.Background())
 	return h
 }
 
@@ -94,25 +99,41 @@ func (h *Host) slot(domain string) *slot {
 	h.lock.Lock()
 	defer h.lock.Unlock()
 	if h.slots[domain] == nil {
-		h.slots[domain] = &slot{domain: domain, kept: newKeptState(saved{&h.config, domain})}
+		h.slots[domain] = &slot{domain: domain, turn: make(chan struct{}, 1), kept: newKeptState(saved{&h.config, domain})}
 	}
 	return h.slots[domain]
 }
 
-// change takes the slot of a domain for a change. A closed host applies nothing any more: the call
-// ends with its context, so that nobody takes a change for one that failed.
-func (h *Host) change(ctx context.Context, domain string) (*slot, error) {
+// change runs a change of a domain in its turn. A closed host applies nothing any more and may cut a change
+// short: the call then ends with its context, so that nobody takes the change for one that failed.
+func (h *Host) change(ctx context.Context, domain string, run func(context.Context, *slot) error) error {
 	s := h.slot(domain)
-	s.change.Lock()
+	select {
+	case s.turn <- struct{}{}:
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+	if decided, err := h.inTurn(ctx, s, run); decided {
+		return err
+	}
+	<-ctx.Done()
+	return context.Cause(ctx)
+}
+
+// inTurn runs a change and ends its turn. It is not decided when Close kept it from running or succeeding.
+func (h *Host) inTurn(ctx context.Context, s *slot, run func(context.Context, *slot) error) (decided bool, err error) {
+	defer func() { <-s.turn }()
 	h.lock.Lock()
 	closed := h.closed
 	h.lock.Unlock()
-	if !closed {
-		return s, nil
+	if closed {
+		return false, nil
 	}
-	s.change.Unlock()
-	<-ctx.Done()
-	return nil, context.Cause(ctx)
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(h.overdue, cancel)()
+	err = run(ctx, s)
+	return err == nil || h.overdue.Err() == nil, err
 }
 
 // Domain gives the installed execution of a domain; nil when there is none.
@@ -146,11 +167,15 @@ type Outcome struct {
 // revision fails it with failure.CertificateInstallation before anything of it is applied, and a
 // revision that is applied is presented already (CC-128).
 func (h *Host) Prepare(ctx context.Context, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
-	s, err := h.change(ctx, desired.Domain)
-	if err != nil {
-		return Outcome{}, err
-	}
-	defer s.change.Unlock()
+	var outcome Outcome
+	err := h.change(ctx, desired.Domain, func(ctx context.Context, s *slot) (err error) {
+		outcome, err = h.prepare(ctx, s, desired, delta)
+		return err
+	})
+	return outcome, err
+}
+
+func (h *Host) prepare(ctx context.Context, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
 	presented := desired
 	if _, ends := delta.Change.(*revision.Teardown); ends {
 		presented = &revision.ExecutionRevision{Domain: desired.Domain}
@@ -250,21 +275,27 @@ func (h *Host) end(ctx context.Context, s *slot, withdraw bool) Outcome {
 }
 
 // Activate lets the sources of a prepared revision deliver and waits for their startup boundary.
-// A stopped domain has nothing to activate.
+// A stopped domain has nothing to activate. The wait lies outside the turn, so that a stop can end it.
 func (h *Host) Activate(ctx context.Context, domain string) error {
-	s, err := h.change(ctx, domain)
-	if err != nil {
-		return err
+	var opened []*node.Ingestor
+	err := h.change(ctx, domain, func(_ context.Context, s *slot) error {
+		if s.current == nil {
+			return &failure.UnknownDomain{Domain: domain}
+		}
+		opened = s.current.activate()
+		return nil
+	})
+	for _, ingestor := range opened {
+		if err := ingestor.AwaitStartup(ctx); err != nil {
+			return err
+		}
 	}
-	defer s.change.Unlock()
-	if s.current == nil {
-		return &failure.UnknownDomain{Domain: domain}
-	}
-	return s.current.activate(ctx)
+	return err
 }
 
-// Close drains and stops every domain for good; the context bounds the drains together.
+// Close drains and stops every domain for good; the context bounds the drains and the running changes together.
 func (h *Host) Close(ctx context.Context) int {
+	defer context.AfterFunc(ctx, h.abort)()
 	h.lock.Lock()
 	h.closed = true
 	slots := make([]*slot, 0, len(h.slots))
@@ -277,8 +308,8 @@ func (h *Host) Close(ctx context.Context) int {
 	abandoned := 0
 	for _, s := range slots {
 		wait.Go(func() {
-			s.change.Lock()
-			defer s.change.Unlock()
+			s.turn <- struct{}{}
+			defer func() { <-s.turn }()
 			outcome := h.end(ctx, s, true)
 			s.kept.forgetAll()
 			lock.Lock()

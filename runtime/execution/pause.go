@@ -16,10 +16,14 @@ import (
 // the whole intake and graph. The returned function ends the pause, with whatever graph is then
 // installed. With failure.DrainTimeout or failure.EntityDrainTimeout the old graph has resumed.
 func (h *Host) Pause(ctx context.Context, domain string, relays []string, whole bool) (resume func(), err error) {
-	s := h.slot(domain)
-	s.change.Lock()
-	defer s.change.Unlock()
-	d := s.current
+	err = h.change(ctx, domain, func(ctx context.Context, s *slot) (err error) {
+		resume, err = h.pause(ctx, s.current, relays, whole)
+		return err
+	})
+	return resume, err
+}
+
+func (h *Host) pause(ctx context.Context, d *Domain, relays []string, whole bool) (resume func(), err error) {
 	if d == nil || d.revision.Mode != revision.BuildModeRunning {
 		return func() {}, nil
 	}

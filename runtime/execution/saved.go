@@ -183,10 +183,13 @@ func (d *Domain) keepSaved(s *Snapshot) {
 		return
 	}
 	places := d.wanted(s)
+	// What a leaving keeper saves is purged or replaced below, so no busy task is waited for.
+	atOnce, cancel := context.WithCancel(context.Background())
+	cancel()
 	for place, keeper := range d.keepers {
 		want, stays := places[place]
 		if !stays || want.part != keeper.Part || !want.meaning.Equal(keeper.Meaning) {
-			_ = keeper.Stop(context.Background()) // reported
+			_ = keeper.Stop(atOnce) // reported
 			delete(d.keepers, place)
 		}
 	}

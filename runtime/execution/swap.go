@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
@@ -103,10 +104,10 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 		err = d.adoptNodes(env, change.Dynamic)
 	}
 	if err == nil {
-		err = d.retire(drain, leaving, made)
+		err = d.retire(ctx, leaving, made)
 	}
 	if err != nil {
-		made.closeSinks(ctx)
+		made.closeSinks(drain)
 		return err
 	}
 	for _, purged := range change.Purges {
@@ -123,12 +124,15 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 // retire ends nodes after they finished what they hold; rows that wait for state go to their successors.
 // With an error none has ended.
 func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, successors nodes) error {
+	var closing sync.WaitGroup
 	for _, identity := range leaving {
 		if ingestor := d.ingestors[identity]; ingestor != nil {
-			ingestor.CloseIntake()
-			d.pending = slices.DeleteFunc(d.pending, func(other *node.Ingestor) bool { return other == ingestor })
+			closing.Go(ingestor.CloseIntake)
 		}
 	}
+	closing.Wait() // sources bound their own end; a slow one is no reason to rebuild the domain
+	ctx, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
+	defer cancel()
 	tasks := d.tasksOf(leaving)
 	d.empty(ctx, tasks)
 	if err := ctx.Err(); err != nil {

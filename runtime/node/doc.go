@@ -6,6 +6,10 @@
 // the acknowledgement share of every row exactly once. Sources and sinks run beside it behind the
 // connector contract.
 //
+// A task may stand still for as long as a relay or a sink holds it back; Halt ends every such wait. Whoever uses
+// Call therefore brings a context that ends. Hot changes, evictions and the modes of a pause are left for the task
+// without a wait.
+//
 // The package never reads a Model, never decides placement and never builds a graph; package
 // execution installs, swaps and ends nodes. Main types: Environment (what the domain lends to its
 // nodes), Task (the goroutine), Ingestor, Processor, Emitter.

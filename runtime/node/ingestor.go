@@ -366,8 +366,8 @@ func (n *ingestor) Unready(err error, backoff time.Duration) {
 	}
 }
 
-// start opens the intake, unless it is open: the source runs until closeIntake.
-func (n *Ingestor) start() {
+// Open lets the source deliver, unless it does already: it runs until CloseIntake.
+func (n *Ingestor) Open() {
 	w := n.work
 	if w.cancel != nil {
 		return

@@ -37,9 +37,8 @@ func (n *Ingestor) Assignment() *connector.Assignment {
 	return nil
 }
 
-// Open lets the source deliver and waits until its startup boundary is reached.
-func (n *Ingestor) Open(ctx context.Context) error {
-	n.start()
+// AwaitStartup waits until the opened source has reached its startup boundary, or has ended.
+func (n *Ingestor) AwaitStartup(ctx context.Context) error {
 	select {
 	case <-n.work.source.Ready():
 		return nil
