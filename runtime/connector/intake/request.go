@@ -95,14 +95,14 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {
-	found := s.table.find(r.Host, r.URL.EscapedPath(), r.TLS != nil)
+	found := s.table.await(r.Context(), r.Host, r.URL.EscapedPath(), r.TLS != nil)
 	switch {
 	case found == nil:
 		w.WriteHeader(http.StatusNotFound)
 	case r.Method != http.MethodPost:
 		w.Header().Set("Allow", http.MethodPost)
 		w.WriteHeader(http.StatusMethodNotAllowed)
-	case len(found.sources) == 0:
+	case found.missing:
 		unavailable(w, time.Second)
 	default:
 		s.post(w, r, found.sources)
@@ -126,7 +126,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 			in.sources = append(in.sources, taken)
 		}
 	}
-	if len(in.sources) == 0 {
+	if len(in.sources) < len(candidates) {
 		s.gone(w, r)
 		return
 	}

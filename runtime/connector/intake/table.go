@@ -48,6 +48,7 @@ type domain struct {
 type entry struct {
 	sources  []*Source
 	declared bool // by the running revision of a domain
+	missing  bool // a declared ingestor has no source
 }
 
 // DefaultConcurrent is the number of requests that one source handles at a time; more of them wait.
@@ -55,6 +56,9 @@ const DefaultConcurrent = 1024
 
 // exchangeTimeout is how long the requests that a stopped source kept wait for its successor.
 const exchangeTimeout = 10 * time.Second
+
+// openingTimeout is how long a request waits for an ingestor that is not open while others of its endpoint are.
+const openingTimeout = time.Second
 
 // NewTable makes an empty table. concurrent bounds the requests that one source handles at a time;
 // 0 means DefaultConcurrent.
@@ -68,8 +72,8 @@ func NewTable(concurrent int) *Table {
 func (t *Table) Measure(metrics *metric.Families) { t.metrics = metrics }
 
 // Replace sets the routes of a domain at once; none withdraws them. A declared route with
-// ingestors answers 503 while none of its sources is bound, so that an exchange of sources does
-// not look like an unknown endpoint.
+// ingestors answers 503 while one of them has no source, so that an exchange of sources neither
+// looks like an unknown endpoint nor lets accepted records pass an ingestor by.
 func (t *Table) Replace(name string, routes []Route) {
 	t.update(name, func(d *domain) { d.declared = slices.Clone(routes) })
 }
@@ -148,17 +152,19 @@ func (d *domain) add(to map[target]*entry) {
 		}
 		return to[key]
 	}
-	for _, route := range d.declared {
-		for _, host := range route.Hosts {
-			if len(route.Ingestors) > 0 {
-				at(host, route.Path, route.Secure).declared = true
-			}
-		}
-	}
 	for _, source := range d.bound {
 		for _, host := range source.hosts {
 			e := at(host, source.path, source.secure)
 			e.sources = append(e.sources, source)
+		}
+	}
+	for _, route := range d.declared {
+		for _, host := range route.Hosts {
+			for _, ingestor := range route.Ingestors {
+				e := at(host, route.Path, route.Secure)
+				e.declared = true
+				e.missing = e.missing || !slices.ContainsFunc(e.sources, func(s *Source) bool { return s.ingestor == ingestor })
+			}
 		}
 	}
 }
@@ -167,6 +173,31 @@ func (d *domain) add(to map[target]*entry) {
 func (t *Table) find(host, path string, secure bool) *entry {
 	return (*t.current.Load())[target{bareHost(host), path, secure}]
 }
+
+// await is find for a request. Where only some ingestors are open it waits a moment for the others, so that
+// the senders do not notice when one is added, exchanged or dropped.
+func (t *Table) await(ctx context.Context, host, path string, secure bool) *entry {
+	if found := t.find(host, path, secure); !found.partial() {
+		return found
+	}
+	ctx, cancel := context.WithTimeout(ctx, openingTimeout)
+	defer cancel()
+	for {
+		t.change.Lock()
+		found, changed := t.find(host, path, secure), t.changed
+		t.change.Unlock()
+		if !found.partial() {
+			return found
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return found
+		}
+	}
+}
+
+func (e *entry) partial() bool { return e != nil && e.missing && len(e.sources) > 0 }
 
 // bareHost removes a port and lowers the case.
 func bareHost(host string) string {

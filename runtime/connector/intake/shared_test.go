@@ -1,0 +1,69 @@
+package intake
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"testing/synctest"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+// sharedTable declares the ingestors i and j for one endpoint.
+func sharedTable() *Table {
+	table := NewTable(0)
+	table.Replace("d", []Route{{Hosts: []string{"in.test"}, Path: "/in", Ingestors: []string{"i", "j"}}})
+	return table
+}
+
+// runIngestor runs a source that buffers during holds.
+func runIngestor(t *testing.T, table *Table, ingestor string, admission connector.Admission) (stop func()) {
+	source, err := System(table).OpenSource(t.Context(), connector.SourceConfig{
+		Domain: "d", Ingestor: ingestor, Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
+		Source: &revision.EndpointSource{}, Endpoint: &revision.Endpoint{Name: "e", Hosts: []string{"in.test"}, Path: "/in"},
+	})
+	require.NoError(t, err)
+	ctx, cancel := context.WithCancel(t.Context())
+	done := make(chan error, 1)
+	go func() { done <- source.Run(ctx, admission) }()
+	<-source.Ready()
+	return func() { cancel(); require.NoError(t, <-done) }
+}
+
+// begin lets a request get as far as it can, and gives its status when it is answered.
+func begin(table *Table, body io.Reader) <-chan int {
+	status := make(chan int, 1)
+	go func() {
+		answer := httptest.NewRecorder()
+		NewServer(table, Options{}).ServeHTTP(answer, httptest.NewRequest(http.MethodPost, "http://in.test/in", body))
+		status <- answer.Code
+	}()
+	synctest.Wait()
+	return status
+}
+
+func TestAcceptedRecordsReachEveryDeclaredIngestor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		table, i, j := sharedTable(), &graph{}, &graph{}
+		defer runIngestor(t, table, "i", i)()
+		require.Equal(t, http.StatusServiceUnavailable, <-begin(table, strings.NewReader("j is not open")))
+
+		runIngestor(t, table, "j", j)()
+		during := begin(table, strings.NewReader("exchanged"))
+		stop := runIngestor(t, table, "j", j)
+		require.Equal(t, http.StatusAccepted, <-during)
+
+		stop()
+		during = begin(table, strings.NewReader("dropped"))
+		table.Replace("d", []Route{{Hosts: []string{"in.test"}, Path: "/in", Ingestors: []string{"i"}}})
+		require.Equal(t, http.StatusAccepted, <-during)
+		require.Equal(t, []string{"exchanged", "dropped"}, i.got())
+		require.Equal(t, []string{"exchanged"}, j.got())
+	})
+}
