@@ -273,10 +273,24 @@ func (m *member) attempt(ctx context.Context, group []taken) (failed []taken, er
 		attempt.Abandon(&failure.AckTimeout{Elapsed: timeout})
 	}
 	succeeded, failed, cause := split(group, attempt.Err)
-	if err := m.commit(ctx, succeeded); err != nil {
+	if err := m.secure(ctx, succeeded); err != nil {
 		return group, err
 	}
 	return failed, cause
+}
+
+// secure commits records that succeeded, however often it takes; the graph does not get them again. It
+// fails only when the context ends.
+func (m *member) secure(ctx context.Context, succeeded []taken) error {
+	for {
+		var err error
+		if succeeded, err = m.commit(ctx, succeeded); err == nil {
+			return nil
+		}
+		if err := m.pause(ctx, err); err != nil {
+			return err
+		}
+	}
 }
 
 // split separates the records before the lowest failed position of their partition from the rest.
@@ -298,17 +312,17 @@ func split(group []taken, outcome func(record int) error) (succeeded, failed []t
 	return succeeded, failed, cause
 }
 
-// commit stores the positions behind records of partitions that are still owned.
-func (m *member) commit(ctx context.Context, group []taken) error {
+// commit stores the positions behind records of partitions that are still owned, and gives those records.
+func (m *member) commit(ctx context.Context, group []taken) ([]taken, error) {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	group = m.owned(group)
 	if len(group) == 0 {
-		return nil
+		return nil, nil
 	}
 	limit, cancel := context.WithTimeout(context.WithoutCancel(ctx), commitTimeout)
 	defer cancel()
-	return m.progress.commit(limit, records(group))
+	return group, m.progress.commit(limit, records(group))
 }
 
 func records(group []taken) []*kgo.Record {

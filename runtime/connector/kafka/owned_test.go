@@ -157,13 +157,14 @@ func TestOwnedOffsetsFollowOutcomes(t *testing.T) {
 	require.Equal(t, []string{"0", "1", "1", "1", "2"}, graph.Records())
 	require.EqualValues(t, 2, o.offsets.at(0))
 	o.offsets.fail(errors.New("the disk is full"))
+	failures := len(graph.Backoffs())
 	close(open)
-	eventually(t, func() bool { return len(graph.Records()) >= 7 })
+	eventually(t, func() bool { return len(graph.Backoffs()) >= failures+3 })
 	require.EqualValues(t, 2, o.offsets.at(0))
 	o.offsets.fail(nil)
 	eventually(t, func() bool { return o.offsets.at(0) == 4 })
 	end()
-	require.Equal(t, "3", graph.Records()[len(graph.Records())-1])
+	require.Equal(t, []string{"0", "1", "1", "1", "2", "3"}, graph.Records(), "a commit that fails is repeated alone")
 }
 
 // Groups may fail in the middle; positions never pass a failed record.
