@@ -84,6 +84,8 @@ type SourceConfig struct {
 	Origin *revision.SourceOrigin
 	// Offsets keeps the positions that belong to the domain.
 	Offsets OffsetKeeper
+	// Backlog passes from each source of the ingestor to the next; nil where there is only one.
+	Backlog *Backlog
 	// Holding is told what the client library holds.
 	Holding Holding
 }

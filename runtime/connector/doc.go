@@ -11,6 +11,6 @@
 //
 // A connector tells the memory budget what its client library holds through Holding, and bounds it.
 //
-// Main types: Source, Sink, Admission, Attempt, Held, Holding, Registry. Settings and Backoff are what
-// the connectors share.
+// Main types: Source, Sink, Admission, Attempt, Held, Backlog, Holding, Registry. Settings and Backoff are
+// what the connectors share.
 package connector

@@ -119,7 +119,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content,
 		Flow:    d.kept.summaries.flow,
-		Offsets: d.kept.offsetsOf,
+		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
 	}
 	for i := range desired.Branches {
 		plan := &desired.Branches[i]

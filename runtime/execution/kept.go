@@ -22,6 +22,7 @@ type keptState struct {
 	nodes     map[revision.Identity]keptNode
 	relays    map[string]keptRelay
 	tables    map[string]keptTable
+	backlogs  map[revision.Identity]keptBacklog
 	offsets   map[revision.Identity]*keptOffsets // in memory; empty where there is a store
 	clock     *clock.Paced                       // of the current START; nil unless the domain is paced
 }
@@ -50,7 +51,7 @@ func newKeptState(saved saved) *keptState {
 	return &keptState{
 		saved: saved, branches: map[string]keptBranch{}, nodes: map[revision.Identity]keptNode{}, relays: map[string]keptRelay{},
 		tables:  map[string]keptTable{},
-		offsets: map[revision.Identity]*keptOffsets{},
+		offsets: map[revision.Identity]*keptOffsets{}, backlogs: map[revision.Identity]keptBacklog{},
 	}
 }
 
@@ -165,6 +166,7 @@ func (k *keptState) prune(desired *revision.ExecutionRevision) {
 	maps.DeleteFunc(k.offsets, func(identity revision.Identity, _ *keptOffsets) bool {
 		return !slices.ContainsFunc(desired.Nodes, func(planned revision.Node) bool { return planned.Identity == identity })
 	})
+	k.pruneBacklogs(desired)
 	k.summaries.prune(desired)
 	for identity := range k.nodes {
 		if !slices.ContainsFunc(desired.Nodes, func(planned revision.Node) bool { return planned.Identity == identity }) {

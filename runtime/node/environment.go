@@ -47,6 +47,8 @@ type Environment struct {
 	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow
 	// Offsets gives what keeps the positions of an ingestor whose domain owns them.
 	Offsets func(ingestor revision.Identity) connector.OffsetKeeper
+	// Backlogs are those of the ingestors whose systems deliver nothing twice.
+	Backlogs map[revision.Identity]*connector.Backlog
 }
 
 func (e *Environment) flow(node revision.Identity, relay string, sent bool) *summary.Flow {

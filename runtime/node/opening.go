@@ -45,7 +45,7 @@ func openSource(ctx context.Context, env *Environment, identity revision.Identit
 func makeSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool) (connector.Source, error) {
 	config := connector.SourceConfig{
 		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce,
-		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity),
+		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
 	}
 	var err error
 	switch source := plan.Source.(type) {

@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"maps"
@@ -36,6 +37,7 @@ type source struct {
 	quiesce  revision.Quiesce
 	headers  bool // those of messages are read
 	holding  connector.Holding
+	backlog  *connector.Backlog
 	ready    chan struct{}
 
 	// lost is the connection once it was lost, or not made at first.
@@ -57,7 +59,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	return &source{
 		dialer: dialer, plan: plan, ingestor: config.Ingestor, quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}),
-		settled: map[*nats.Subscription]int{}, holding: config.Holding,
+		settled: map[*nats.Subscription]int{}, holding: config.Holding, backlog: cmp.Or(config.Backlog, &connector.Backlog{}),
 	}, nil
 }
 
@@ -78,18 +80,25 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		conn.close(limit)
 	}()
 	group, running := errgroup.WithContext(ctx)
-	instances := max(s.plan.Instances, 1)
-	for range instances {
+	// What the predecessor left is older than everything that arrives.
+	inherit := sync.OnceValue(func() error { return s.backlog.Admit(running, admission) })
+	instances := make([]*instance, max(s.plan.Instances, 1))
+	defer s.leave(ctx, conn, instances)
+	for n := range instances {
 		subscription, err := conn.QueueSubscribeSync(s.plan.Subject, s.plan.QueueGroup)
 		if err == nil {
 			err = subscription.SetPendingLimits(pendingRecords, pendingBytes)
 		}
-		instance := &instance{source: s, subscription: subscription, room: int64(s.quiesce.MaxBytes / instances)}
+		instance := &instance{source: s, subscription: subscription, room: int64(s.quiesce.MaxBytes / uint64(len(instances)))}
+		instances[n] = instance
 		group.Go(func() error {
 			if err != nil {
 				return s.unavailable(err)
 			}
 			defer s.holding.Watch(instance.holds)()
+			if err := inherit(); err != nil {
+				return err
+			}
 			return instance.run(running)
 		})
 	}
@@ -189,7 +198,7 @@ func (s *source) state(err error, delay time.Duration) {
 type instance struct {
 	source       *source
 	subscription *nats.Subscription
-	group        []*nats.Msg
+	group        []*nats.Msg  // taken, and neither admitted nor buffered
 	held         atomic.Int64 // bytes of the group, or of what waits for the end of a hold
 	arrived      int64
 	impaired     bool // a loss was reported and not cleared yet
@@ -282,6 +291,8 @@ func (i *instance) admit(ctx context.Context) error {
 		for _, message := range i.group {
 			i.keep(message)
 		}
+		clear(i.group)
+		i.group = i.group[:0]
 		return i.sitOut(ctx, held)
 	default:
 		_, err := connector.AdmitSuspended(ctx, i.source.admission, i.payloads(i.group))

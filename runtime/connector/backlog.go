@@ -1,0 +1,67 @@
+package connector
+
+import (
+	"context"
+	"sync/atomic"
+)
+
+// Backlog holds the records that a source took from its system and could not admit before it ended, for the
+// source that takes its place. A system that delivers again needs none.
+//
+// It belongs to the running source of its ingestor, and to the execution while there is none.
+type Backlog struct {
+	// Lost is told of records that no source will admit; it may be nil.
+	Lost func(records int)
+
+	groups []Payloads
+	bytes  atomic.Int64
+}
+
+// Bytes is the size of the records. It is safe for concurrent use.
+func (b *Backlog) Bytes() int64 { return b.bytes.Load() }
+
+// Keep takes over a group of Records with its memory. The group is lost when the backlog holds room bytes already.
+func (b *Backlog) Keep(group Payloads, room int64) {
+	if b.Bytes() >= room {
+		b.lose(len(group.Records))
+		return
+	}
+	b.groups = append(b.groups, group)
+	b.bytes.Add(bytesOf(group))
+}
+
+// Admit brings the records into the graph in order and waits out holds. With an error the rest stays.
+func (b *Backlog) Admit(ctx context.Context, admission Admission) error {
+	for len(b.groups) > 0 {
+		if _, err := AdmitSuspended(ctx, admission, b.groups[0]); err != nil {
+			return err
+		}
+		b.bytes.Add(-bytesOf(b.groups[0]))
+		b.groups[0], b.groups = Payloads{}, b.groups[1:]
+	}
+	return nil
+}
+
+// Discard gives the records up as lost.
+func (b *Backlog) Discard() {
+	records := 0
+	for _, group := range b.groups {
+		records += len(group.Records)
+	}
+	b.groups = nil
+	b.bytes.Store(0)
+	b.lose(records)
+}
+
+func (b *Backlog) lose(records int) {
+	if records > 0 && b.Lost != nil {
+		b.Lost(records)
+	}
+}
+
+func bytesOf(group Payloads) (bytes int64) {
+	for _, record := range group.Records {
+		bytes += int64(len(record))
+	}
+	return bytes
+}

@@ -1,0 +1,52 @@
+package nats
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
+)
+
+func TestSuccessorAdmitsWhatWasReceived(t *testing.T) {
+	for name, obstruct := range map[string]func(*connectortest.Graph) func(){
+		"buffered by a hold": (*connectortest.Graph).Hold, "behind backpressure": (*connectortest.Graph).Block,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := broker(t, -1, t.TempDir())
+			conn, graph := connect(t, s), &connectortest.Graph{}
+			backlog := &connector.Backlog{Lost: func(records int) { t.Errorf("%d records are lost", records) }}
+			start := func() (end func()) {
+				source, err := System().OpenSource(t.Context(), connector.SourceConfig{
+					Domain: "d", Ingestor: "i", Client: client(s.ClientURL()), Backlog: backlog,
+					Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
+					Source:  &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: 1},
+				})
+				require.NoError(t, err)
+				return run(t, source, graph)
+			}
+			end := start()
+			publish(t, conn, "1")
+			eventually(t, func() bool { return len(graph.Records()) == 1 })
+			release := obstruct(graph)
+			publish(t, conn, "2")
+			eventually(t, func() bool { return graph.Attempts() == 2 })
+			publish(t, conn, "3", "4")
+			end()
+			require.EqualValues(t, 3, backlog.Bytes())
+
+			end = start() // this one never admits anything
+			publish(t, conn, "5")
+			end()
+			end = start()
+			publish(t, conn, "6")
+			release()
+			eventually(t, func() bool { return len(graph.Records()) >= 6 })
+			end()
+			require.Equal(t, []string{"1", "2", "3", "4", "5", "6"}, graph.Records())
+			require.Zero(t, backlog.Bytes())
+		})
+	}
+}

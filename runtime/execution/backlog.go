@@ -1,0 +1,69 @@
+package execution
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/report"
+)
+
+// keptBacklog passes records from one source of an ingestor to the next, over an exchange or a rebuild.
+type keptBacklog struct {
+	*connector.Backlog
+	uncount func()
+}
+
+// backlogged lists the running ingestors whose systems neither deliver again nor wait for an answer.
+func backlogged(desired *revision.ExecutionRevision) (ingestors []revision.Identity) {
+	if desired.Mode != revision.BuildModeRunning {
+		return nil
+	}
+	for i := range desired.Nodes {
+		if plan, is := desired.Nodes[i].Plan.(*revision.Ingestor); is {
+			if _, is := plan.Source.(*revision.NatsSource); is {
+				ingestors = append(ingestors, desired.Nodes[i].Identity)
+			}
+		}
+	}
+	return ingestors
+}
+
+// backlogsOf gives the backlogs that the sources of a revision use.
+func (k *keptState) backlogsOf(desired *revision.ExecutionRevision) map[revision.Identity]*connector.Backlog {
+	backlogs := map[revision.Identity]*connector.Backlog{}
+	for _, identity := range backlogged(desired) {
+		if _, exists := k.backlogs[identity]; !exists {
+			k.backlogs[identity] = newBacklog(k.saved.config, desired.Domain, identity)
+		}
+		backlogs[identity] = k.backlogs[identity].Backlog
+	}
+	return backlogs
+}
+
+func newBacklog(config *Config, domain string, ingestor revision.Identity) keptBacklog {
+	backlog := &connector.Backlog{Lost: func(records int) {
+		config.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(records))
+		config.Reporter.Report(report.Event{
+			Time: time.Now(), Severity: report.Warning, Kind: report.RowLoss, Domain: domain, Node: ingestor, Rows: records,
+			Message: fmt.Sprintf("%d row(s) that no source delivers again were received and never admitted", records),
+		})
+	}}
+	owner := ingestor.Kind.String() + " " + ingestor.Name
+	return keptBacklog{backlog, config.Budget.Watch(metric.HoldingClients, domain, owner, backlog.Bytes)}
+}
+
+// pruneBacklogs gives up what no source of a revision takes over. The sources that left it have ended.
+func (k *keptState) pruneBacklogs(desired *revision.ExecutionRevision) {
+	staying := backlogged(desired)
+	for identity, kept := range k.backlogs {
+		if !slices.Contains(staying, identity) {
+			kept.Discard()
+			kept.uncount()
+			delete(k.backlogs, identity)
+		}
+	}
+}
