@@ -1,6 +1,7 @@
 package flush
 
 import (
+	"slices"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -18,17 +19,20 @@ type Buffer struct {
 	// first rows.
 	Width int
 
-	policy  revision.Flush
+	policy revision.Flush
+	// chunks came since some branches last left without the others, backlog before. A buffer whose branches
+	// always leave together never pays for the index of the backlog.
 	chunks  []*batch.Batch
+	backlog Backlog[struct{}]
 	taken   []*batch.Batch // the list that was taken last, used again
 	rows    int
-	bytes   int64
+	bytes   int64 // of the chunks
 	pending map[*branch.Key]*pending
 	spare   []*pending // forgotten ones, used again
-	// order lists the pending branches by deadline, which is the order of their first rows.
-	order []*pending
-	full  bool // some branch has reached the byte bound
-	sizes []int64
+	// first and last end the list of pending branches by deadline, which is the order of their first rows.
+	first, last *pending
+	full        []*pending // those that have reached the byte bound
+	sizes       []int64
 	// uncounted tells that the branches of the chunks are not told apart: they all count as come at
 	// the time since, and none can have reached the byte bound.
 	uncounted bool
@@ -42,11 +46,11 @@ const Brief = int64(100 * time.Microsecond)
 
 // pending is what one concrete branch has in the buffer.
 type pending struct {
-	key      *branch.Key
-	deadline int64
-	bytes    int64
-	due      bool
-	gone     bool // its rows are being dropped
+	key           *branch.Key
+	deadline      int64
+	bytes         int64
+	full          bool
+	before, after *pending
 }
 
 // New makes an empty buffer.
@@ -62,17 +66,18 @@ func (b *Buffer) SetPolicy(policy revision.Flush) {
 	b.countWaiting()
 	change := policy.Interval - b.policy.Interval
 	b.policy = policy
-	for _, p := range b.order {
-		p.deadline = clock.Add(p.deadline, change)
-		b.full = b.full || b.over(p)
+	b.full = b.full[:0]
+	for p := b.first; p != nil; p = p.after {
+		p.deadline, p.full = clock.Add(p.deadline, change), false
+		b.weigh(p)
 	}
 }
 
 // Rows is the number of pending rows.
 func (b *Buffer) Rows() int { return b.rows }
 
-// Bytes is the logical size of the pending rows.
-func (b *Buffer) Bytes() int64 { return b.bytes }
+// Bytes is the logical size of the rows that are held.
+func (b *Buffer) Bytes() int64 { return b.bytes + b.backlog.Bytes() }
 
 // Add appends rows at the time now. Empty batches are ignored.
 func (b *Buffer) Add(chunk *batch.Batch, now int64) {
@@ -95,9 +100,9 @@ func (b *Buffer) Add(chunk *batch.Batch, now int64) {
 // mayWait tells whether the branches of a chunk need not be told apart yet.
 func (b *Buffer) mayWait(chunk *batch.Batch, size int64) bool {
 	if b.brief() {
-		return b.uncounted || len(b.chunks) == 0
+		return b.uncounted || b.rows == 0
 	}
-	return len(b.chunks) == 0 && !b.mayFill(chunk, size)
+	return b.rows == 0 && !b.mayFill(chunk, size)
 }
 
 // brief tells whether the policy has one timer for all branches.
@@ -150,12 +155,17 @@ func (b *Buffer) count(key *branch.Key, size, now int64) {
 	p := b.pending[key]
 	if p == nil {
 		p = b.take()
-		*p = pending{key: key, deadline: clock.Add(now, b.policy.Interval)}
+		*p = pending{key: key, deadline: clock.Add(now, b.policy.Interval), before: b.last}
 		b.pending[key] = p
-		b.order = append(b.order, p)
+		if b.last == nil {
+			b.first = p
+		} else {
+			b.last.after = p
+		}
+		b.last = p
 	}
 	p.bytes += size
-	b.full = b.full || b.over(p)
+	b.weigh(p)
 }
 
 // mostSpare bounds the forgotten branches that are kept for their memory.
@@ -172,14 +182,16 @@ func (b *Buffer) take() *pending {
 }
 
 func (b *Buffer) forget(p *pending) {
-	if len(b.spare) < mostSpare {
-		p.key = nil
+	if *p = (pending{}); len(b.spare) < mostSpare {
 		b.spare = append(b.spare, p)
 	}
 }
 
-func (b *Buffer) over(p *pending) bool {
-	return b.policy.MaxBytes > 0 && uint64(p.bytes) >= b.policy.MaxBytes
+// weigh notes a branch that has reached the byte bound.
+func (b *Buffer) weigh(p *pending) {
+	if !p.full && b.policy.MaxBytes > 0 && uint64(p.bytes) >= b.policy.MaxBytes {
+		p.full, b.full = true, append(b.full, p)
+	}
 }
 
 // Deadline gives the time at which the next rows are due; false when nothing is pending. A full
@@ -188,13 +200,13 @@ func (b *Buffer) Deadline() (int64, bool) {
 	if b.uncounted {
 		return clock.Add(b.since, b.policy.Interval), true
 	}
-	if len(b.order) == 0 {
+	if b.first == nil {
 		return 0, false
 	}
-	if b.full {
+	if len(b.full) > 0 {
 		return 0, true
 	}
-	return b.order[0].deadline, true
+	return b.first.deadline, true
 }
 
 // Due removes the rows of every branch that is due at the time now, as one batch; nil when there
@@ -222,22 +234,20 @@ func (b *Buffer) TakeDue(now int64) []*batch.Batch {
 		}
 		return b.TakeAll()
 	}
-	due := 0
-	for _, p := range b.order {
-		p.due = p.deadline <= now || b.over(p)
-		if p.due {
-			due++
-		} else if !b.full {
-			break
-		}
-	}
-	switch due {
-	case 0:
+	if b.first == nil {
 		return nil
-	case len(b.order):
+	}
+	if b.last.deadline <= now || len(b.full) == len(b.pending) {
 		return b.TakeAll()
 	}
-	return b.remove(func(key *branch.Key) bool { return b.pending[key].due })
+	var due []*branch.Key
+	for _, p := range b.full {
+		due = append(due, p.key)
+	}
+	for p := b.first; p.deadline <= now; p = p.after {
+		due = append(due, p.key)
+	}
+	return b.Drop(due)
 }
 
 // TakeAll removes everything, in the batches that it was added in; see TakeDue.
@@ -245,6 +255,9 @@ func (b *Buffer) TakeAll() []*batch.Batch {
 	b.taken, b.chunks = b.chunks, b.taken[:0]
 	if cap(b.chunks) > mostSpare {
 		b.chunks = nil
+	}
+	if !b.backlog.Empty() {
+		b.taken = append(batches(b.backlog.TakeAll()), b.taken...)
 	}
 	b.rows, b.bytes, b.uncounted = 0, 0, false
 	b.forgetAll()
@@ -254,68 +267,64 @@ func (b *Buffer) TakeAll() []*batch.Batch {
 // forgetAll forgets every pending branch. What served many of them at a time is not kept: it would be
 // cleared in full by each flush of a few.
 func (b *Buffer) forgetAll() {
-	for _, p := range b.order {
+	for b.first != nil {
+		p := b.first
+		b.first = p.after
 		b.forget(p)
 	}
-	b.full = false
-	if len(b.order) > mostSpare {
-		b.order, b.pending = nil, map[*branch.Key]*pending{}
+	b.last, b.full = nil, b.full[:0]
+	if len(b.pending) > mostSpare {
+		b.full, b.pending = nil, map[*branch.Key]*pending{}
 		return
 	}
-	clear(b.order)
-	b.order = b.order[:0]
 	clear(b.pending)
 }
 
-// Drop removes the rows of evicted branches and gives them to the caller, who settles their shares. However
-// many branches end together, every row is looked at once.
+// Drop removes the rows of branches, such as evicted ones, and gives them to the caller, who settles their shares.
 func (b *Buffer) Drop(keys []*branch.Key) []*batch.Batch {
 	b.countWaiting()
-	found := false
+	before := len(b.pending)
 	for _, key := range keys {
 		if p := b.pending[key]; p != nil {
-			p.gone, found = true, true
+			b.unlist(p)
 		}
 	}
-	if !found {
+	if len(b.pending) == before {
 		return nil
 	}
-	return b.remove(func(key *branch.Key) bool { return b.pending[key].gone })
+	b.full = slices.DeleteFunc(b.full, func(p *pending) bool { return !p.full })
+	for _, chunk := range b.chunks {
+		b.backlog.Add(chunk, struct{}{})
+	}
+	clear(b.chunks)
+	b.chunks, b.bytes = b.chunks[:0], 0
+	removed := batches(b.backlog.Take(keys))
+	for _, part := range removed {
+		b.rows -= part.Rows
+	}
+	return removed
 }
 
-// remove takes the rows of the chosen branches out of every chunk, in order.
-func (b *Buffer) remove(chosen func(*branch.Key) bool) []*batch.Batch {
-	var removed, kept []*batch.Batch
-	for _, chunk := range b.chunks {
-		out, stay := chunk.Divide(chosen)
-		switch {
-		case len(stay) == 0:
-			removed = append(removed, chunk)
-		case len(out) == 0:
-			kept = append(kept, chunk)
-		default:
-			parts := chunk.Split(out, stay)
-			removed, kept = append(removed, parts[0]), append(kept, parts[1])
-		}
+// unlist forgets one pending branch.
+func (b *Buffer) unlist(p *pending) {
+	if p.before == nil {
+		b.first = p.after
+	} else {
+		p.before.after = p.after
 	}
-	b.chunks = kept
-	b.rows, b.bytes = 0, 0
-	for _, chunk := range kept {
-		b.rows += chunk.Rows
-		b.bytes += columnar.Bytes(b.counted(chunk))
+	if p.after == nil {
+		b.last = p.before
+	} else {
+		p.after.before = p.before
 	}
-	order := b.order[:0]
-	b.full = false
-	for _, p := range b.order {
-		if chosen(p.key) {
-			delete(b.pending, p.key)
-			b.forget(p)
-			continue
-		}
-		order = append(order, p)
-		b.full = b.full || b.over(p)
+	delete(b.pending, p.key)
+	b.forget(p)
+}
+
+func batches(parts []Part[struct{}]) []*batch.Batch {
+	list := make([]*batch.Batch, len(parts))
+	for i := range parts {
+		list[i] = parts[i].Batch
 	}
-	clear(b.order[len(order):])
-	b.order = order
-	return removed
+	return list
 }

@@ -4,4 +4,6 @@
 // first row that enters its empty buffer, and all its pending rows leave together (runtime
 // semantics, section 2). Branches that are due at the same moment leave together.
 // The package publishes nothing and has no goroutine; its owner asks for what is due.
+//
+// Main types: Buffer, and Backlog, from which single branches leave at a cost that does not depend on the others.
 package flush
