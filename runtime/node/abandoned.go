@@ -78,7 +78,7 @@ func (t *Task) Review() {
 
 // review dismisses the abandoned rows that wait for state.
 func (d *dependencies) review() {
-	for _, p := range d.release() {
-		d.park(p.input, d.task.withoutAbandoned(p.batch))
+	for _, p := range d.take(d.parked.Abandoned()) {
+		d.park(p.Tag, d.task.withoutAbandoned(p.Batch))
 	}
 }

@@ -60,14 +60,14 @@ func (t *Task) Inherit(from *Task) {
 		return
 	}
 	for _, p := range from.states.release() {
-		source := from.inputs[p.input].relay
+		source := from.inputs[p.Tag].relay
 		input := slices.IndexFunc(t.inputs, func(in *input) bool { return in.relay == source })
 		if input < 0 {
-			from.giveUp(p.batch, ack.ErrStopped)
+			from.giveUp(p.Batch, ack.ErrStopped)
 			continue
 		}
-		t.inherited = append(t.inherited, inherited{input, p.batch})
-		t.pending.Add(int64(p.batch.Rows))
+		t.inherited = append(t.inherited, inherited{input, p.Batch})
+		t.pending.Add(int64(p.Batch.Rows))
 	}
 }
 

@@ -10,25 +10,25 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/flush"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
 
 // dependencies are the materialized states that the rows of a node need (runtime semantics, section
 // 6.1). Every batch is bound to one snapshot of them before anything else happens to it. Rows of
-// branches that must wait are kept, in order, until a state changes; each counts as queued, so that
+// branches that must wait are kept, in order, until their branch gets a state; each counts as queued, so that
 // its branch gets no more of them than the capacity of its relay.
 type dependencies struct {
 	task *Task
 	list []dependency
-	// parked are the batches that wait, oldest first, and waiting counts them by branch.
-	parked  []parked
-	waiting map[*branch.Key]int
-	seen    []uint64 // changes of each state when the parked batches were last tried
+	// parked are the batches that wait, tagged with their input.
+	parked    flush.Backlog[int]
+	accounted int64 // bytes of parked
+	// watches are those of the states that rows may wait for.
 	watches []*relay.Watch
 	// yielding tells that nothing may wait: a drain goes on.
 	yielding atomic.Bool
@@ -50,11 +50,8 @@ type dependency struct {
 	constant []arrow.Array
 }
 
-type parked struct {
-	input int
-	batch *batch.Batch
-	bytes int64
-}
+// parked is a batch that waited for state, tagged with its input.
+type parked = flush.Part[int]
 
 // binding is what a batch found of the dependencies.
 type binding struct {
@@ -65,8 +62,8 @@ type binding struct {
 // start watches the states.
 func (d *dependencies) start() {
 	for i := range d.list {
-		if state := d.list[i].relay.State(); state != nil {
-			d.watches = append(d.watches, state.Watch(d.task.notify, false))
+		if state := d.list[i].relay.State(); state != nil && d.list[i].absent == revision.StateAbsenceWait {
+			d.watches = append(d.watches, state.Watch(d.task.notify))
 		}
 	}
 }
@@ -201,7 +198,7 @@ func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	counts := [3]int{}
 	for ordinal := range verdicts {
 		verdicts[ordinal] = d.judge(bound, ordinal)
-		if d.waiting[keyAt(b.Keys, ordinal)] > 0 {
+		if d.parked.Has(keyAt(b.Keys, ordinal)) {
 			verdicts[ordinal] = wait // behind those that came earlier
 		}
 		counts[verdicts[ordinal]]++
@@ -258,132 +255,6 @@ func (d *dependencies) fail(b *batch.Batch, err error) {
 	b.Acks.Resolve(err)
 }
 
-// park keeps rows until a state changes. During a drain they fail instead, and come again.
-func (d *dependencies) park(input int, b *batch.Batch) {
-	switch {
-	case b.Rows == 0:
-		return
-	case d.yielding.Load():
-		d.task.giveUp(b, ack.ErrStopped)
-		return
-	}
-	if d.waiting == nil {
-		d.waiting = map[*branch.Key]int{}
-	}
-	for ordinal := range max(len(b.Keys.Table), 1) {
-		d.waiting[keyAt(b.Keys, ordinal)]++
-	}
-	waits := parked{input: input, batch: b, bytes: columnar.Bytes(b.Columns)}
-	d.task.accounts.relays.Add(waits.bytes)
-	d.parked = append(d.parked, waits)
-	if !d.uncounted {
-		d.task.inputs[input].consumer.Inbox.Hold(b.Keys)
-	}
-}
-
-// count lets what waits count as queued, or not: publishers that wait for room must get on during a pause,
-// before the gates close behind them.
-func (d *dependencies) count(on bool) {
-	if on != d.uncounted {
-		return
-	}
-	d.uncounted = !on
-	for _, p := range d.parked {
-		if inbox := d.task.inputs[p.input].consumer.Inbox; on {
-			inbox.Hold(p.batch.Keys)
-		} else {
-			inbox.Release(p.batch.Keys)
-		}
-	}
-}
-
-// release takes what waits; nothing waits afterwards.
-func (d *dependencies) release() []parked {
-	list := d.parked
-	d.parked = nil
-	clear(d.waiting)
-	for _, p := range list {
-		if !d.uncounted {
-			d.task.inputs[p.input].consumer.Inbox.Release(p.batch.Keys)
-		}
-		d.task.accounts.relays.Add(-p.bytes)
-	}
-	return list
-}
-
-// reject fails what waits.
-func (d *dependencies) reject(err error) {
-	for _, p := range d.release() {
-		d.task.giveUp(p.batch, err)
-	}
-}
-
-// retry tries what waits again once a state has changed. During a pause nothing leaves: it would meet a gate.
-func (d *dependencies) retry(ctx context.Context) {
-	if d == nil {
-		return
-	}
-	if d.yielding.Load() {
-		d.reject(ack.ErrStopped)
-	}
-	if d.doubted.CompareAndSwap(true, false) {
-		d.review()
-	}
-	keeping := d.keeping.Load()
-	if d.count(!keeping && !d.roomy.Load()); keeping {
-		return
-	}
-	if !d.changed() || len(d.parked) == 0 {
-		return
-	}
-	for _, p := range d.release() {
-		d.task.resume(ctx, p.input, p.batch)
-	}
-}
-
-// resume processes rows that have waited for state.
-func (t *Task) resume(ctx context.Context, input int, b *batch.Batch) {
-	t.moves.Add(1)
-	if b = t.withoutAbandoned(b); b.Rows > 0 {
-		t.process(ctx, input, b)
-	}
-}
-
-// changed tells whether a state has changed since the last call.
-func (d *dependencies) changed() bool {
-	changed := false
-	for i := range d.list {
-		if state := d.list[i].relay.State(); state != nil {
-			now := state.Changes()
-			changed = changed || d.seen[i] != now
-			d.seen[i] = now
-		}
-	}
-	return changed
-}
-
-// drop fails the rows of ended branches that wait.
-func (d *dependencies) drop(keys []*branch.Key) {
-	if d == nil {
-		return
-	}
-	ended := map[*branch.Key]bool{}
-	for _, key := range keys {
-		if d.waiting[key] > 0 {
-			ended[key] = true
-		}
-	}
-	if len(ended) == 0 {
-		return
-	}
-	for _, p := range d.release() {
-		out, stay := p.batch.Divide(func(key *branch.Key) bool { return ended[key] })
-		parts := p.batch.Split(out, stay)
-		d.task.giveUp(parts[0], ack.ErrEvicted)
-		d.park(p.input, parts[1])
-	}
-}
-
 // same tells whether two nodes need the same states in the same way.
 func (d *dependencies) same(other *dependencies) bool {
 	if d == nil || other == nil {
@@ -392,35 +263,6 @@ func (d *dependencies) same(other *dependencies) bool {
 	return slices.EqualFunc(d.list, other.list, func(a, b dependency) bool {
 		return a.relay == b.relay && a.absent == b.absent && slices.EqualFunc(a.constant, b.constant, array.Equal)
 	})
-}
-
-// Yield tells a task whether rows may wait for state. While they may not, those that would wait are
-// acknowledged negatively, so that a drain never waits for them.
-func (t *Task) Yield(on bool) {
-	if t.states == nil {
-		return
-	}
-	t.states.yielding.Store(on)
-	t.wakeUp()
-}
-
-// Keep tells a task whether a pause goes on. Meanwhile the rows that wait for state stay where they are and
-// need no room in the queues of the task, so that a successor can take them over.
-func (t *Task) Keep(on bool) {
-	if t.states == nil {
-		return
-	}
-	t.states.keeping.Store(on)
-	t.wakeUp()
-}
-
-// MakeRoom tells a task whether a node upstream is being drained. Meanwhile the rows that wait for state need no
-// room in the queues of the task, so that the drain does not wait for their state.
-func (t *Task) MakeRoom(on bool) {
-	if t.states != nil {
-		t.states.roomy.Store(on)
-		t.wakeUp()
-	}
 }
 
 func (t *Task) wakeUp() {
@@ -436,7 +278,7 @@ func (b *builder) dependencies(plans []revision.StateDependency) {
 		return
 	}
 	b.state = &revision.Schema{}
-	d := &dependencies{task: b.task, seen: make([]uint64, len(plans))}
+	d := &dependencies{task: b.task}
 	for i := range plans {
 		plan := &plans[i]
 		shape := b.env.Schema(b.env.Revision.Relays[plan.Relay].Schema)

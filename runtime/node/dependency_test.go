@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -24,7 +25,9 @@ func stateful(t *testing.T, policies ...revision.StateAbsence) *driven {
 		made.Materialize(relay.NewState())
 		env.Relays = append(env.Relays, made)
 	}
-	return driveIn(t, env, clock, statefulPlan(policies...))
+	d := driveIn(t, env, clock, statefulPlan(policies...))
+	d.task.states.start()
+	return d
 }
 
 func statefulPlan(policies ...revision.StateAbsence) *revision.Processor {
@@ -84,7 +87,6 @@ func TestDefaultStandsForMissingState(t *testing.T) {
 // Rows of a branch without state wait for it, in order; other branches go on.
 func TestRowsWaitForState(t *testing.T) {
 	d := stateful(t, revision.StateAbsenceWait)
-	d.task.states.start()
 	defer d.task.states.stop(nil)
 	d.keep(3, order{"b", 20})
 	first := d.feed(0, order{"a", 1}, order{"b", 2})
@@ -183,4 +185,27 @@ func TestWaitingKeepsOrder(t *testing.T) {
 		}
 		require.Equal(rt, byTenant, got)
 	})
+}
+
+// State comes branch by branch. What each costs does not depend on how many other branches wait.
+func TestStateCostsByTheRowsThatItReleases(t *testing.T) {
+	cost := func(branches int) uint64 {
+		d := stateful(t, revision.StateAbsenceWait)
+		orders := make([]order, branches)
+		for i := range orders {
+			orders[i] = order{fmt.Sprint("tenant-", i), int64(i)}
+		}
+		root := d.feed(0, orders...)
+		var before, after runtime.MemStats
+		runtime.ReadMemStats(&before)
+		for _, o := range orders {
+			d.keep(3, o)
+			d.at(d.clock.now + 1)
+			require.Equal(t, []string{fmt.Sprint(o.tenant, " ", o.amount)}, d.published(1))
+		}
+		runtime.ReadMemStats(&after)
+		require.NotEqual(t, "open", outcomes(root))
+		return (after.TotalAlloc - before.TotalAlloc) / uint64(branches)
+	}
+	require.Less(t, cost(4000), 2*cost(100))
 }

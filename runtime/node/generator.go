@@ -53,7 +53,7 @@ func (g *generator) deadline() (int64, bool) {
 		return 0, false
 	}
 	if g.watch == nil {
-		g.watch = g.source.State().Watch(g.task.notify, true)
+		g.watch = g.source.State().Watch(g.task.notify)
 	}
 	for _, key := range g.watch.Fresh() {
 		if g.byKey[key] == nil && !key.Evicted() {

@@ -167,7 +167,6 @@ func (s *Saved) Restore(live map[uint64]*branch.Key, from state.Section) {
 		of.latest[key] = kept{restored, int32(i), low.Value(int(rows[i])), high.Value(int(rows[i]))}
 	}
 	of.retired += len(rows)
-	of.changes.Add(1)
 }
 
 // forget drops the row of a branch, if there is one.

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -21,8 +20,6 @@ import (
 type State struct {
 	// Account is told the bytes that are kept; nil tells nobody. It is set before the first row.
 	Account *budget.Account
-
-	changes atomic.Uint64
 
 	lock    sync.Mutex
 	latest  map[*branch.Key]kept
@@ -65,11 +62,10 @@ func (s *State) leave(c *chunk) {
 	}
 }
 
-// Watch is told of changes of a state.
+// Watch is told of branches that get their first row.
 type Watch struct {
 	state  *State
 	notify chan<- struct{}
-	lists  bool
 	fresh  []*branch.Key
 }
 
@@ -78,13 +74,10 @@ func NewState() *State {
 	return &State{latest: map[*branch.Key]kept{}, watches: map[*Watch]struct{}{}}
 }
 
-// Changes counts the changes so far.
-func (s *State) Changes() uint64 { return s.changes.Load() }
-
-// Watch reports changes through notify, a channel with a buffer of one, until it is ended; with
-// branches it lists new ones for Fresh.
-func (s *State) Watch(notify chan<- struct{}, branches bool) *Watch {
-	w := &Watch{state: s, notify: notify, lists: branches}
+// Watch lists new branches for Fresh and reports them through notify, a channel with a buffer of one, until it
+// is ended.
+func (s *State) Watch(notify chan<- struct{}) *Watch {
+	w := &Watch{state: s, notify: notify}
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	for key := range s.latest {
@@ -94,10 +87,12 @@ func (s *State) Watch(notify chan<- struct{}, branches bool) *Watch {
 	return w
 }
 
+// found lists a branch. The list of an owner that is held up stays within about twice the live branches.
 func (w *Watch) found(key *branch.Key) {
-	if w.lists {
-		w.fresh = append(w.fresh, key)
+	if len(w.fresh) > 2*len(w.state.latest)+compactionSlack {
+		w.fresh = slices.DeleteFunc(w.fresh, (*branch.Key).Evicted)
 	}
+	w.fresh = append(w.fresh, key)
 }
 
 // Fresh gives the branches that got their first row since the last call; at first all that have
@@ -187,8 +182,10 @@ func later(high, low, thanHigh, thanLow int64) bool {
 }
 
 func (s *State) changed() {
-	s.changes.Add(1)
 	for w := range s.watches {
+		if len(w.fresh) == 0 {
+			continue
+		}
 		select {
 		case w.notify <- struct{}{}:
 		default:

@@ -1,0 +1,146 @@
+package node
+
+import (
+	"context"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
+)
+
+// park keeps rows until a state changes. During a drain they fail instead, and come again.
+func (d *dependencies) park(input int, b *batch.Batch) {
+	switch {
+	case b.Rows == 0:
+		return
+	case d.yielding.Load():
+		d.task.giveUp(b, ack.ErrStopped)
+		return
+	}
+	d.parked.Add(b, input)
+	d.account()
+	if !d.uncounted {
+		d.task.inputs[input].consumer.Inbox.Hold(b.Keys)
+	}
+}
+
+// count lets what waits count as queued, or not: publishers that wait for room must get on during a pause,
+// before the gates close behind them.
+func (d *dependencies) count(on bool) {
+	if on != d.uncounted {
+		return
+	}
+	d.uncounted = !on
+	for key, input := range d.parked.Groups {
+		keys := batch.Keys{Table: []*branch.Key{key}}
+		if inbox := d.task.inputs[input].consumer.Inbox; on {
+			inbox.Hold(keys)
+		} else {
+			inbox.Release(keys)
+		}
+	}
+}
+
+// account brings the bytes of what waits up to date.
+func (d *dependencies) account() {
+	d.task.accounts.relays.Add(d.parked.Bytes() - d.accounted)
+	d.accounted = d.parked.Bytes()
+}
+
+// release takes what waits; nothing waits afterwards.
+func (d *dependencies) release() []parked { return d.uncount(d.parked.TakeAll()) }
+
+// take takes what waits in some branches.
+func (d *dependencies) take(keys []*branch.Key) []parked { return d.uncount(d.parked.Take(keys)) }
+
+// uncount gives back the room of batches that wait no more.
+func (d *dependencies) uncount(list []parked) []parked {
+	d.account()
+	if !d.uncounted {
+		for _, p := range list {
+			d.task.inputs[p.Tag].consumer.Inbox.Release(p.Keys)
+		}
+	}
+	return list
+}
+
+// reject fails what waits.
+func (d *dependencies) reject(err error) {
+	for _, p := range d.release() {
+		d.task.giveUp(p.Batch, err)
+	}
+}
+
+// retry tries the branches again that have got a state. During a pause nothing leaves: it would meet a gate.
+func (d *dependencies) retry(ctx context.Context) {
+	if d == nil {
+		return
+	}
+	if d.yielding.Load() {
+		d.reject(ack.ErrStopped)
+	}
+	if d.doubted.CompareAndSwap(true, false) {
+		d.review()
+	}
+	keeping := d.keeping.Load()
+	if d.count(!keeping && !d.roomy.Load()); keeping {
+		return
+	}
+	var fresh []*branch.Key
+	for _, watch := range d.watches {
+		fresh = append(fresh, watch.Fresh()...)
+	}
+	if len(fresh) == 0 {
+		return
+	}
+	for _, p := range d.take(fresh) {
+		d.task.resume(ctx, p.Tag, p.Batch)
+	}
+}
+
+// resume processes rows that have waited for state.
+func (t *Task) resume(ctx context.Context, input int, b *batch.Batch) {
+	t.moves.Add(1)
+	if b = t.withoutAbandoned(b); b.Rows > 0 {
+		t.process(ctx, input, b)
+	}
+}
+
+// drop fails the rows of ended branches that wait.
+func (d *dependencies) drop(keys []*branch.Key) {
+	if d == nil {
+		return
+	}
+	for _, p := range d.take(keys) {
+		d.task.giveUp(p.Batch, ack.ErrEvicted)
+	}
+}
+
+// Yield tells a task whether rows may wait for state. While they may not, those that would wait are
+// acknowledged negatively, so that a drain never waits for them.
+func (t *Task) Yield(on bool) {
+	if t.states == nil {
+		return
+	}
+	t.states.yielding.Store(on)
+	t.wakeUp()
+}
+
+// Keep tells a task whether a pause goes on. Meanwhile the rows that wait for state stay where they are and
+// need no room in the queues of the task, so that a successor can take them over.
+func (t *Task) Keep(on bool) {
+	if t.states == nil {
+		return
+	}
+	t.states.keeping.Store(on)
+	t.wakeUp()
+}
+
+// MakeRoom tells a task whether a node upstream is being drained. Meanwhile the rows that wait for state need no
+// room in the queues of the task, so that the drain does not wait for their state.
+func (t *Task) MakeRoom(on bool) {
+	if t.states != nil {
+		t.states.roomy.Store(on)
+		t.wakeUp()
+	}
+}
