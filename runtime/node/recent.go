@@ -55,8 +55,9 @@ type recentEntry struct {
 
 const (
 	smallestIndex = 64
-	entryBits     = 12 // entries of a block
-	textBits      = 17 // bytes of a block
+	keptIndex     = 1 << 13 // slots that are not worth giving back: a few batches fill them again
+	entryBits     = 12      // entries of a block
+	textBits      = 17      // bytes of a block
 	// A slot holds the number of an entry + 1, and above it a part of the hash that spares most looks
 	// at entries of other keys. No process gets to 2^48 entries.
 	slotBits = 48
@@ -218,6 +219,18 @@ func (k *recentKeys) expire(horizon int64) {
 	}
 	k.entries.release(k.oldest)
 	k.text.release(text)
+	k.shrink()
+}
+
+// shrink halves an index while less than an eighth of it is used; it grows again at three quarters.
+func (k *recentKeys) shrink() {
+	size := len(k.index)
+	for size > keptIndex && k.live*8 < size {
+		size /= 2
+	}
+	if size < len(k.index) {
+		k.rehash(size)
+	}
 }
 
 // rewind dates the keys that were seen after a time at that time.

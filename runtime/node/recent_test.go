@@ -65,3 +65,17 @@ func TestRecentKeysSteadyMemory(t *testing.T) {
 	require.LessOrEqual(t, len(recent.text.list), length*key>>textBits+2)
 	require.LessOrEqual(t, len(recent.index), 1<<15)
 }
+
+func TestIndexShrinksAfterABurst(t *testing.T) {
+	const burst, left = 100_000, 100
+	k := newRecentKeys()
+	for i := range int64(burst) {
+		k.insert(fmt.Append(nil, i), i)
+	}
+	k.expire(burst - left - 1)
+	require.Equal(t, keptIndex, len(k.index))
+	for i := burst - 2*left; i < burst; i++ {
+		_, inserted := k.insert(fmt.Append(nil, i), burst)
+		require.Equal(t, i < burst-left, inserted)
+	}
+}
