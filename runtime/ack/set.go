@@ -185,6 +185,24 @@ func (s Share) Fork(n int) {
 	}
 }
 
+// Awaited tells whether a source hears of the outcome of the share. A batch may mix such rows with others.
+func (s Share) Awaited() bool {
+	if s.root == nil || s.root.counter {
+		return false
+	}
+	return s.root.above == nil || slices.ContainsFunc(s.root.above(int(s.index)), Share.Awaited)
+}
+
+// Unawaited counts those of the set's rows that no source delivers again.
+func (s Set) Unawaited(rows int) int {
+	for _, share := range s.shares {
+		if share.Awaited() {
+			rows--
+		}
+	}
+	return rows
+}
+
 // Abandoned tells whether nobody waits for the outcome of an open share any more: every record of a
 // source that it stands for has failed in an attempt that is over, and comes again. While the attempt
 // goes on, its other records may need the row, such as to fill a window. A row to which a source without

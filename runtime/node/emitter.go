@@ -180,9 +180,7 @@ func (e *emitter) deliver(ctx context.Context, b *batch.Batch) []failedRow {
 			return failed
 		}
 		if !e.await(ctx, transient, backoff, kept) {
-			if b.Acks.Unobserved() {
-				e.task.lose(kept, ack.ErrStopped)
-			}
+			e.task.lose(b.Acks.Copy(open).Unawaited(kept), ack.ErrStopped)
 			for _, row := range open {
 				b.Acks.Remove(int(row)).Resolve(ack.ErrStopped)
 			}

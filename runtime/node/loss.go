@@ -16,9 +16,7 @@ import (
 func (t *Task) giveUp(b *batch.Batch, err error) { t.giveUpRows(b.Acks, b.Rows, err) }
 
 func (t *Task) giveUpRows(acks ack.Set, rows int, err error) {
-	if acks.Unobserved() {
-		t.lose(rows, err)
-	}
+	t.lose(acks.Unawaited(rows), err)
 	acks.Resolve(err)
 }
 

@@ -174,9 +174,9 @@ func (o *output) publish(ctx context.Context, b *batch.Batch) {
 func (t *Task) publish(ctx context.Context, to *relay.Relay, sent *edge, b *batch.Batch) {
 	sent.count(b)
 	t.moves.Add(1)
-	rows, unobserved := b.Rows, b.Acks.Unobserved() // the relay takes the batch over
-	if err := to.Publish(ctx, b); err != nil && unobserved {
-		t.lose(rows, err)
+	rows, acks := b.Rows, b.Acks // the relay takes the batch over
+	if err := to.Publish(ctx, b); err != nil {
+		t.lose(acks.Unawaited(rows), err)
 	}
 }
 

@@ -89,7 +89,7 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 			continue
 		}
 		var share ack.Share
-		if held {
+		if held && r.acks.Row(row).Awaited() {
 			if share = r.acks.Remove(row); failures > 0 && dismiss(share) {
 				continue
 			}

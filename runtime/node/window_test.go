@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 )
 
 // Event times come from outside. At the ends of their range a window neither closes for ever nor is
@@ -86,4 +87,22 @@ func TestStepBeyondTheLargestInt(t *testing.T) {
 	d.feed(0, order{"a", 1})
 	d.at(100)
 	require.Zero(t, d.task.remembers().remembered())
+}
+
+// A batch may mix rows of sources with and without acknowledgement. The successor gets those that do not come again.
+func TestWindowKeepsTheUnawaitedRowsOfAMixedBatch(t *testing.T) {
+	bound := revision.WindowBound{Messages: 10}
+	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
+	mixed := func() *batch.Batch {
+		b, _ := d.batch(order{"a", 1}, order{"a", 2}, order{"a", 3})
+		b.Acks = ack.Concat([]ack.Set{ack.Records(ack.NewRoot(1, nil)), ack.Uniform(ack.NewRoot(1, nil), 2)}, []int{1, 2})
+		return b
+	}
+	b := mixed()
+	d.task.take(t.Context(), 0, b)
+	kept := d.task.TakeState().windows
+	require.Len(t, kept, 1)
+	require.Equal(t, 2, kept[b.Keys.Key(0)].rows())
+	d.task.giveUp(mixed(), ack.ErrStopped)
+	require.Equal(t, 2, d.task.lost)
 }
