@@ -2,9 +2,11 @@ package flush
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"testing"
 
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 )
 
@@ -63,4 +65,29 @@ func BenchmarkDrop(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*pending), "ns/branch")
+}
+
+// BenchmarkPartialFlush adds a chunk of random branches at every step and takes out what is due.
+func BenchmarkPartialFlush(b *testing.B) {
+	const size = 1024
+	for _, interval := range []int64{2, 20} {
+		b.Run(fmt.Sprintf("interval=%d", interval), func(b *testing.B) {
+			made, random := make([]branch.Key, 1000), rand.New(rand.NewPCG(1, 2))
+			var chunks [16]*batch.Batch
+			for n := range chunks {
+				keys := make([]*branch.Key, size)
+				for i := range keys {
+					keys[i] = &made[random.IntN(len(made))]
+				}
+				chunks[n] = rows(make([]int64, size), keys)
+			}
+			buffer := New(revision.Flush{Interval: interval, MaxBytes: 1 << 30})
+			b.ReportAllocs()
+			for now := 0; b.Loop(); now++ {
+				buffer.Add(chunks[now%len(chunks)], int64(now))
+				buffer.TakeDue(int64(now))
+			}
+			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N*size), "ns/record")
+		})
+	}
 }

@@ -119,7 +119,9 @@ func (w *windowProcessor) find(keys batch.Keys, failures uint64) {
 			state = newWindow(key, len(w.plan.Arguments.Blocks))
 			w.windows[key] = state
 		}
-		w.review(state, failures)
+		if failures > 0 {
+			w.review(state, failures)
+		}
 		w.found = append(w.found, state)
 	}
 }
