@@ -30,12 +30,16 @@ func (a *Alarm) Within(wait time.Duration) {
 	if a == nil || wait <= 0 || wait >= Coarse {
 		return
 	}
+	now := time.Now()
+	if now == now.Round(0) {
+		return // fake time has no monotonic reading; it is exact, and a timer of the system would stop it
+	}
 	a.lock.Lock()
 	defer a.lock.Unlock()
 	if !a.open() {
 		return
 	}
-	end := time.Since(epoch) + wait
+	end := now.Sub(epoch) + wait
 	a.last = max(a.last, end)
 	if a.armed == 0 || end < a.armed {
 		a.arm(end, wait)

@@ -24,9 +24,18 @@ const probeTimeout = 5 * time.Second
 // probeAge bounds how old an answer about a topic may be.
 const probeAge = 100 * time.Millisecond
 
-// System offers sources and sinks for Kafka.
-func System() connector.System {
-	return connector.System{OpenSource: openSource, OpenSink: openSink}
+// System offers sources and sinks for Kafka. The clients of sources also get the given options, such as a dialer.
+func System(options ...kgo.Opt) connector.System {
+	return connector.System{
+		OpenSource: func(ctx context.Context, config connector.SourceConfig) (connector.Source, error) {
+			opened, err := openSource(ctx, config)
+			if s, ok := opened.(*source); ok {
+				s.options = append(s.options, options...)
+			}
+			return opened, err
+		},
+		OpenSink: openSink,
+	}
 }
 
 // watch follows the connection attempts of a client.

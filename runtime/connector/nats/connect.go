@@ -20,9 +20,18 @@ const Name = "NATS"
 // dialTimeout bounds one connection attempt.
 const dialTimeout = 5 * time.Second
 
-// System offers sources and sinks for NATS.
-func System() connector.System {
-	return connector.System{OpenSource: openSource, OpenSink: openSink}
+// System offers sources and sinks for NATS. The clients of sources also get the given options, such as a dialer.
+func System(options ...nats.Option) connector.System {
+	return connector.System{
+		OpenSource: func(ctx context.Context, config connector.SourceConfig) (connector.Source, error) {
+			opened, err := openSource(ctx, config)
+			if s, ok := opened.(*source); ok {
+				s.dialer.options = append(s.dialer.options, options...)
+			}
+			return opened, err
+		},
+		OpenSink: openSink,
+	}
 }
 
 // dialer holds the checked connection settings of one client.
