@@ -28,76 +28,109 @@ func (g groupProgress) commit(ctx context.Context, records []*kgo.Record) error 
 
 func (g groupProgress) mark(records []*kgo.Record) { g.client.MarkCommitRecords(records...) }
 
-// ledger holds the offsets of a source whose domain owns them. Its consumers share it.
+// ledger holds the offsets of a source whose domain owns them. Its consumers share it. The lock is never held
+// over a write: what they finish during one is saved together by the next.
 type ledger struct {
-	keeper connector.OffsetKeeper
+	keeper  connector.OffsetKeeper
+	writing chan struct{} // has an element during a write
+	saved   uint64        // the marks that are durable; it belongs to the writer
 
 	lock    sync.Mutex
 	offsets *checkpoint.Offsets // never changed, only replaced
-	marked  bool                // offsets are ahead of what is saved
+	marks   uint64              // counts the advances of the offsets
 }
 
-// commit saves the offsets behind the records. When it fails, they stay undone.
-func (l *ledger) commit(_ context.Context, records []*kgo.Record) error {
-	l.lock.Lock()
-	defer l.lock.Unlock()
-	return l.save(advance(l.offsets, records))
+func newLedger(keeper connector.OffsetKeeper) (*ledger, error) {
+	offsets, err := keeper.Load()
+	return &ledger{keeper: keeper, writing: make(chan struct{}, 1), offsets: offsets}, err
+}
+
+// commit saves the offsets behind the records. When it fails, they stay marked.
+func (l *ledger) commit(ctx context.Context, records []*kgo.Record) error {
+	l.mark(records)
+	return l.flush(ctx)
 }
 
 func (l *ledger) mark(records []*kgo.Record) {
 	l.lock.Lock()
 	defer l.lock.Unlock()
-	l.offsets, l.marked = advance(l.offsets, records), true
+	l.offsets = advance(l.offsets, records)
+	l.marks++
 }
 
-// flush saves what is marked.
-func (l *ledger) flush() error {
-	l.lock.Lock()
-	defer l.lock.Unlock()
-	if !l.marked {
-		return nil
+// flush returns when what is marked now is saved.
+func (l *ledger) flush(ctx context.Context) error {
+	_, wanted := l.state()
+	return l.write(ctx, func() error {
+		if l.saved >= wanted {
+			return nil
+		}
+		offsets, marks := l.state()
+		err := l.keeper.Save(offsets)
+		if err == nil {
+			l.saved = marks
+		}
+		return err
+	})
+}
+
+// write runs one write at a time; the context ends the wait for others.
+func (l *ledger) write(ctx context.Context, save func() error) error {
+	select {
+	case l.writing <- struct{}{}:
+		defer func() { <-l.writing }()
+		return save()
+	case <-ctx.Done():
+		return context.Cause(ctx)
 	}
-	return l.save(l.offsets)
 }
 
-// adopt saves other offsets. What is being consumed goes on meanwhile. The epoch counts another
+// adopt makes other offsets durable, then current. What is being consumed goes on meanwhile.
+func (l *ledger) adopt(ctx context.Context, next *checkpoint.Offsets, busy []int32) error {
+	return l.write(ctx, func() error {
+		if err := l.keeper.Save(follow(l.current(), next, busy)); err != nil {
+			return err
+		}
+		l.lock.Lock()
+		defer l.lock.Unlock()
+		l.offsets = follow(l.offsets, next, busy)
+		return nil
+	})
+}
+
+// follow gives the next offsets with the present positions of busy partitions. The epoch counts another
 // division of the partitions.
-func (l *ledger) adopt(next *checkpoint.Offsets, busy []int32) error {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+func follow(present, next *checkpoint.Offsets, busy []int32) *checkpoint.Offsets {
+	next = next.Clone()
 	next.Epoch = 1
-	if l.offsets != nil {
-		next.Epoch = l.offsets.Epoch
-		if next.Consumers != l.offsets.Consumers || !slices.EqualFunc(next.Partitions, l.offsets.Partitions, samePartition) {
+	if present != nil {
+		next.Epoch = present.Epoch
+		if next.Consumers != present.Consumers || !slices.EqualFunc(next.Partitions, present.Partitions, samePartition) {
 			next.Epoch++
 		}
 	}
 	for _, partition := range busy {
-		from, known := position(l.offsets, partition)
+		from, known := position(present, partition)
 		to, stays := position(next, partition)
 		if known && stays {
-			next.Partitions[to].Next = l.offsets.Partitions[from].Next
+			next.Partitions[to].Next = present.Partitions[from].Next
 		}
 	}
-	return l.save(next)
+	return next
 }
 
 func samePartition(a, b checkpoint.PartitionOffset) bool { return a.Partition == b.Partition }
 
 // current gives the offsets; nil before the first were saved.
 func (l *ledger) current() *checkpoint.Offsets {
-	l.lock.Lock()
-	defer l.lock.Unlock()
-	return l.offsets
+	offsets, _ := l.state()
+	return offsets
 }
 
-// save makes offsets durable, then current; the caller holds the lock.
-func (l *ledger) save(next *checkpoint.Offsets) error {
-	if err := l.keeper.Save(next); err != nil {
-		return err
-	}
-	l.offsets, l.marked = next, false
-	return nil
+func (l *ledger) state() (offsets *checkpoint.Offsets, marks uint64) {
+	l.lock.Lock()
+	defer l.lock.Unlock()
+	return l.offsets, l.marks
 }
 
 // advance gives the offsets behind records.

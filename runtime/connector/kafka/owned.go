@@ -25,7 +25,7 @@ var errNoOffset = errors.New("no offset is saved, and auto.offset.reset is error
 // It belongs to one goroutine.
 type owned struct {
 	*source
-	ledger    ledger
+	ledger    *ledger
 	admin     *kadm.Client
 	consumers []*consumer // by number; nil for those without partitions
 	failed    chan error
@@ -47,13 +47,13 @@ func (s *source) runOwned(ctx context.Context) error {
 	}
 	defer client.Close()
 	o := &owned{
-		source: s, ledger: ledger{keeper: s.offsets}, admin: kadm.NewClient(client),
+		source: s, admin: kadm.NewClient(client),
 		consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: make(chan error, 1),
 	}
-	if o.ledger.offsets, err = s.offsets.Load(); err != nil {
+	if o.ledger, err = newLedger(s.offsets); err != nil {
 		return s.unavailable(err)
 	}
-	defer o.stop()
+	defer o.stop(ctx)
 	backoff, impaired := connector.NewBackoff(connector.DefaultRetry), true
 	for {
 		delay := topologyAge
@@ -80,7 +80,7 @@ func (s *source) runOwned(ctx context.Context) error {
 
 // refresh saves what is marked and brings the consumers to the present partitions.
 func (o *owned) refresh(ctx context.Context) error {
-	if err := o.ledger.flush(); err != nil {
+	if err := o.ledger.flush(ctx); err != nil {
 		return err
 	}
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -156,7 +156,7 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		at = min(max(at, starts[partition]), ends[partition])
 		next.Partitions = append(next.Partitions, checkpoint.PartitionOffset{Partition: partition, Next: at})
 	}
-	return o.ledger.adopt(next, o.busy())
+	return o.ledger.adopt(ctx, next, o.busy())
 }
 
 // version is the start version that the offsets belong to.
@@ -272,7 +272,7 @@ func (o *owned) consume(ctx context.Context, partitions []int32) error {
 		return o.unavailable(err)
 	}
 	defer client.Close()
-	m.client, m.progress = client, &o.ledger
+	m.client, m.progress = client, o.ledger
 	defer o.holding.Watch(m.holds)()
 	m.assigned(ctx, client, map[string][]int32{o.plan.Topic: partitions})
 	return m.run(ctx)
@@ -294,13 +294,13 @@ func (o *owned) end(numbers []int) {
 }
 
 // stop ends all consumers and saves what they marked.
-func (o *owned) stop() {
+func (o *owned) stop(ctx context.Context) {
 	all := make([]int, len(o.consumers))
 	for i := range all {
 		all[i] = i
 	}
 	o.end(all)
-	if err := o.ledger.flush(); err != nil {
+	if err := o.ledger.flush(context.WithoutCancel(ctx)); err != nil {
 		o.unready(err, 0)
 	}
 }
