@@ -11,9 +11,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
-	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/header"
 )
@@ -34,6 +34,7 @@ type request struct {
 	body     io.Reader
 	writer   *http.ResponseController
 	cancel   context.CancelFunc
+	ending   sync.Mutex // keeps an abort from the connection once the request has ended
 	sources  []seat
 	length   int64 // announced by the client; -1 when unknown
 	arrived  int64
@@ -41,50 +42,6 @@ type request struct {
 	admitted bool  // a part of the body was admitted to at least one source
 	from     *http.Request
 	headers  [][]connector.Header // those of the request as the only list; nil until a source reads them
-}
-
-// seat is a source that a request has entered.
-type seat struct {
-	*Source
-	unwatch func() bool // ends the watch over the drain of the source
-}
-
-// sit enters a source, whose drain may cut the request short.
-func (r *request) sit(source *Source) (seat, bool) {
-	if !source.enter(r.ctx) {
-		return seat{}, false
-	}
-	return seat{source, context.AfterFunc(source.aborted, r.cancel)}, true
-}
-
-func (s seat) end() {
-	s.unwatch()
-	s.leave()
-}
-
-// move leaves a source that stopped while it kept the request, as BUFFER asks, for the one that takes
-// its place. It is false when there is none in time.
-func (r *request) move(i int, err error) bool {
-	stopped := r.sources[i]
-	if !errors.Is(err, errStopped) || stopped.quiesce.Mode != revision.QuiesceModeBuffer {
-		return false
-	}
-	stopped.end()
-	ctx, cancel := context.WithTimeout(r.ctx, r.server.table.exchange)
-	defer cancel()
-	for {
-		next := r.server.table.successor(ctx, stopped.Source)
-		if next == nil {
-			// The seat is given back with the others.
-			r.sources = append(r.sources[:i], r.sources[i+1:]...)
-			return false
-		}
-		if taken, ok := r.sit(next); ok {
-			r.sources[i] = taken
-			return true
-		}
-		stopped.Source = next
-	}
 }
 
 // ServeHTTP routes and answers one request.
@@ -111,22 +68,12 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 
 func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Source) {
 	ctx, cancel := context.WithCancel(r.Context())
-	defer cancel()
 	in := &request{
 		server: s, ctx: ctx, cancel: cancel, body: r.Body, from: r, writer: http.NewResponseController(w),
 		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]seat, 0, len(candidates)),
 	}
-	defer func() {
-		for _, taken := range in.sources {
-			taken.end()
-		}
-	}()
-	for _, source := range candidates {
-		if taken, ok := in.sit(source); ok {
-			in.sources = append(in.sources, taken)
-		}
-	}
-	if len(in.sources) < len(candidates) {
+	defer in.end()
+	if !in.sit(candidates) {
 		s.gone(w, r)
 		return
 	}
@@ -222,7 +169,7 @@ func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) erro
 		}
 		payloads.Headers = r.headers
 	}
-	return r.sources[i].admit(r.ctx, payloads, mayReject)
+	return r.bring(i, payloads, mayReject)
 }
 
 // admit gives a part of the body to every source.
@@ -337,7 +284,7 @@ func (r *request) oversized(buffer []byte, cut int) bool {
 // held sources first, so that a hold stops the reading.
 func (r *request) read(buffer *[]byte) (end bool, err error) {
 	for i := range r.sources {
-		if err := r.sources[i].awaitRoom(r.ctx); err != nil && !r.move(i, err) {
+		if err := r.awaitRoom(r.sources[i].Source); err != nil && !r.move(i, err) {
 			return false, err
 		}
 	}
@@ -350,12 +297,18 @@ func (r *request) read(buffer *[]byte) (end bool, err error) {
 	}
 	// Not every response writer has deadlines; a connection has.
 	_ = r.writer.SetReadDeadline(time.Now().Add(r.server.options.BodyTimeout))
+	// An abort that comes after this look also comes after the deadline, and replaces it.
+	if err := r.ctx.Err(); err != nil {
+		return false, err
+	}
 	n, err := r.body.Read((*buffer)[len(*buffer):cap(*buffer)])
 	*buffer = (*buffer)[:len(*buffer)+n]
 	switch {
 	case errors.Is(err, io.EOF):
 		_ = r.writer.SetReadDeadline(time.Time{})
 		return true, nil
+	case err != nil && slices.ContainsFunc(r.sources, func(s seat) bool { return s.aborted.Err() != nil }):
+		return false, errStopped
 	case err != nil:
 		return false, errors.Join(errUnreadable, err)
 	}

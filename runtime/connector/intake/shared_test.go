@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -65,5 +66,45 @@ func TestAcceptedRecordsReachEveryDeclaredIngestor(t *testing.T) {
 		require.Equal(t, http.StatusAccepted, <-during)
 		require.Equal(t, []string{"exchanged", "dropped"}, i.got())
 		require.Equal(t, []string{"exchanged"}, j.got())
+	})
+}
+
+func TestKeptRequestOutlivesTheExchangeOfAllItsIngestors(t *testing.T) {
+	for first := range 2 {
+		synctest.Test(t, func(t *testing.T) {
+			table, held := sharedTable(), &graph{}
+			held.hold()
+			stops := []func(){runIngestor(t, table, "i", held), runIngestor(t, table, "j", held)}
+			kept, began := begin(table, strings.NewReader("1")), time.Now()
+			stops[first]()
+			stops[1-first]()
+			require.Zero(t, time.Since(began), "the request does not delay the change")
+			i, j := &graph{}, &graph{}
+			defer runIngestor(t, table, "i", i)()
+			defer runIngestor(t, table, "j", j)()
+			require.Equal(t, http.StatusAccepted, <-kept)
+			require.Equal(t, []string{"1"}, i.got())
+			require.Equal(t, []string{"1"}, j.got())
+		})
+	}
+}
+
+// drip is a body that gives a byte each second and never ends.
+type drip struct{}
+
+func (drip) Read(to []byte) (int, error) {
+	time.Sleep(time.Second)
+	return copy(to, "x"), nil
+}
+
+func TestEndlessBodyDoesNotKeepItsSource(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		table := sharedTable()
+		defer runIngestor(t, table, "i", &graph{})()
+		stop := runIngestor(t, table, "j", &graph{})
+		status, began := begin(table, drip{}), time.Now()
+		stop()
+		require.LessOrEqual(t, time.Since(began), drainTimeout+time.Second)
+		require.Equal(t, http.StatusServiceUnavailable, <-status)
 	})
 }

@@ -83,30 +83,31 @@ func (s *Source) Run(ctx context.Context, admission connector.Admission) error {
 	return nil
 }
 
-// enter registers a request, which waits while the source handles as many as it may. It reports
+// enter takes a slot for a request, which waits while the source handles as many as it may. It reports
 // false when the source stopped in the meantime or the client went away.
 func (s *Source) enter(ctx context.Context) bool {
 	select {
 	case s.slots <- struct{}{}:
+		return true
 	case <-s.stopping.Done():
 		return false
 	case <-ctx.Done():
 		return false
 	}
+}
+
+// join makes the stop of the source wait for a request. It is false when the source has stopped.
+func (s *Source) join() bool {
 	s.gate.Lock()
 	defer s.gate.Unlock()
 	if s.closed {
-		<-s.slots
 		return false
 	}
 	s.active.Add(1)
 	return true
 }
 
-func (s *Source) leave() {
-	<-s.slots
-	s.active.Done()
-}
+func (s *Source) leave() { <-s.slots }
 
 // errRejected tells that a hold with REJECT turned the records away.
 var errRejected = errors.New("the endpoint is held")
@@ -117,38 +118,6 @@ var errStopped = errors.New("the endpoint is stopped")
 // turnsAway tells whether the source is known to refuse requests at present.
 func (s *Source) turnsAway() bool {
 	return s.quiesce.Mode == revision.QuiesceModeReject && !s.held.Load().Over()
-}
-
-// awaitRoom delays a request while the hold's buffer is full.
-func (s *Source) awaitRoom(ctx context.Context) error {
-	held := s.held.Load()
-	if s.quiesce.Mode != revision.QuiesceModeBuffer || held.Over() || s.buffered.Load() < int64(s.quiesce.MaxBytes) {
-		return nil
-	}
-	return s.await(ctx, held)
-}
-
-// admit brings records into the graph. mayReject allows REJECT to turn them away; it is false once
-// a part of the request was admitted.
-func (s *Source) admit(ctx context.Context, payloads connector.Payloads, mayReject bool) error {
-	for {
-		_, err := s.admission.Admit(ctx, payloads)
-		var held *connector.Held
-		if !errors.As(err, &held) {
-			return err
-		}
-		s.held.Store(held)
-		if mayReject && s.quiesce.Mode == revision.QuiesceModeReject {
-			return errRejected
-		}
-		size := int64(size(payloads))
-		s.buffered.Add(size)
-		err = s.await(ctx, held)
-		s.buffered.Add(-size)
-		if err != nil {
-			return err
-		}
-	}
 }
 
 // await waits for the end of a hold, of the request or of the source.

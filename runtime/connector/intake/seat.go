@@ -1,0 +1,135 @@
+package intake
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+// seat is the slot that a request has at a source. The stop of a source waits for requests that attend to it.
+// A request that waits for a hold or a successor attends to none: it would delay the change that it waits for.
+type seat struct {
+	*Source
+	unwatch func() bool // ends the watch over the drain of the source; nil unless the request attends
+}
+
+// attend lets a source wait for the request, and cut it short after its drain. It is false when it has stopped.
+func (r *request) attend(i int) bool {
+	s := &r.sources[i]
+	if s.unwatch == nil && s.join() {
+		s.unwatch = context.AfterFunc(s.aborted, r.abort)
+	}
+	return s.unwatch != nil
+}
+
+// standAside lets all sources stop without the request.
+func (r *request) standAside() {
+	for i := range r.sources {
+		if s := &r.sources[i]; s.unwatch != nil {
+			s.unwatch()
+			s.unwatch = nil
+			s.active.Done()
+		}
+	}
+}
+
+// sit takes a seat at every source. It is false when one has stopped or the client went away.
+func (r *request) sit(sources []*Source) bool {
+	for _, source := range sources {
+		if !source.enter(r.ctx) {
+			return false
+		}
+		r.sources = append(r.sources, seat{Source: source})
+	}
+	for i := range r.sources {
+		if !r.attend(i) {
+			return false
+		}
+	}
+	return true
+}
+
+// abort ends the request, also in the middle of a read.
+func (r *request) abort() {
+	r.ending.Lock()
+	defer r.ending.Unlock()
+	if r.ctx.Err() == nil {
+		r.cancel()
+		_ = r.writer.SetReadDeadline(time.Now())
+	}
+}
+
+// end gives the seats back.
+func (r *request) end() {
+	r.ending.Lock()
+	r.cancel()
+	r.ending.Unlock()
+	r.standAside()
+	for _, taken := range r.sources {
+		taken.leave()
+	}
+}
+
+// move leaves a source that stopped while it kept the request, as BUFFER asks, for the one that takes
+// its place. It is false when there is none in time.
+func (r *request) move(i int, err error) bool {
+	stopped := r.sources[i].Source
+	if !errors.Is(err, errStopped) || stopped.quiesce.Mode != revision.QuiesceModeBuffer {
+		return false
+	}
+	r.standAside()
+	stopped.leave()
+	ctx, cancel := context.WithTimeout(r.ctx, r.server.table.exchange)
+	defer cancel()
+	for {
+		next := r.server.table.successor(ctx, stopped)
+		if next == nil {
+			r.sources = slices.Delete(r.sources, i, i+1)
+			return false
+		}
+		if next.enter(ctx) {
+			r.sources[i].Source = next
+			return true
+		}
+		stopped = next
+	}
+}
+
+// awaitRoom delays the request while the buffer of a held source is full.
+func (r *request) awaitRoom(s *Source) error {
+	held := s.held.Load()
+	if s.quiesce.Mode != revision.QuiesceModeBuffer || held.Over() || s.buffered.Load() < int64(s.quiesce.MaxBytes) {
+		return nil
+	}
+	r.standAside()
+	return s.await(r.ctx, held)
+}
+
+// bring admits records at one source. mayReject allows REJECT to turn them away; it is false once
+// a part of the request was admitted.
+func (r *request) bring(i int, payloads connector.Payloads, mayReject bool) error {
+	for s := r.sources[i].Source; r.attend(i); {
+		_, err := s.admission.Admit(r.ctx, payloads)
+		var held *connector.Held
+		if !errors.As(err, &held) {
+			return err
+		}
+		s.held.Store(held)
+		if mayReject && s.quiesce.Mode == revision.QuiesceModeReject {
+			return errRejected
+		}
+		r.standAside()
+		size := int64(size(payloads))
+		s.buffered.Add(size)
+		err = s.await(r.ctx, held)
+		s.buffered.Add(-size)
+		if err != nil {
+			return err
+		}
+	}
+	return errStopped
+}
