@@ -2,7 +2,9 @@ package nats
 
 import (
 	"context"
+	"net"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 
@@ -107,21 +109,50 @@ func (d *dialer) delay(attempts int) time.Duration {
 type connection struct {
 	*nats.Conn
 	closed chan struct{}
+	// cut closes the socket for good. The client library dials and writes under its lock and without a
+	// context, so nothing else ends a call to a server that does not read.
+	cut context.CancelFunc
 }
 
-// dial connects once, with further options.
-func (d *dialer) dial(options ...nats.Option) (*connection, error) {
-	closed := make(chan struct{})
-	options = append(append([]nats.Option{nats.ClosedHandler(func(*nats.Conn) { close(closed) })}, d.options...), options...)
-	conn, err := nats.Connect(d.address, options...)
+// line makes the sockets of one connection, one after the other. They close when its context ends.
+type line struct {
+	ctx     context.Context
+	unwatch func() bool // of the last socket
+}
+
+// Dial implements nats.CustomDialer.
+func (l *line) Dial(network, address string) (net.Conn, error) {
+	socket, err := (&net.Dialer{Timeout: dialTimeout}).DialContext(l.ctx, network, address)
 	if err != nil {
 		return nil, err
 	}
-	return &connection{conn, closed}, nil
+	if l.unwatch != nil {
+		l.unwatch()
+	}
+	l.unwatch = context.AfterFunc(l.ctx, func() { _ = socket.Close() })
+	return socket, nil
+}
+
+// dial connects once, with further options. The context ends the attempt, not the connection.
+func (d *dialer) dial(ctx context.Context, options ...nats.Option) (*connection, error) {
+	life, cut := context.WithCancel(context.WithoutCancel(ctx))
+	defer context.AfterFunc(ctx, cut)()
+	closed := make(chan struct{})
+	own := []nats.Option{
+		nats.ClosedHandler(func(*nats.Conn) { close(closed) }), nats.SetCustomDialer(&line{ctx: life}), nats.SkipHostLookup(),
+	}
+	conn, err := nats.Connect(d.address, slices.Concat(own, d.options, options)...)
+	if err != nil {
+		cut()
+		return nil, err
+	}
+	return &connection{conn, closed, cut}, nil
 }
 
 // close ends the connection and waits for it, at most as long as the context allows.
 func (c *connection) close(ctx context.Context) {
+	defer c.cut()
+	defer context.AfterFunc(ctx, c.cut)()
 	c.Close()
 	select {
 	case <-c.closed:

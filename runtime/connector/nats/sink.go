@@ -50,10 +50,19 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.gate.Lock()
 	defer s.gate.Unlock()
-	if err := s.connect(); err != nil {
+	defer func() {
+		if ctx.Err() != nil {
+			s.disconnect(ctx) // the connection may be cut
+		}
+	}()
+	if s.conn != nil {
+		defer context.AfterFunc(ctx, s.conn.cut)()
+	}
+	if err := s.connect(ctx); err != nil {
 		fill(outcomes, s.unavailable(err))
 		return
 	}
+	defer context.AfterFunc(ctx, s.conn.cut)() // it may be a new one
 	if s.delivery.Mode == revision.AckModeNoAck {
 		s.publishCore(ctx, messages, outcomes)
 		return
@@ -63,20 +72,20 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 
 // connect dials on first use; a connection that was made comes back by itself,
 // unless the server refused it for good.
-func (s *sink) connect() error {
+func (s *sink) connect(ctx context.Context) error {
 	switch {
 	case s.conn != nil && s.conn.IsConnected():
 		return nil
 	case s.conn != nil && !s.conn.IsClosed():
 		return nats.ErrDisconnected
 	}
-	conn, err := s.dialer.dial()
+	conn, err := s.dialer.dial(ctx)
 	if err != nil {
 		return err
 	}
 	js, err := jetstream.New(conn.Conn, jetstream.WithPublishAsyncTimeout(s.timeout()))
 	if err != nil {
-		conn.Close()
+		conn.close(ctx)
 		return err
 	}
 	s.conn, s.js = conn, js
@@ -235,6 +244,7 @@ func (s *sink) Close(ctx context.Context) error {
 	if s.conn == nil {
 		return nil
 	}
+	defer context.AfterFunc(ctx, s.conn.cut)()
 	var err error
 	if s.conn.IsConnected() {
 		limit, cancel := context.WithTimeout(ctx, s.timeout())
@@ -243,8 +253,17 @@ func (s *sink) Close(ctx context.Context) error {
 			err = s.unavailable(err)
 		}
 	}
+	s.disconnect(ctx)
+	return err
+}
+
+// disconnect drops the connection, if there is one.
+func (s *sink) disconnect(ctx context.Context) {
+	if s.conn == nil {
+		return
+	}
+	s.conn.cut()
 	s.js.CleanupPublisher()
 	s.conn.close(ctx)
 	s.conn, s.js = nil, nil
-	return err
 }

@@ -69,7 +69,7 @@ func (s *source) Ready() <-chan struct{} { return s.ready }
 // Run subscribes and admits until the context ends.
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission = admission
-	conn, err := s.connect()
+	conn, err := s.connect(ctx)
 	if err != nil {
 		close(s.ready)
 		return s.unavailable(err)
@@ -79,6 +79,8 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		defer cancel()
 		conn.close(limit)
 	}()
+	// A server that does not answer delays the end by leaveTimeout, whichever call waits for it.
+	defer context.AfterFunc(ctx, func() { time.AfterFunc(leaveTimeout, conn.cut) })()
 	group, running := errgroup.WithContext(ctx)
 	// What the predecessor left is older than everything that arrives.
 	inherit := sync.OnceValue(func() error { return s.backlog.Admit(running, admission) })
@@ -124,14 +126,14 @@ func (s *source) unavailable(err error) error {
 
 // connect keeps trying in the background when the first attempt fails; only settings that can
 // never work are an error.
-func (s *source) connect() (*connection, error) {
-	return s.dialer.dial(
+func (s *source) connect(ctx context.Context) (*connection, error) {
+	return s.dialer.dial(ctx,
 		nats.RetryOnFailedConnect(true), nats.CustomReconnectDelay(s.pause),
 		nats.ConnectHandler(func(*nats.Conn) { s.unready(nil, 0) }),
 		nats.ReconnectHandler(func(*nats.Conn) { s.unready(nil, 0) }),
 		nats.DisconnectErrHandler(func(conn *nats.Conn, err error) {
 			s.lost.Store(conn)
-			if err != nil {
+			if err != nil && ctx.Err() == nil {
 				s.unready(err, s.dialer.delay(1))
 			}
 		}),
