@@ -20,8 +20,8 @@ type Buffer struct {
 	Width int
 
 	policy revision.Flush
-	// chunks came since some branches last left without the others, backlog before. A buffer whose branches
-	// always leave together never pays for the index of the backlog.
+	// chunks are the latest rows, backlog the earlier ones. Rows move there when a small part of the buffer
+	// leaves, so a buffer whose branches leave together never pays for the index.
 	chunks  []*batch.Batch
 	backlog Backlog[struct{}]
 	taken   []*batch.Batch // the list that was taken last, used again
@@ -293,15 +293,46 @@ func (b *Buffer) Drop(keys []*branch.Key) []*batch.Batch {
 		return nil
 	}
 	b.full = slices.DeleteFunc(b.full, func(p *pending) bool { return !p.full })
-	for _, chunk := range b.chunks {
-		b.backlog.Add(chunk, struct{}{})
+	var removed []*batch.Batch
+	if b.backlog.Empty() && len(b.chunks) <= few && (before-len(b.pending))*few >= before {
+		removed = b.divide()
+	} else {
+		for _, chunk := range b.chunks {
+			b.backlog.Add(chunk, struct{}{})
+		}
+		clear(b.chunks)
+		b.chunks, b.bytes = b.chunks[:0], 0
+		removed = batches(b.backlog.Take(keys))
 	}
-	clear(b.chunks)
-	b.chunks, b.bytes = b.chunks[:0], 0
-	removed := batches(b.backlog.Take(keys))
 	for _, part := range removed {
 		b.rows -= part.Rows
 	}
+	return removed
+}
+
+// few bounds the chunks, and the pending branches for each that leaves, up to which a walk through all rows
+// costs less than the index of the backlog.
+const few = 8
+
+// divide takes the rows of branches that are not pending any more out of every chunk.
+func (b *Buffer) divide() (removed []*batch.Batch) {
+	kept := b.chunks[:0]
+	b.bytes = 0
+	for _, chunk := range b.chunks {
+		out, stay := chunk.Divide(func(key *branch.Key) bool { return b.pending[key] == nil })
+		if len(stay) == 0 {
+			removed = append(removed, chunk)
+			continue
+		}
+		if len(out) > 0 {
+			parts := chunk.Split(out, stay)
+			removed, chunk = append(removed, parts[0]), parts[1]
+		}
+		kept = append(kept, chunk)
+		b.bytes += columnar.Bytes(b.counted(chunk))
+	}
+	clear(b.chunks[len(kept):])
+	b.chunks = kept
 	return removed
 }
 

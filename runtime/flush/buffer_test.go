@@ -1,6 +1,7 @@
 package flush
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -117,7 +118,10 @@ func TestDropGivesTheRowsOfTheBranch(t *testing.T) {
 // Every row leaves exactly once, per branch in order, and never before its branch is due.
 func TestBufferKeepsOrderPerBranch(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		table := []*branch.Key{{Text: "a"}, {Text: "b"}, {Text: "c"}}
+		table := make([]*branch.Key, rapid.SampledFrom([]int{3, 5 * few}).Draw(t, "branches"))
+		for i := range table {
+			table[i] = &branch.Key{Text: fmt.Sprint(i)}
+		}
 		policy := revision.Flush{Interval: rapid.Int64Range(0, 50).Draw(t, "interval"), MaxBytes: uint64(rapid.IntRange(0, 100).Draw(t, "bytes"))}
 		buffer := New(policy)
 		next, now := int64(0), int64(0)
@@ -132,7 +136,7 @@ func TestBufferKeepsOrderPerBranch(t *testing.T) {
 			now += rapid.Int64Range(0, 20).Draw(t, "time")
 			var numbers []int64
 			var keys []*branch.Key
-			for range rapid.IntRange(0, 5).Draw(t, "rows") {
+			for range rapid.IntRange(0, 2+len(table)).Draw(t, "rows") {
 				key := rapid.SampledFrom(table).Draw(t, "key")
 				added[key] = append(added[key], next)
 				numbers, keys = append(numbers, next), append(keys, key)
