@@ -193,10 +193,19 @@ func (s Share) Awaited() bool {
 	return s.root.above == nil || slices.ContainsFunc(s.root.above(int(s.index)), Share.Awaited)
 }
 
-// Unawaited counts those of the set's rows that no source delivers again.
+// Replayable tells whether sources deliver again everything that the row was made from, should it fail.
+func (s Share) Replayable() bool {
+	if s.root == nil || s.root.above == nil {
+		return s.Awaited()
+	}
+	above := s.root.above(int(s.index))
+	return len(above) > 0 && !slices.ContainsFunc(above, func(share Share) bool { return !share.Replayable() })
+}
+
+// Unawaited counts those of the set's rows that no source delivers again, or only in part.
 func (s Set) Unawaited(rows int) int {
 	for _, share := range s.shares {
-		if share.Awaited() {
+		if share.Replayable() {
 			rows--
 		}
 	}

@@ -203,7 +203,7 @@ func (w *waiting) release(task *Task, err error) {
 	lost := 0
 	for row := w.oldest; row < len(w.rows); row++ {
 		if waits := &w.rows[row]; !waits.ended {
-			if !waits.share.Awaited() {
+			if !waits.share.Replayable() {
 				lost++
 			}
 			waits.share.Resolve(err)
