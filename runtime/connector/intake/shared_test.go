@@ -108,3 +108,15 @@ func TestEndlessBodyDoesNotKeepItsSource(t *testing.T) {
 		require.Equal(t, http.StatusServiceUnavailable, <-status)
 	})
 }
+
+// The sources of a stopping domain end one by one, after its routes were withdrawn.
+func TestWithdrawnEndpointAcceptsNothingForItsLastIngestor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		table := sharedTable()
+		defer runIngestor(t, table, "i", &graph{})()
+		stop := runIngestor(t, table, "j", &graph{})
+		table.Replace("d", nil)
+		stop()
+		require.Equal(t, http.StatusNotFound, <-begin(table, strings.NewReader("j has ended")))
+	})
+}

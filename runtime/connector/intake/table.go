@@ -75,7 +75,11 @@ func (t *Table) Measure(metrics *metric.Families) { t.metrics = metrics }
 // ingestors answers 503 while one of them has no source, so that an exchange of sources neither
 // looks like an unknown endpoint nor lets accepted records pass an ingestor by.
 func (t *Table) Replace(name string, routes []Route) {
-	t.update(name, func(d *domain) { d.declared = slices.Clone(routes) })
+	t.update(name, func(d *domain) {
+		if d.declared = slices.Clone(routes); len(routes) == 0 {
+			d.bound = nil // the sources end one by one, and the last must not accept alone
+		}
+	})
 }
 
 func (t *Table) bind(source *Source) {
