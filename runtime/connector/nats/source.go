@@ -83,7 +83,14 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	defer context.AfterFunc(ctx, func() { time.AfterFunc(leaveTimeout, conn.cut) })()
 	group, running := errgroup.WithContext(ctx)
 	// What the predecessor left is older than everything that arrives.
-	inherit := sync.OnceValue(func() error { return s.backlog.Admit(running, admission) })
+	inherited := make(chan struct{})
+	group.Go(func() error {
+		err := s.backlog.Admit(running, admission)
+		if err == nil {
+			close(inherited)
+		}
+		return err
+	})
 	instances := make([]*instance, max(s.plan.Instances, 1))
 	defer s.leave(ctx, conn, instances)
 	for n := range instances {
@@ -98,10 +105,12 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 				return s.unavailable(err)
 			}
 			defer s.holding.Watch(instance.holds)()
-			if err := inherit(); err != nil {
-				return err
+			select {
+			case <-inherited:
+				return instance.run(running)
+			case <-running.Done():
+				return context.Cause(running)
 			}
-			return instance.run(running)
 		})
 	}
 	// The server knows the subscriptions before the source counts as ready.
