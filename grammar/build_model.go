@@ -74,11 +74,17 @@ func (b *builder) valueType(path string, tree nspl.INervixTypeContext) datatype.
 		kind, _ := datatype.ParseKind(b.words(scalar))
 		return datatype.Type{Kind: kind}
 	}
+	dimensions := tree.AllDimension()
+	for i, dimension := range dimensions[:min(len(dimensions), MaximumDepth)] {
+		if i > 0 {
+			path = join(path, "element")
+		}
+		b.mark(join(path, "length"), dimension)
+	}
 	element := b.valueType(join(path, "element"), tree.NervixType())
 	if tree.VEC() != nil {
 		return datatype.Type{Kind: datatype.KindVec, Element: &element}
 	}
-	dimensions := tree.AllDimension()
 	for i := len(dimensions) - 1; i >= 0; i-- {
 		inner := element
 		element = datatype.Type{Kind: datatype.KindArray, Element: &inner, Length: b.dimension("array length", dimensions[i])}
@@ -269,6 +275,7 @@ func (b *builder) config(path string, tree nspl.IConfigBlockContext) []model.Con
 	for i, entry := range tree.AllConfigEntry() {
 		at := list(path, "config", i)
 		b.mark(at, entry)
+		b.mark(join(at, "value"), entry.ConfigValue())
 		value := b.source(entry.ConfigValue())
 		if quoted := entry.ConfigValue().QUOTED(); quoted != nil {
 			value = b.unquoted(quoted.GetSymbol())

@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"sync"
 
+	"nervix/controlplane/bounds"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
@@ -81,9 +82,19 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	if err != nil {
 		return outcome.Rebuilt, err
 	}
+	a.warnOfBounds(committed.Schedule)
 	d.schedule, d.revision = committed.Schedule, desired
 	a.observe(name, desired)
 	return outcome.Rebuilt, nil
+}
+
+// warnOfBounds tells of stored numbers that the planner replaces by their bounds.
+func (a *Application) warnOfBounds(schedule *record.DomainSchedule) {
+	_, ofModels := bounds.Lower(schedule.Models)
+	_, ofClock := bounds.LowerClock(schedule.Clock)
+	for _, excess := range append(ofModels, ofClock...) {
+		a.log.Warn("a stored number is beyond its bound; the bound is used in its place", "domain", schedule.Domain, "cause", excess.Error())
+	}
 }
 
 // plan derives the desired revision and the instructions that lead to it.

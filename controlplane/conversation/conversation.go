@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"nervix/controlplane/bounds"
 	"nervix/controlplane/command"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/session"
@@ -37,6 +38,9 @@ const closing = 10 * time.Second
 // Execute implements session.Conversation.
 func (c *conversation) Execute(ctx context.Context, request session.Request) (wire.Result, error) {
 	parsed, err := grammar.Parse(request.Text)
+	if err == nil {
+		err = withinBounds(parsed.Statements)
+	}
 	if err != nil {
 		return wire.Result{Transaction: c.binding()}, err
 	}
@@ -53,6 +57,17 @@ func (c *conversation) Execute(ctx context.Context, request session.Request) (wi
 	result.Transaction = c.binding()
 	only.Spans.Resolve(err)
 	return result, err
+}
+
+// withinBounds refuses a request with a number beyond its bound as one that does not parse: nothing of it runs.
+func withinBounds(statements []grammar.Parsed) error {
+	for _, parsed := range statements {
+		if err := bounds.Check(parsed.Statement); err != nil {
+			parsed.Spans.Resolve(err)
+			return err
+		}
+	}
+	return nil
 }
 
 // ordered tells whether all statements are ordered commands.

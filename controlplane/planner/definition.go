@@ -11,7 +11,7 @@ import (
 // HashMap lowers a hash map of a graph alone, as the only one of the revision; nil when it names
 // something that the graph lacks.
 func HashMap(graph *registry.Graph, name string) *revision.ExecutionRevision {
-	t := newTables(graph)
+	t := newTables(bounded(graph))
 	table := find[*model.HashMap](t, model.KindHashMap, name)
 	if table == nil || !t.lowers(table.Codec) {
 		return nil
@@ -29,7 +29,7 @@ func HashMap(graph *registry.Graph, name string) *revision.ExecutionRevision {
 
 // Codec lowers a codec of a graph alone, as the only one of the revision; nil like HashMap.
 func Codec(graph *registry.Graph, name string) *revision.ExecutionRevision {
-	t := newTables(graph)
+	t := newTables(bounded(graph))
 	if !t.lowers(name) {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/zeebo/blake3"
 
+	"nervix/controlplane/bounds"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
@@ -21,16 +22,17 @@ import (
 // empty for an install. Nodes without engine are left out of a passive revision, and fail a running
 // one with what Missing lists. It fails with failure.PlanningFailed, whose cause names what is
 // missing or contradictory; a schedule whose models the registry accepted and that needs no missing
-// engine always plans.
+// engine always plans. A number beyond its bound is planned as the bound.
 func Plan(schedule *record.DomainSchedule, clusterRevision uint64, predecessor []byte) (*revision.ExecutionRevision, error) {
-	graph, err := registry.NewGraph(schedule.Domain, schedule.Models)
+	stored, err := registry.NewGraph(schedule.Domain, schedule.Models)
 	if err != nil {
 		return nil, failed(schedule.Domain, "R8", "its models", err)
 	}
+	graph := bounded(stored)
 	if missing := Missing(graph); schedule.Status == record.DomainStatusRunning && len(missing) > 0 {
 		return nil, failed(schedule.Domain, "R8", "its nodes", errors.Join(missing...))
 	}
-	p := &plan{schedule: schedule, graph: graph, tables: newTables(graph)}
+	p := &plan{schedule: schedule, stored: stored, graph: graph, tables: newTables(graph)}
 	if err := p.resolve(); err != nil {
 		return nil, err
 	}
@@ -48,6 +50,16 @@ func Plan(schedule *record.DomainSchedule, clusterRevision uint64, predecessor [
 		return nil, failed(schedule.Domain, "R8", "the schedule", err)
 	}
 	return planned, nil
+}
+
+// bounded gives a graph as it runs: the same one, unless it was stored with numbers beyond their bounds.
+func bounded(stored *registry.Graph) *registry.Graph {
+	models, excesses := bounds.Lower(stored.Models())
+	if len(excesses) == 0 {
+		return stored
+	}
+	graph, _ := registry.NewGraph(stored.Domain(), models) // the keys are those of a graph, and so distinct
+	return graph
 }
 
 // Digests gives the source digest of a schedule and its ownership-handoff fingerprint. Both cover
@@ -75,6 +87,7 @@ func domainClock(c *record.DomainClock) *revision.Clock {
 	if c == nil {
 		return nil
 	}
+	c, _ = bounds.LowerClock(c)
 	return &revision.Clock{Period: c.Period, Skew: c.Skew, Wall: c.Wall, Logical: c.Logical, Rate: c.Rate}
 }
 
@@ -92,7 +105,8 @@ func failed(domain, section, subject string, cause error) error {
 // plan derives one revision.
 type plan struct {
 	schedule  *record.DomainSchedule
-	graph     *registry.Graph
+	stored    *registry.Graph
+	graph     *registry.Graph // within the bounds
 	tables    *tables
 	contracts map[model.Key]contract.Contract
 }
@@ -112,9 +126,13 @@ func (p *plan) resolve() error {
 	}
 	p.contracts = map[model.Key]contract.Contract{}
 	for _, key := range p.graph.Keys() {
-		m, _ := p.graph.Find(key)
+		graph := p.graph
+		if graph != p.stored && len(missingEngines(graph, key)) > 0 {
+			graph = p.stored // it does not run, and its tensors fit the arrays as they were written
+		}
+		m, _ := graph.Find(key)
 		report := &violation.Report{Key: key}
-		resolved := contract.Resolve(m, p.graph, report)
+		resolved := contract.Resolve(m, graph, report)
 		if found := report.Violations(); len(found) > 0 {
 			path := found[0].Failure.Where().Path
 			return failed(p.schedule.Domain, section(key.Kind, path), subject(key, path), report.Err())

@@ -15,6 +15,7 @@ import (
 // exist, with the violations of the predicate, whose places start at the path where, and with a
 // failure.EngineMissing for every function that has no engine.
 func Subscription(graph *registry.Graph, relay string, where model.Expression) (*revision.Filter, error) {
+	graph = bounded(graph)
 	typed, err := contract.Subscription(graph, graph.Domain(), relay, where)
 	if err != nil {
 		return nil, err

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"nervix/controlplane/bounds"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
@@ -135,6 +136,11 @@ func (r *Rehearsal) piece(piece grammar.Piece) {
 	case len(piece.Faults) > 0:
 		r.unreadable(piece)
 	case piece.Statement != nil:
+		if err := bounds.Check(piece.Statement); err != nil {
+			r.report(&at, err)
+			r.unreadable(piece)
+			return
+		}
 		r.statement(&at)
 	}
 }

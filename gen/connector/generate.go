@@ -89,13 +89,17 @@ func page(c *catalog) []byte {
 	rows = nil
 	for _, system := range c.Clients {
 		for _, setting := range system.Settings {
-			rows = append(rows, []string{emit.Ticks(system.Type), emit.Ticks(setting.Name), yes(setting.Required), setting.Default, setting.Doc})
+			most := ""
+			if setting.Most > 0 {
+				most = strconv.FormatUint(setting.Most, 10)
+			}
+			rows = append(rows, []string{emit.Ticks(system.Type), emit.Ticks(setting.Name), yes(setting.Required), setting.Default, most, setting.Doc})
 		}
 		if system.Open {
-			rows = append(rows, []string{emit.Ticks(system.Type), "others", "no", "", "Passed on as they are."})
+			rows = append(rows, []string{emit.Ticks(system.Type), "others", "no", "", "", "Passed on as they are."})
 		}
 	}
-	p.Table([]string{"Client", "Setting", "Required", "Default", "Meaning"}, rows)
+	p.Table([]string{"Client", "Setting", "Required", "Default", "At most", "Meaning"}, rows)
 	return p.Bytes()
 }
 

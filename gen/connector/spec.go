@@ -39,6 +39,7 @@ type Setting struct {
 	Name     string `yaml:"name"`
 	Required bool   `yaml:"required"`
 	Default  string `yaml:"default"`
+	Most     uint64 `yaml:"most"` // 0 unless the value is a number
 	Doc      string `yaml:"doc"`
 }
 

@@ -58,6 +58,9 @@ func generate(root string, compile func([]*pkg) (map[string][]byte, error)) erro
 				return err
 			}
 		}
+		if err := p.writeBounds(tree); err != nil {
+			return err
+		}
 		if err := p.writeTestkit(filepath.Join(tree, p.name, p.testPackage())); err != nil {
 			return err
 		}

@@ -83,6 +83,14 @@ func TestFaults(t *testing.T) {
 			head + "      - {name: X, type: u8, when: {Y: [RED]}}\n",
 			"spec/model/shape.yaml:8:16: All.X depends on Y, which is no enum of the package",
 		},
+		"number without bound": {
+			head + "      - {name: X, type: u8}\nbounds: [{name: Small, most: 9}]\n",
+			"spec/model/shape.yaml:8:16: number All.X names no declared bound",
+		},
+		"bound without number": {
+			head + "      - {name: X, type: string, bound: Small}\nbounds: [{name: Small, most: 9}]\n",
+			"spec/model/shape.yaml:8:16: All.X has a bound and is no number",
+		},
 		"unknown level":   {head + "      - {name: X, type: u8, quiesce: LATER, aspect: x}\n", "spec/model/shape.yaml:8:16: LATER needs the enum Level in package shape"},
 		"twice the limit": {"limits: {bytes: 8, depth: 1, elements: 1}\npackage: shape\n", "spec/wire/limits.yaml:1:9: limits are declared twice"},
 	} {

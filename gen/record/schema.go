@@ -19,6 +19,8 @@ type document struct {
 	Enums   []enumSpec   `yaml:"enums"`
 	Structs []structSpec `yaml:"structs"`
 	Unions  []unionSpec  `yaml:"unions"`
+	// Bounds are those of the numbers in the records of the package, and in all that these hold.
+	Bounds []boundSpec `yaml:"bounds"`
 	// Limits bound the encoding of all records; exactly one file declares them.
 	Limits *limitsSpec `yaml:"limits"`
 }
@@ -79,6 +81,8 @@ type fieldSpec struct {
 	Untargeted string `yaml:"untargeted"`
 	// Purges drops the node's state when the field changes.
 	Purges bool `yaml:"purges"`
+	// Bound names the bound of a number that users write.
+	Bound string `yaml:"bound"`
 	// Min, Max and Pattern bound what random generators draw: a number or the length of a list,
 	// and the regular expression of a text, in which the word name stands for any name.
 	Min     *int64 `yaml:"min"`
@@ -132,6 +136,7 @@ type pkg struct {
 	uses []*pkg
 	// releases are the fingerprints under which releases stored records of the package.
 	releases []string
+	bounds   []boundSpec
 	enums    []*enumDef
 	structs  []*structDef
 	unions   []*unionDef
@@ -217,6 +222,7 @@ func load(directories ...string) ([]*pkg, *limitsSpec, error) {
 		guard(order)
 		for _, home := range order {
 			faults = append(faults, home.annotate()...)
+			faults = append(faults, home.checkBounds()...)
 		}
 		faults = append(faults, measure(order)...)
 	}
@@ -232,6 +238,7 @@ func (p *pkg) add(file spec.File[document]) (faults []error) {
 	if content.Doc != "" {
 		p.doc = content.Doc
 	}
+	p.bounds = append(p.bounds, content.Bounds...)
 	p.stored = p.stored || content.Stored
 	for _, name := range content.Imports {
 		if !slices.Contains(p.imports, name) {

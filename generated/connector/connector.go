@@ -626,3 +626,38 @@ func (sinks) VisitClientSink(m *model.ClientSink) *SinkUse {
 	use.Moded, use.Mode = true, m.Mode
 	return use
 }
+
+// Setting is an entry of CONFIG by the type of its client and its name in lower case.
+type Setting struct {
+	Client model.ClientType
+	Name   string
+}
+
+// Most has the largest value of each numeric setting.
+var Most = map[Setting]uint64{
+	{model.ClientTypeKafka, "request.timeout.ms"}:                 2147483647,
+	{model.ClientTypeKafka, "metadata.max.age.ms"}:                3600000,
+	{model.ClientTypeKafka, "connections.max.idle.ms"}:            900000,
+	{model.ClientTypeKafka, "socket.connection.setup.timeout.ms"}: 2147483647,
+	{model.ClientTypeKafka, "session.timeout.ms"}:                 2147483647,
+	{model.ClientTypeKafka, "heartbeat.interval.ms"}:              2147483647,
+	{model.ClientTypeKafka, "max.poll.interval.ms"}:               2147483647,
+	{model.ClientTypeKafka, "fetch.wait.max.ms"}:                  2147483647,
+	{model.ClientTypeKafka, "fetch.min.bytes"}:                    2147483647,
+	{model.ClientTypeKafka, "fetch.max.bytes"}:                    2147483647,
+	{model.ClientTypeKafka, "max.partition.fetch.bytes"}:          2147483647,
+	{model.ClientTypeKafka, "fetch.message.max.bytes"}:            2147483647,
+	{model.ClientTypeKafka, "linger.ms"}:                          60000,
+	{model.ClientTypeKafka, "queue.buffering.max.ms"}:             60000,
+	{model.ClientTypeKafka, "message.timeout.ms"}:                 2147483647,
+	{model.ClientTypeKafka, "delivery.timeout.ms"}:                2147483647,
+	{model.ClientTypeKafka, "message.max.bytes"}:                  2147483647,
+	{model.ClientTypeKafka, "queue.buffering.max.kbytes"}:         2147483647,
+	{model.ClientTypeKafka, "queue.buffering.max.messages"}:       2147483647,
+	{model.ClientTypeHTTP, "timeout_ms"}:                          2147483647,
+	{model.ClientTypeSentry, "timeout_ms"}:                        2147483647,
+	{model.ClientTypePrometheus, "timeout_ms"}:                    2147483647,
+	{model.ClientTypeSqs, "timeout_ms"}:                           2147483647,
+	{model.ClientTypeClickhouse, "timeout_ms"}:                    2147483647,
+	{model.ClientTypeSyslog, "max_message_size"}:                  2147483647,
+}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 )
 
 // DefaultRetry are the delays between reconnects where no policy is declared (runtime semantics,
@@ -28,7 +29,7 @@ func NewBackoff(retry revision.Retry) Backoff {
 // Next gives the delay after a failure; the one after it is twice as long, up to the maximum.
 func (b *Backoff) Next() time.Duration {
 	delay := min(b.next, time.Duration(max(b.retry.Max, b.retry.Backoff)))
-	b.next = 2 * delay
+	b.next = time.Duration(clock.Add(int64(delay), int64(delay)))
 	return delay
 }
 

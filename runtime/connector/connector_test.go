@@ -101,3 +101,9 @@ func TestRegistryNamesWhatIsMissing(t *testing.T) {
 		require.ErrorContains(t, err, system)
 	}
 }
+
+func TestBackoffDoesNotOverflow(t *testing.T) {
+	backoff := NewBackoff(revision.Retry{Backoff: 1 << 62, Max: 1<<63 - 1})
+	backoff.Next()
+	require.EqualValues(t, 1<<63-1, backoff.Next())
+}

@@ -1,10 +1,11 @@
 # The settings of clients (grammar reference, 3.8). Names are compared without regard to case; a
 # required setting is needed when the client is used. In every value, {{ name }} stands for the local
-# directory of the resource version that the client mounts under that name.
+# directory of the resource version that the client mounts under that name. A numeric setting has its
+# largest value in `most`.
 groups:
   - {name: tls, settings: [{name: tls_ca_file, doc: Certificates of trusted authorities.}, {name: tls_cert_file, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, doc: Key of the own certificate.}]}
   - {name: authority, settings: [{name: tls_ca_file, doc: Certificates of trusted authorities.}]}
-  - {name: timeout, settings: [{name: timeout_ms, doc: Longest call in milliseconds.}]}
+  - {name: timeout, settings: [{name: timeout_ms, most: 2147483647, doc: Longest call in milliseconds.}]}
 clients:
   - type: KAFKA
     open: true
@@ -23,6 +24,25 @@ clients:
       - {name: sasl.mechanism, doc: "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; also sasl.mechanisms. Needed for sasl_plaintext and sasl_ssl."}
       - {name: sasl.username, doc: User of the mechanism.}
       - {name: sasl.password, doc: Password of the mechanism.}
+      - {name: request.timeout.ms, most: 2147483647, doc: Longest wait of a broker for its replicas.}
+      - {name: metadata.max.age.ms, most: 3600000, doc: Time between refreshes of metadata.}
+      - {name: connections.max.idle.ms, most: 900000, doc: Idle time that closes a connection.}
+      - {name: socket.connection.setup.timeout.ms, most: 2147483647, doc: Longest connection attempt.}
+      - {name: session.timeout.ms, most: 2147483647, doc: Silence that removes a member from its group.}
+      - {name: heartbeat.interval.ms, most: 2147483647, doc: Time between heartbeats; at most the session timeout.}
+      - {name: max.poll.interval.ms, most: 2147483647, doc: Longest rebalance.}
+      - {name: fetch.wait.max.ms, most: 2147483647, doc: Longest wait of a broker for records.}
+      - {name: fetch.min.bytes, most: 2147483647, doc: Bytes that a broker waits for.}
+      - {name: fetch.max.bytes, most: 2147483647, doc: Bytes of one fetch; no more than 100 MiB are used.}
+      - {name: max.partition.fetch.bytes, most: 2147483647, doc: Bytes of one fetch for each partition.}
+      - {name: fetch.message.max.bytes, most: 2147483647, doc: Another name of max.partition.fetch.bytes.}
+      - {name: linger.ms, most: 60000, doc: Wait for further records of a batch.}
+      - {name: queue.buffering.max.ms, most: 60000, doc: Another name of linger.ms.}
+      - {name: message.timeout.ms, most: 2147483647, doc: Longest delivery of a record.}
+      - {name: delivery.timeout.ms, most: 2147483647, doc: Another name of message.timeout.ms.}
+      - {name: message.max.bytes, most: 2147483647, doc: Bytes of one batch; no more than 100 MiB are used.}
+      - {name: queue.buffering.max.kbytes, most: 2147483647, doc: KiB that a producer queues.}
+      - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues.}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
   - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}]}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, required: true, doc: Address and key of the project.}]}
@@ -41,5 +61,5 @@ clients:
   - {type: POSTGRES, groups: [authority], settings: [{name: addr, required: true, doc: Connection text.}]}
   - {type: MYSQL, groups: [authority], settings: [{name: addr, required: true, doc: Connection URL.}]}
   - {type: MONGODB, groups: [authority], settings: [{name: addr, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
-  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, required: true, doc: Address.}, {name: max_message_size, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
+  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
   - {type: WEBSOCKETS, groups: [tls], settings: [{name: endpoint, required: true, doc: "URL, ws:// or wss://."}]}

@@ -27,4 +27,4 @@ structs:
     fields:
       - {name: Kind, type: Kind, doc: Kind of the type.}
       - {name: Element, type: "?Type", when: {Kind: [ARRAY, VEC]}, doc: "Element type of a collection; elements are never null."}
-      - {name: Length, type: u32, when: {Kind: [ARRAY]}, min: 1, max: 9, doc: Element count of an ARRAY.}
+      - {name: Length, type: u32, bound: Elements, when: {Kind: [ARRAY]}, min: 1, max: 9, doc: Element count of an ARRAY.}

@@ -93,7 +93,7 @@ structs:
     doc: One version of an uploaded resource (grammar reference, 3.4).
     fields:
       - {name: Resource, type: string, ref: RESOURCE, role: resource, doc: The resource.}
-      - {name: Version, type: u64, doc: "The version; 0 is LATEST and is made concrete when the statement is applied."}
+      - {name: Version, type: u64, bound: Compared, doc: "The version; 0 is LATEST and is made concrete when the statement is applied."}
 
   - name: Client
     kind: CLIENT
@@ -119,7 +119,7 @@ structs:
     doc: The resource version that holds tls.crt, tls.key and optionally ca.crt.
     fields:
       - {name: Resource, type: string, ref: RESOURCE, role: resource, quiesce: DOMAIN_PAUSE, aspect: TLS, doc: The resource.}
-      - {name: Version, type: u64, quiesce: DYNAMIC, aspect: TLS version, doc: "The version; 0 is LATEST and is made concrete when the statement is applied."}
+      - {name: Version, type: u64, bound: Compared, quiesce: DYNAMIC, aspect: TLS version, doc: "The version; 0 is LATEST and is made concrete when the statement is applied."}
   - name: Endpoint
     kind: ENDPOINT
     doc: An exact path on a vhost.
@@ -166,7 +166,7 @@ structs:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Schema, type: string, ref: SCHEMA, role: key schema, quiesce: DOMAIN_PAUSE, aspect: key schema, doc: Key fields.}
       - {name: TTL, type: Duration, quiesce: DOMAIN_PAUSE, aspect: TTL, doc: Idle time after which a concrete branch is evicted.}
-      - {name: MaxInstances, type: u64, quiesce: DOMAIN_PAUSE, aspect: eviction, doc: Bound with LRU eviction; 0 means none.}
+      - {name: MaxInstances, type: u64, bound: Compared, quiesce: DOMAIN_PAUSE, aspect: eviction, doc: Bound with LRU eviction; 0 means none.}
   - name: Branching
     doc: BRANCHED BY a branch, or UNBRANCHED when the name is empty.
     fields: [{name: Branch, type: string, ref: BRANCH, role: branch, pattern: "(name)?", doc: Empty for UNBRANCHED.}]
@@ -177,7 +177,7 @@ structs:
       - {name: Name, type: string, key: true, pattern: relay, doc: Name in the domain.}
       - {name: Schema, type: string, ref: SCHEMA, role: schema, quiesce: DOMAIN_PAUSE, aspect: schema, doc: Fields of its rows.}
       - {name: Branching, type: Branching, quiesce: DOMAIN_PAUSE, aspect: branching, doc: Branch of its rows.}
-      - {name: Capacity, type: u64, min: 1, quiesce: DYNAMIC, aspect: capacity, doc: Queued batches per consumer and concrete branch; at least 1.}
+      - {name: Capacity, type: u64, bound: Count, min: 1, quiesce: DYNAMIC, aspect: capacity, doc: Queued batches per consumer and concrete branch; at least 1.}
       - {name: Materialized, type: bool, quiesce: ENTITY_PAUSE, aspect: materialized state, doc: Whether the last row by timestamp is kept per concrete branch.}
 
   - name: Placement
@@ -188,7 +188,7 @@ structs:
       - {name: From, type: "[]string", min: 1, pattern: name, quiesce: DYNAMIC, aspect: definition, distinct: true, doc: Unqualified names of nodes without repetition.}
       - {name: To, type: "[]string", min: 1, pattern: name, quiesce: DYNAMIC, aspect: definition, distinct: true, doc: Unqualified names of nodes without repetition.}
       - {name: Policy, type: PlacementPolicy, quiesce: DYNAMIC, aspect: definition, doc: What is asked of the pairs.}
-      - {name: Rank, type: u64, quiesce: DYNAMIC, aspect: definition, doc: "The lower wins; 0 is unranked and comes last."}
+      - {name: Rank, type: u64, bound: Compared, quiesce: DYNAMIC, aspect: definition, doc: "The lower wins; 0 is unranked and comes last."}
   - name: HashMap
     kind: HASH_MAP
     doc: A lookup table from a resource (grammar reference, 3.19).

@@ -40,10 +40,10 @@ enums:
 structs:
   - name: IntegerLiteral
     doc: A number without fraction; its type is I64.
-    fields: [{name: Value, type: i64, min: 0, doc: Never negative in NSPL text.}]
+    fields: [{name: Value, type: i64, bound: Value, min: 0, doc: Never negative in NSPL text.}]
   - name: FloatLiteral
     doc: A number with a fraction; its type is F64.
-    fields: [{name: Value, type: f64, min: 0, doc: Always finite.}]
+    fields: [{name: Value, type: f64, bound: Value, min: 0, doc: Always finite.}]
   - name: StringLiteral
     doc: A text.
     fields: [{name: Value, type: string, doc: The text without quotes.}]

@@ -97,11 +97,11 @@ structs:
   - name: Duration
     samples: [{Text: 1ms, Nanoseconds: 1000000}, {Text: 20s, Nanoseconds: 20000000000}, {Text: 1m, Nanoseconds: 60000000000}, {Text: 2h, Nanoseconds: 7200000000000}]
     doc: A span of time with the text it was written in, which SHOW CREATE repeats.
-    fields: [{name: Text, type: string, doc: As written without blanks.}, {name: Nanoseconds, type: i64, doc: "The span; never negative."}]
+    fields: [{name: Text, type: string, doc: As written without blanks.}, {name: Nanoseconds, type: i64, bound: Span, doc: "The span; never negative."}]
   - name: ByteSize
     samples: [{Text: 512B, Bytes: 512}, {Text: 64KiB, Bytes: 65536}, {Text: 1MiB, Bytes: 1048576}]
     doc: An amount of bytes with the text it was written in.
-    fields: [{name: Text, type: string, doc: As written without blanks.}, {name: Bytes, type: u64, doc: The amount.}]
+    fields: [{name: Text, type: string, doc: As written without blanks.}, {name: Bytes, type: u64, bound: Size, doc: The amount.}]
 
   - name: Input
     doc: One relay in a FROM list.

@@ -14,7 +14,7 @@ structs:
   - {name: SetFieldExternal, doc: ALTER FIELD … SET or DROP NAMED of a wire schema., fields: [{name: Field, type: string, pattern: name, doc: The field.}, {name: External, type: "?string", pattern: external, doc: "Key in the payload; absent for DROP."}]}
   - {name: SetWireMode, doc: MODE of a wire schema., fields: [{name: Mode, type: model.WireMode, doc: The new mode.}]}
 
-  - {name: SetCapacity, doc: SET CAPACITY of a relay., fields: [{name: Capacity, type: u64, min: 1, doc: The new capacity.}]}
+  - {name: SetCapacity, doc: SET CAPACITY of a relay., fields: [{name: Capacity, type: u64, bound: Count, min: 1, doc: The new capacity.}]}
   - {name: SetSchema, doc: SET SCHEMA of a relay., fields: [{name: Schema, type: string, pattern: name, doc: The new schema.}]}
   - {name: SetBranching, doc: SET BRANCHED BY or UNBRANCHED., fields: [{name: Branching, type: model.Branching, doc: The new branch.}]}
   - {name: SetMaterialized, doc: SET or DROP MATERIALIZED STATE of a relay., fields: [{name: Materialized, type: bool, doc: SET instead of DROP.}]}
@@ -49,7 +49,7 @@ structs:
 
   - {name: SetSink, doc: SET TO of an emitter; codec and construction stay., fields: [{name: Sink, type: model.Sink, doc: The new sink with its mode.}]}
   - {name: ModeBroker, doc: NO_ACK or a confirming mode of a broker., fields: [{name: Mode, type: model.SinkMode, doc: The mode.}]}
-  - {name: ModeMQTT, doc: QOS of an MQTT sink., fields: [{name: QoS, type: u8, min: 0, max: 2, doc: "0, 1 or 2."}, {name: Mode, type: model.SinkMode, doc: "NO_ACK for 0, a confirming mode otherwise."}]}
+  - {name: ModeMQTT, doc: QOS of an MQTT sink., fields: [{name: QoS, type: u8, bound: SinkQuality, min: 0, max: 2, doc: "0, 1 or 2."}, {name: Mode, type: model.SinkMode, doc: "NO_ACK for 0, a confirming mode otherwise."}]}
   - {name: ModeJetStream, doc: JETSTREAM of a NATS sink., fields: [{name: Mode, type: model.SinkMode, doc: A confirming mode.}]}
   - {name: ModeSQS, doc: SINGLE or BATCH of an SQS sink., fields: [{name: Batch, type: bool, doc: BATCH instead of SINGLE.}, {name: Retry, type: model.Retry, doc: Infrastructure retry.}]}
   - {name: ModeRequest, doc: ACK of a request sink., fields: [{name: Retry, type: model.Retry, doc: Infrastructure retry.}]}
@@ -60,7 +60,7 @@ structs:
   - {name: SetCommit, doc: SET COMMIT EACH of an Iceberg emitter., fields: [{name: Commit, type: model.CommitPolicy, doc: The new policy.}]}
 
   - {name: SetPlacementPolicy, doc: SET POLICY of a placement., fields: [{name: Policy, type: model.PlacementPolicy, doc: The new policy.}]}
-  - {name: SetRank, doc: SET or DROP RANK of a placement., fields: [{name: Rank, type: u64, doc: "The rank; 0 for DROP."}]}
+  - {name: SetRank, doc: SET or DROP RANK of a placement., fields: [{name: Rank, type: u64, bound: Compared, doc: "The rank; 0 for DROP."}]}
   - {name: SetMembers, doc: SET FROM … TO of a placement., fields: [{name: From, type: "[]string", min: 1, pattern: name, doc: Node names.}, {name: To, type: "[]string", min: 1, pattern: name, doc: Node names.}]}
   - {name: RenameModel, doc: RENAME TO of a placement., fields: [{name: To, type: string, pattern: name, doc: The new name.}]}
 unions:

@@ -44,7 +44,7 @@ structs:
   - name: WindowBound
     doc: A bound of WIDTH or STEP; a zero part is not written, and at least one is.
     fields:
-      - {name: Messages, type: u64, doc: Row count; 0 when absent.}
+      - {name: Messages, type: u64, bound: Count, doc: Row count; 0 when absent.}
       - {name: Duration, type: "?Duration", doc: Event time span.}
   - name: WindowRoute
     doc: One TO of a window processor, which emits by its STEP and not by a flush.
@@ -97,7 +97,7 @@ structs:
     doc: One axis of a tensor.
     fields:
       - {name: Kind, type: DimensionKind, doc: How its length is known.}
-      - {name: Length, type: u32, min: 1, when: {Kind: [FIXED]}, doc: Length of a FIXED axis; at least 1.}
+      - {name: Length, type: u32, bound: Elements, min: 1, when: {Kind: [FIXED]}, doc: Length of a FIXED axis; at least 1.}
   - name: Tensor
     doc: A named dense F32 tensor of a model file.
     fields:
@@ -140,8 +140,8 @@ structs:
       - {name: Filter, type: "?Expression", quiesce: DYNAMIC, aspect: filter, doc: FILTER WHERE.}
       - {name: Resource, type: ResourceBinding, quiesce: ENTITY_PAUSE, aspect: module, purges: true, doc: Holds the module (CP-247).}
       - {name: File, type: string, quiesce: ENTITY_PAUSE, aspect: module, purges: true, doc: The module inside the resource.}
-      - {name: MaxFuel, type: u64, min: 1, quiesce: ENTITY_PAUSE, aspect: structure, doc: Instructions per call; at least 1.}
-      - {name: MaxMemory, type: u64, min: 1, quiesce: ENTITY_PAUSE, aspect: structure, doc: Bytes of linear memory; at least 1.}
+      - {name: MaxFuel, type: u64, bound: Compared, min: 1, quiesce: ENTITY_PAUSE, aspect: structure, doc: Instructions per call; at least 1.}
+      - {name: MaxMemory, type: u64, bound: GuestMemory, min: 1, quiesce: ENTITY_PAUSE, aspect: structure, doc: Bytes of linear memory; at least 1.}
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]GuestRoute", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one with distinct relays.}

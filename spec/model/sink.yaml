@@ -9,7 +9,7 @@ structs:
     fields: [{name: Timeout, type: Duration, doc: Ambiguity bound.}, {name: Retry, type: Retry, doc: Infrastructure retry.}]
   - name: SinkAckParallel
     doc: A window of publications awaits confirmation.
-    fields: [{name: Max, type: u64, min: 1, doc: Window.}, {name: Timeout, type: Duration, doc: Ambiguity bound.}, {name: Retry, type: Retry, doc: Infrastructure retry.}]
+    fields: [{name: Max, type: u64, bound: Count, min: 1, doc: Window.}, {name: Timeout, type: Duration, doc: Ambiguity bound.}, {name: Retry, type: Retry, doc: Infrastructure retry.}]
   - name: KafkaSink
     doc: TO KAFKA.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A KAFKA client.}, {name: Topic, type: string, pattern: external, doc: Verbatim topic.}, {name: Mode, type: SinkMode, doc: Publishing mode.}]
@@ -30,7 +30,7 @@ structs:
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: An MQTT client.}
       - {name: Topic, type: string, pattern: external, doc: Verbatim topic.}
-      - {name: QoS, type: u8, min: 0, max: 2, doc: "0 with NO_ACK; 1 or 2 with a confirming mode."}
+      - {name: QoS, type: u8, bound: SinkQuality, min: 0, max: 2, doc: "0 with NO_ACK; 1 or 2 with a confirming mode."}
       - {name: Mode, type: SinkMode, doc: Publishing mode.}
   - name: ZeroMQSink
     doc: TO ZEROMQ, NO_ACK.
@@ -65,16 +65,16 @@ structs:
       - {name: Update, type: bool, doc: DO UPDATE instead of DO NOTHING.}
   - name: ClickhouseSink
     doc: TO CLICKHOUSE.
-    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A CLICKHOUSE client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: MaxBatch, type: u64, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
+    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A CLICKHOUSE client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: MaxBatch, type: u64, bound: Count, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
   - name: PostgresSink
     doc: TO POSTGRES.
-    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A POSTGRES client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: Conflict, type: "?Conflict", doc: DO UPDATE needs columns.}, {name: MaxBatch, type: u64, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
+    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A POSTGRES client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: Conflict, type: "?Conflict", doc: DO UPDATE needs columns.}, {name: MaxBatch, type: u64, bound: Count, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
   - name: MySQLSink
     doc: TO MYSQL.
-    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A MYSQL client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: Conflict, type: "?Conflict", doc: Without columns.}, {name: MaxBatch, type: u64, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
+    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A MYSQL client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: Conflict, type: "?Conflict", doc: Without columns.}, {name: MaxBatch, type: u64, bound: Count, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
   - name: MongoDBSink
     doc: TO MONGODB.
-    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A MONGODB client.}, {name: Collection, type: string, pattern: external, doc: Verbatim collection.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Fields in written order.}, {name: Conflict, type: "?Conflict", doc: With columns.}, {name: MaxBatch, type: u64, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
+    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A MONGODB client.}, {name: Collection, type: string, pattern: external, doc: Verbatim collection.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Fields in written order.}, {name: Conflict, type: "?Conflict", doc: With columns.}, {name: MaxBatch, type: u64, bound: Count, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
   - name: CommitPolicy
     doc: COMMIT EACH of an Iceberg sink.
     fields: [{name: Interval, type: Duration, doc: Time from the first buffered row.}, {name: MaxSize, type: ByteSize, doc: Bytes that force a commit.}]
@@ -101,7 +101,7 @@ structs:
     fields: [{name: Schema, type: string, ref: SCHEMA, role: schema, doc: Fields of the records.}, {name: Mode, type: SinkMode, only: [SinkAckSequential, SinkAckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}]
   - name: ClientBatch
     doc: BATCH of an emitter to clients.
-    fields: [{name: MaxMessages, type: u64, min: 1, max: 65536, doc: Most records of a batch.}, {name: MaxSize, type: ByteSize, doc: Most bytes of a batch.}]
+    fields: [{name: MaxMessages, type: u64, bound: ClientBatch, min: 1, max: 65536, doc: Most records of a batch.}, {name: MaxSize, type: ByteSize, doc: Most bytes of a batch.}]
   - name: Emitter
     kind: EMITTER
     doc: A sink (grammar reference, 3.17).

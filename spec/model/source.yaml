@@ -7,7 +7,7 @@ structs:
   - name: AckParallel
     doc: Several records in flight.
     fields:
-      - {name: Max, type: u64, min: 1, doc: Records in flight.}
+      - {name: Max, type: u64, bound: Count, min: 1, doc: Records in flight.}
       - {name: BatchTimeout, type: "?Duration", doc: Longest wait for a full group; absent on client ingestors only.}
       - {name: Timeout, type: Duration, doc: Longest silence of an attempt.}
       - {name: Retry, type: Retry, doc: Delays between attempts.}
@@ -26,14 +26,14 @@ structs:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: A NATS client.}
       - {name: Subject, type: string, pattern: external, doc: Verbatim subject.}
       - {name: QueueGroup, type: string, pattern: external, doc: Verbatim queue group.}
-      - {name: Instances, type: u64, min: 1, doc: Members of the group.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Members of the group.}
   - name: KafkaSource
     doc: FROM KAFKA by consumer group or by the domain's own offsets.
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: A KAFKA client.}
       - {name: Topic, type: string, pattern: external, doc: Verbatim topic.}
       - {name: ConsumerGroup, type: "?string", pattern: external, doc: "Verbatim group; absent for OFFSET BY DOMAIN."}
-      - {name: Instances, type: u64, min: 1, doc: Members of the group.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Members of the group.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
   - name: HTTPSource
     doc: FROM HTTP, a poll.
@@ -47,21 +47,21 @@ structs:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: A PULSAR client.}
       - {name: Topic, type: string, pattern: external, doc: Verbatim topic.}
       - {name: Subscription, type: string, pattern: external, doc: Verbatim subscription.}
-      - {name: Instances, type: u64, min: 1, doc: Consumers of the subscription.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Consumers of the subscription.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
   - name: RabbitMQSource
     doc: FROM RABBITMQ, ACK SEQUENTIAL.
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: A RABBITMQ client.}
       - {name: Queue, type: string, pattern: external, doc: Verbatim queue.}
-      - {name: Instances, type: u64, min: 1, doc: Consumers of the queue.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Consumers of the queue.}
       - {name: Mode, type: AckSequential, doc: The only mode.}
   - name: SQSSource
     doc: FROM SQS, ACK SEQUENTIAL.
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: An SQS client.}
       - {name: Queue, type: string, pattern: external, doc: Verbatim queue.}
-      - {name: Instances, type: u64, min: 1, doc: Receivers of the queue.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Receivers of the queue.}
       - {name: Mode, type: AckSequential, doc: The only mode.}
   - name: RedisSource
     doc: FROM REDIS PUBSUB, NO_ACK SEQUENTIAL.
@@ -71,9 +71,9 @@ structs:
     fields:
       - {name: Client, type: string, ref: CLIENT, role: client, doc: An MQTT client.}
       - {name: Topic, type: string, pattern: external, doc: Verbatim topic filter.}
-      - {name: Instances, type: u64, min: 1, doc: Subscribers.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Subscribers.}
       - {name: Persistent, type: bool, doc: SESSION PERSISTENT instead of CLEAN.}
-      - {name: QoS, type: u8, min: 0, max: 1, doc: 0 or 1.}
+      - {name: QoS, type: u8, bound: SourceQuality, min: 0, max: 1, doc: 0 or 1.}
       - {name: Mode, type: SourceMode, doc: "Any mode; ACK modes need a persistent session and QoS 1."}
   - name: ZeroMQSource
     doc: FROM ZEROMQ, NO_ACK SEQUENTIAL.

@@ -4,15 +4,13 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry/typing"
+	"nervix/generated/bound"
 	"nervix/generated/clause"
 	"nervix/generated/connector"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 )
-
-// maximumClientBatch bounds the records of a batch to clients (grammar reference, 3.17).
-const maximumClientBatch = 65536
 
 // VisitEmitter checks a sink: inputs of one schema, its client, mode and codec, and what leaves
 // the system.
@@ -89,8 +87,8 @@ func (r *resolver) clientBatch(m *model.Emitter) {
 	case !client && m.Batch != nil:
 		r.report.Add("batch", &failure.MisplacedClause{Clause: "BATCH", Requirement: "needs TO CLIENT"})
 	case client:
-		if m.Batch.MaxMessages == 0 || m.Batch.MaxMessages > maximumClientBatch {
-			r.report.Add("batch.max_messages", &failure.OutOfRange{Subject: "MAX MESSAGES", Requirement: "must be 1 to 65536"})
+		if m.Batch.MaxMessages == 0 || m.Batch.MaxMessages > bound.ClientBatch.Most {
+			r.report.Add("batch.max_messages", &failure.OutOfRange{Subject: "MAX MESSAGES", Requirement: "must be 1 to " + bound.ClientBatch.Text})
 		}
 		r.atLeastOne("batch.max_size", "MAX SIZE", m.Batch.MaxSize.Bytes)
 	}

@@ -3,6 +3,7 @@ package typing
 import (
 	"strconv"
 
+	"nervix/generated/bound"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/function"
@@ -10,9 +11,6 @@ import (
 	"nervix/generated/revision"
 	"nervix/grammar/quantity"
 )
-
-// MaximumBuckets bounds the buckets of a histogram, which every window of every branch holds.
-const MaximumBuckets = 65536
 
 // aggregate types a window aggregate. Its first argument reads input rows only, the others are
 // constants (expressions reference, section 11).
@@ -65,7 +63,7 @@ func (v *visitor) histogram(called *function.Function, arguments []Expression) (
 	}
 	read := Histogram{
 		Percent: number(1, "a numeric constant from 0 to 100", func(p float64) bool { return p >= 0 && p <= 100 }),
-		Buckets: uint64(number(2, "an integer constant from 1 to "+strconv.Itoa(MaximumBuckets), func(n float64) bool { return n > 0 && n <= MaximumBuckets })),
+		Buckets: uint64(number(2, "an integer constant from 1 to "+bound.Buckets.Text, func(n float64) bool { return n > 0 && n <= float64(bound.Buckets.Most) })),
 	}
 	bounds := v.report.Count()
 	read.Minimum = number(3, "a numeric constant", func(float64) bool { return true })

@@ -15,6 +15,9 @@ import (
 	"nervix/runtime/connector"
 )
 
+// frameBytes is the most that the client library sends to a broker, or takes from one, at once.
+const frameBytes = 100 << 20
+
 // use tells what a client is for: some properties concern one direction only.
 type use uint8
 
@@ -53,14 +56,14 @@ var properties = map[string]property{
 	"max.poll.interval.ms":          {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.RebalanceTimeout(d) })},
 	"fetch.wait.max.ms":             {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.FetchMaxWait(d) })},
 	"fetch.min.bytes":               {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMinBytes(n) })},
-	"fetch.max.bytes":               {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMaxBytes(n) })},
+	"fetch.max.bytes":               {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMaxBytes(min(n, frameBytes)) })},
 	"max.partition.fetch.bytes":     {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMaxPartitionBytes(n) })},
 	"isolation.level":               {consuming, isolation},
 	"partition.assignment.strategy": {consuming, balancers},
 
 	"linger.ms":                    {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProducerLinger(d) })},
 	"message.timeout.ms":           {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.RecordDeliveryTimeout(d) })},
-	"message.max.bytes":            {producing, bytes(func(n int32) kgo.Opt { return kgo.ProducerBatchMaxBytes(n) })},
+	"message.max.bytes":            {producing, bytes(func(n int32) kgo.Opt { return kgo.ProducerBatchMaxBytes(min(n, frameBytes)) })},
 	"compression.type":             {producing, compression},
 	"queue.buffering.max.kbytes":   {producing, bytes(func(n int32) kgo.Opt { return kgo.MaxBufferedBytes(int(n) << 10) })},
 	"queue.buffering.max.messages": {producing, bytes(func(n int32) kgo.Opt { return kgo.MaxBufferedRecords(int(n)) })},

@@ -58,7 +58,8 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 func (s *sink) open() error {
 	options := []kgo.Opt{
 		kgo.RetryBackoffFn(retryDelay), kgo.ProducerLinger(0), kgo.UnknownTopicRetries(1), kgo.MetadataMinAge(probeAge),
-		kgo.RecordDeliveryTimeout(s.timeout()), kgo.MaxBufferedBytes(queueBytes),
+		// The client library takes no timeout below a second; the wait for confirmations keeps a shorter one.
+		kgo.RecordDeliveryTimeout(max(s.timeout(), time.Second)), kgo.MaxBufferedBytes(queueBytes),
 	}
 	options = append(append(options, s.options...), kgo.WithHooks(s.watch), kgo.DefaultProduceTopic(s.topic))
 	producer, err := kgo.NewClient(options...)
@@ -176,7 +177,7 @@ func (s *sink) lost(_ *kgo.Record, err error) {
 func (s *sink) produce(ctx context.Context, records []kgo.Record, outcomes []error) {
 	window := 1
 	if s.delivery.Mode == revision.AckModeParallel {
-		window = int(max(s.delivery.Window, 1))
+		window = int(max(min(s.delivery.Window, uint64(len(records))), 1))
 	}
 	c, sent := newConfirmations(len(records)), 0
 	for ; sent < len(records) && c.failure() == nil; sent++ {

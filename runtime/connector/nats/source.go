@@ -26,6 +26,8 @@ const (
 	// pendingRecords and pendingBytes bound what one subscription holds while the graph is slower.
 	pendingRecords = 64 << 10
 	pendingBytes   = 64 << 20
+	// sourceRecords bounds the pending records of all subscriptions together: their room is allocated in advance.
+	sourceRecords = 64 * pendingRecords
 	// stopTimeout bounds the closing of a connection.
 	stopTimeout = 5 * time.Second
 )
@@ -137,6 +139,7 @@ func (s *source) unavailable(err error) error {
 // never work are an error.
 func (s *source) connect(ctx context.Context) (*connection, error) {
 	return s.dialer.dial(ctx,
+		nats.SyncQueueLen(int(min(pendingRecords, sourceRecords/max(s.plan.Instances, 1)))),
 		nats.RetryOnFailedConnect(true), nats.CustomReconnectDelay(s.pause),
 		nats.ConnectHandler(func(*nats.Conn) { s.unready(nil, 0) }),
 		nats.ReconnectHandler(func(*nats.Conn) { s.unready(nil, 0) }),
