@@ -45,7 +45,7 @@ func (h *Host) pause(ctx context.Context, d *Domain, relays []string, whole bool
 	return resume, nil
 }
 
-// pauseAll holds every ingestor and drains the graph.
+// pauseAll holds every ingestor and drains the graph. Timers stand still, so that it stays empty until its rebuild.
 func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	held := make([]*node.Ingestor, 0, len(d.ingestors))
 	for _, ingestor := range d.ingestors {
@@ -53,8 +53,10 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	}
 	release := holdAll(held, metric.HoldDomainPause)
 	tasks := d.snapshot.Load().Tasks
+	thaw := during(tasks, (*node.Task).Freeze)
 	proceed, err := hold(ctx, tasks)
 	resume = func() {
+		thaw()
 		proceed()
 		release()
 	}

@@ -160,3 +160,17 @@ func TestPauseDoesNotWaitForStateBesideIt(t *testing.T) {
 		b.await("delivery during the pause", count(3))
 	})
 }
+
+// A paused domain stays drained: a sink that breaks before the rebuild would lose what a timer emitted.
+func TestWindowBecomesDueDuringADomainPause(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		b.run(b.bySecond())
+		b.feed(`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":2}`)
+		resume, err := b.host.Pause(t.Context(), "shop", nil, true)
+		require.NoError(t, err)
+		time.Sleep(2 * time.Second)
+		require.Empty(t, b.settle())
+		resume()
+		require.Equal(t, []string{`{"tenant":"a","amount":3}`}, b.await("the window", count(1)))
+	})
+}
