@@ -36,8 +36,8 @@ clients:
       - {name: fetch.max.bytes, most: 2147483647, doc: Bytes of one fetch; no more than 100 MiB are used.}
       - {name: max.partition.fetch.bytes, most: 2147483647, doc: Bytes of one fetch for each partition.}
       - {name: fetch.message.max.bytes, most: 2147483647, doc: Another name of max.partition.fetch.bytes.}
-      - {name: linger.ms, most: 60000, doc: Wait for further records of a batch.}
-      - {name: queue.buffering.max.ms, most: 60000, doc: Another name of linger.ms.}
+      - {name: linger.ms, most: 2147483647, doc: Wait for further records of a batch; no more than a minute is used.}
+      - {name: queue.buffering.max.ms, most: 2147483647, doc: Another name of linger.ms.}
       - {name: message.timeout.ms, most: 2147483647, doc: Longest delivery of a record.}
       - {name: delivery.timeout.ms, most: 2147483647, doc: Another name of message.timeout.ms.}
       - {name: message.max.bytes, most: 2147483647, doc: Bytes of one batch; no more than 100 MiB are used.}

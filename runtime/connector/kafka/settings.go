@@ -61,7 +61,7 @@ var properties = map[string]property{
 	"isolation.level":               {consuming, isolation},
 	"partition.assignment.strategy": {consuming, balancers},
 
-	"linger.ms":                    {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProducerLinger(d) })},
+	"linger.ms":                    {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProducerLinger(min(d, time.Minute)) })},
 	"message.timeout.ms":           {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.RecordDeliveryTimeout(d) })},
 	"message.max.bytes":            {producing, bytes(func(n int32) kgo.Opt { return kgo.ProducerBatchMaxBytes(min(n, frameBytes)) })},
 	"compression.type":             {producing, compression},
