@@ -180,7 +180,7 @@ func (g *graph) addProcessor() {
 	case reingestor:
 		branched = g.oneIn(2)
 	case window:
-		bound := fmt.Sprintf("%d MESSAGES %dms DURATION", pick(g.dice, 2, 3), pick(g.dice, 20, 200, 400))
+		bound := fmt.Sprintf("%d MESSAGES %dms DURATION", pick(g.dice, 2, 3), pick(g.dice, 20, 300, 1500, 1500)) // some outlast a drain
 		n.fixed = "WIDTH " + bound + " STEP " + bound
 	}
 	for range pick(g.dice, 1, 1, 1, 2) {

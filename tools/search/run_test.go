@@ -18,7 +18,7 @@ const (
 	// patience is the time in which a repaired graph must work off its backlog.
 	patience = 2 * time.Minute
 	// quiet is longer than any path keeps a row.
-	quiet = 3 * time.Second
+	quiet = 5 * time.Second
 )
 
 // run is one seed.
