@@ -345,6 +345,11 @@ func (w *windowProcessor) drop(key *branch.Key) {
 
 func (w *windowProcessor) stop(err error) {
 	for _, state := range w.windows {
+		for _, share := range state.shares {
+			if share.Awaited() && !share.Replayable() {
+				w.task.lose(1, err) // it is not kept, and only a part of it comes again
+			}
+		}
 		state.release(err)
 	}
 }

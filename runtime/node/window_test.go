@@ -106,3 +106,15 @@ func TestWindowKeepsTheUnawaitedRowsOfAMixedBatch(t *testing.T) {
 	d.task.giveUp(mixed(), ack.ErrStopped)
 	require.Equal(t, 2, d.task.lost)
 }
+
+// An awaited row ends with its window. It is lost when it was also made from a row that does not come again.
+func TestWindowCountsTheLossOfAMixedResult(t *testing.T) {
+	bound := revision.WindowBound{Messages: 10}
+	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
+	b, _ := d.batch(order{"a", 1}, order{"a", 2}, order{"a", 3})
+	awaited := ack.Records(ack.NewRoot(2, nil))
+	b.Acks = ack.Join([][]ack.Share{{awaited.Row(0)}, {awaited.Row(1), {}}, nil})
+	d.task.take(t.Context(), 0, b)
+	d.task.work.stop(ack.ErrStopped)
+	require.Equal(t, 1, d.task.lost)
+}
