@@ -149,3 +149,25 @@ func TestGrownShapesOpenEarlierStores(t *testing.T) {
 	_, err = Open(later, nil)
 	require.ErrorIs(t, err, failure.CodeForeignStore)
 }
+
+// A power cut may keep any of the names that a directory got since its last sync.
+func TestNoMarkerOutlivesItsManifest(t *testing.T) {
+	memory, random := vfs.NewCrashableMem(), rand.New(rand.NewPCG(1, 1))
+	var cuts []vfs.FS
+	config := on(errorfs.Wrap(memory, errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if op.Kind == errorfs.OpRemove && strings.Contains(op.Path, "marker.manifest") {
+			for range 20 {
+				cuts = append(cuts, memory.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: 50, RNG: random}))
+			}
+		}
+		return nil
+	})), "db")
+	db := open(t, on(memory, "db"), nil)
+	require.NoError(t, db.Set(key(0), nil))
+	require.NoError(t, db.Close())
+	require.Equal(t, 1, held(t, config, nil))
+	require.NotEmpty(t, cuts)
+	for _, cut := range cuts {
+		require.Equal(t, 1, held(t, on(cut, "db"), nil))
+	}
+}

@@ -39,7 +39,19 @@ func (g guardedFS) create(name string, create func() (vfs.File, error)) (vfs.Fil
 	if log.File == nil {
 		return nowhere()
 	}
+	if kind == manifests {
+		// Pebble syncs the names of a manifest and of its marker together. A power cut could keep the marker alone.
+		g.db.write(g.db.syncDirectory)
+	}
 	return log, nil
+}
+
+func (db *DB) syncDirectory() error {
+	dir, err := db.config.FS.OpenDir(db.config.Dir)
+	if err != nil {
+		return err
+	}
+	return errors.Join(dir.Sync(), dir.Close())
 }
 
 // nowhere returns a file that is on no disk.
