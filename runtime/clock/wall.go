@@ -25,6 +25,17 @@ func NewWall(utc func() int64) Wall { return Wall{&system{utc: utc}} }
 type system struct {
 	utc    func() int64 // nil is that of package time
 	course atomic.Pointer[course]
+	latest atomic.Int64 // the highest wall time that was read
+}
+
+// advance gives a wall time, or a later one that was read before. Other readers may overtake the one that
+// changes the course, and go further on the old course than the new one has come.
+func (s *system) advance(now int64) int64 {
+	for {
+		if latest := s.latest.Load(); now <= latest || s.latest.CompareAndSwap(latest, now) {
+			return max(now, latest)
+		}
+	}
 }
 
 var machine system
@@ -35,8 +46,8 @@ type course struct {
 	utc, lead int64     // at that moment
 }
 
-// read gives the UTC of the system, and how far the clock is ahead of it.
-func (w Wall) read() (utc, lead int64) {
+// read gives the wall time, and how far it is ahead of the system's UTC.
+func (w Wall) read() (wall, lead int64) {
 	s := cmp.Or(w.system, &machine)
 	for {
 		c := s.course.Load()
@@ -49,28 +60,30 @@ func (w Wall) read() (utc, lead int64) {
 		}
 		if c != nil {
 			elapsed := int64(now.Sub(c.since))
-			utc, lead = c.utc+elapsed, max(0, c.lead-elapsed/slew)
+			utc := c.utc + elapsed
+			lead = max(0, c.lead-elapsed/slew)
 			if max(utc-actual, actual-utc) < leastStep {
-				return utc, lead
+				return s.advance(utc + lead), lead
 			}
 			lead = max(0, utc+lead-actual)
 		}
 		if s.course.CompareAndSwap(c, &course{since: now, utc: actual, lead: lead}) {
-			return actual, lead
+			return s.advance(actual + lead), lead
 		}
 	}
 }
 
 // Now is the wall time.
 func (w Wall) Now() int64 {
-	utc, lead := w.read()
-	return utc + lead
+	now, _ := w.read()
+	return now
 }
 
-// At gives the wall time of a recent reading of the system's UTC.
+// At gives the wall time of a recent reading of the system's UTC. A reading from before a step back has
+// the lead in it already, so the lead takes no reading beyond the present.
 func (w Wall) At(utc int64) int64 {
-	_, lead := w.read()
-	return Add(utc, lead)
+	now, lead := w.read()
+	return max(utc, min(Add(utc, lead), now))
 }
 
 // Until is the rest of the wall time.

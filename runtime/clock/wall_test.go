@@ -38,3 +38,35 @@ func TestFakeTimeLeavesTheWallOfTheMachineAlone(t *testing.T) {
 	require.GreaterOrEqual(t, Wall{}.Now(), before)
 	require.WithinDuration(t, time.Now(), time.Unix(0, Wall{}.Now()), time.Hour)
 }
+
+func TestReadingFromBeforeAStepBackIsNotInTheFuture(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var set time.Duration
+		wall := NewWall(func() int64 { return time.Now().Add(set).UnixNano() })
+		arrived := wall.Now()
+		set -= time.Hour
+		require.Equal(t, arrived, wall.At(arrived))
+	})
+}
+
+func TestOvertakenReaderDoesNotSetTheWallBack(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var set time.Duration
+		var meanwhile func()
+		wall := NewWall(func() int64 {
+			if run := meanwhile; run != nil {
+				meanwhile = nil
+				run()
+			}
+			return time.Now().Add(set).UnixNano()
+		})
+		seen := wall.Now()
+		meanwhile = func() {
+			time.Sleep(time.Second)
+			seen = wall.Now()
+			set -= time.Hour
+		}
+		wall.Now()
+		require.GreaterOrEqual(t, wall.Now(), seen)
+	})
+}
