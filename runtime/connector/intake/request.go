@@ -175,16 +175,14 @@ func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) erro
 // admit gives a part of the body to every source.
 func (r *request) admit(payloads connector.Payloads) error {
 	payloads.Arrived = r.arrived
-	for i := range r.sources {
-		err := r.offer(i, payloads, !r.admitted)
-		for err != nil && r.move(i, err) {
-			// What was kept stays kept: the pause goes on as the mode of its beginning says.
-			err = r.offer(i, payloads, false)
-		}
-		if err != nil {
+	for i, moved := 0, false; i < len(r.sources); {
+		// What was kept stays kept: the pause goes on as the mode of its beginning says.
+		if err := r.offer(i, payloads, !r.admitted && !moved); err == nil {
+			r.admitted = true
+			i++
+		} else if moved = r.move(i, err); !moved {
 			return err
 		}
-		r.admitted = true
 	}
 	return nil
 }
@@ -283,8 +281,10 @@ func (r *request) oversized(buffer []byte, cut int) bool {
 // read appends what arrived and reports the end of the body. It waits for room in the buffers of
 // held sources first, so that a hold stops the reading.
 func (r *request) read(buffer *[]byte) (end bool, err error) {
-	for i := range r.sources {
-		if err := r.awaitRoom(r.sources[i].Source); err != nil && !r.move(i, err) {
+	for i := 0; i < len(r.sources); {
+		if err := r.awaitRoom(r.sources[i].Source); err == nil {
+			i++
+		} else if !r.move(i, err) {
 			return false, err
 		}
 	}

@@ -74,11 +74,12 @@ func (r *request) end() {
 	}
 }
 
-// move leaves a source that stopped while it kept the request, as BUFFER asks, for the one that takes
-// its place. It is false when there is none in time.
+// move leaves a source that stopped while it kept the request for the one that takes its place. BUFFER asks
+// for that, and so does an admitted part: a sender that is refused would bring it again. The seat at a dropped
+// ingestor is removed. move is false when the request cannot reach all ingestors of its endpoint any more.
 func (r *request) move(i int, err error) bool {
 	stopped := r.sources[i].Source
-	if !errors.Is(err, errStopped) || stopped.quiesce.Mode != revision.QuiesceModeBuffer {
+	if !errors.Is(err, errStopped) || stopped.quiesce.Mode != revision.QuiesceModeBuffer && !r.admitted {
 		return false
 	}
 	r.standAside()
@@ -89,7 +90,7 @@ func (r *request) move(i int, err error) bool {
 		next := r.server.table.successor(ctx, stopped)
 		if next == nil {
 			r.sources = slices.Delete(r.sources, i, i+1)
-			return false
+			return r.seatedAtAll()
 		}
 		if next.enter(ctx) {
 			r.sources[i].Source = next
@@ -97,6 +98,14 @@ func (r *request) move(i int, err error) bool {
 		}
 		stopped = next
 	}
+}
+
+// seatedAtAll tells whether the endpoint is open and the request has a seat at each of its ingestors.
+func (r *request) seatedAtAll() bool {
+	found := r.server.table.await(r.ctx, r.from.Host, r.from.URL.EscapedPath(), r.from.TLS != nil)
+	return found != nil && !found.missing && !slices.ContainsFunc(found.sources, func(open *Source) bool {
+		return !slices.ContainsFunc(r.sources, func(s seat) bool { return s.ingestor == open.ingestor })
+	})
 }
 
 // awaitRoom delays the request while the buffer of a held source is full.

@@ -25,8 +25,12 @@ func sharedTable() *Table {
 
 // runIngestor runs a source that buffers during holds.
 func runIngestor(t *testing.T, table *Table, ingestor string, admission connector.Admission) (stop func()) {
+	return runInMode(t, table, ingestor, admission, revision.QuiesceModeBuffer)
+}
+
+func runInMode(t *testing.T, table *Table, ingestor string, admission connector.Admission, mode revision.QuiesceMode) (stop func()) {
 	source, err := System(table).OpenSource(t.Context(), connector.SourceConfig{
-		Domain: "d", Ingestor: ingestor, Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
+		Domain: "d", Ingestor: ingestor, Quiesce: revision.Quiesce{Mode: mode, MaxBytes: 1 << 20},
 		Source: &revision.EndpointSource{}, Endpoint: &revision.Endpoint{Name: "e", Hosts: []string{"in.test"}, Path: "/in"},
 	})
 	require.NoError(t, err)
@@ -119,4 +123,38 @@ func TestWithdrawnEndpointAcceptsNothingForItsLastIngestor(t *testing.T) {
 		stop()
 		require.Equal(t, http.StatusNotFound, <-begin(table, strings.NewReader("j has ended")))
 	})
+}
+
+// A sender repeats a refused request, and the ingestor that took it already would count it twice.
+func TestHalfAdmittedRequestOutlivesTheExchangeOfARejectingIngestor(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		table, i, j, held := sharedTable(), &graph{}, &graph{}, &graph{}
+		held.hold()
+		defer runIngestor(t, table, "i", i)()
+		stop := runInMode(t, table, "j", held, revision.QuiesceModeReject)
+		status := begin(table, strings.NewReader("1"))
+		stop()
+		defer runInMode(t, table, "j", j, revision.QuiesceModeReject)()
+		require.Equal(t, http.StatusAccepted, <-status)
+		require.Equal(t, []string{"1"}, i.got())
+		require.Equal(t, []string{"1"}, j.got())
+	})
+}
+
+func TestKeptRequestGoesOnWithoutADroppedIngestor(t *testing.T) {
+	for staying, want := range map[string]int{"i k": http.StatusAccepted, "i k new": http.StatusServiceUnavailable} {
+		synctest.Test(t, func(t *testing.T) {
+			table, i, k, held := sharedTable(), &graph{}, &graph{}, &graph{}
+			held.hold()
+			defer runIngestor(t, table, "i", i)()
+			stop := runIngestor(t, table, "j", held)
+			defer runIngestor(t, table, "k", k)()
+			status := begin(table, strings.NewReader("1"))
+			stop()
+			table.Replace("d", []Route{{Hosts: []string{"in.test"}, Path: "/in", Ingestors: strings.Fields(staying)}})
+			require.Equal(t, want, <-status)
+			require.Equal(t, []string{"1"}, i.got())
+			require.Equal(t, want == http.StatusAccepted, len(k.got()) == 1)
+		})
+	}
 }
