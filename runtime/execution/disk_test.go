@@ -1,12 +1,14 @@
 package execution
 
 import (
+	"context"
 	"fmt"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 	"nervix/runtime/database/databasetest"
 	"nervix/runtime/state"
 )
@@ -41,4 +43,49 @@ func TestFailingDiskAcknowledgesNothing(t *testing.T) {
 			b.await("the two rows that were not acknowledged", func(records []string, _ int) bool { return len(records) == 2 })
 		})
 	}
+}
+
+// closingSink takes everything, and calls a function when it is closed.
+type closingSink func()
+
+func (closingSink) Publish(context.Context, []connector.Message, []error) {}
+
+func (c closingSink) Close(context.Context) error {
+	c()
+	return nil
+}
+
+// A row succeeds downstream after its deduplicator has ended and before the successor runs.
+func TestKeysAreSavedDuringAnExchange(t *testing.T) {
+	d := newDisk(t)
+	b := d.start()
+	r := unique(revision.AckModeSequential)
+	leaving := r.Clone().Nodes[1]
+	leaving.Identity.Name, leaving.Plan.(*revision.Emitter).Inputs[0].Relay = "leaving", 0
+	r.Nodes = append(r.Nodes, leaving)
+	var attempt connector.Attempt
+	sinks := []connector.Sink{b.sink, closingSink(func() {
+		b.sink.fail(nil)
+		settled(t, attempt)
+		d = d.crash()
+	})}
+	b.host.config.Connectors["NATS"] = connector.System{OpenSink: func(context.Context, connector.SinkConfig) (next connector.Sink, _ error) {
+		next, sinks = sinks[0], sinks[1:]
+		return next, nil
+	}}
+	b.run(r)
+	b.sink.fail(errBroken)
+	attempt = b.feed(`{"tenant":"a","amount":1}`)
+	b.await("a try", func(_ []string, calls int) bool { return calls > 0 })
+	swap := exchange(r.Nodes[2], "in")
+	swap.Removed = []revision.Identity{leaving.Identity}
+	outcome, err := b.host.Prepare(t.Context(), unique(revision.AckModeSequential), &revision.ExecutionDelta{PredecessorDigest: r.SourceDigest, Change: swap})
+	require.NoError(t, err)
+	require.NoError(t, outcome.Cause)
+	require.NoError(t, attempt.Err(0))
+
+	after := d.start()
+	after.run(unique(revision.AckModeSequential))
+	settled(t, after.feed(`{"tenant":"a","amount":1}`, `{"tenant":"b","amount":1}`))
+	require.Equal(t, []string{`{"tenant":"b","amount":1}`}, after.await("delivery", count(1)))
 }

@@ -111,6 +111,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 		return err
 	}
 	for _, purged := range change.Purges {
+		d.keepers.stopNode(ctx, desired.Domain, purged)
 		d.kept.forget(purged)
 	}
 	d.install(env, made)
@@ -148,7 +149,10 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 			next.task.Inherit(found.task)
 		}
 		found.task.Stop(ack.ErrStopped)
-		d.keepers.stopNode(ctx, d.revision.Domain, identity)
+		// State that sources wait for keeps its keeper: rows may succeed downstream before the successor runs.
+		if part := found.task.Saved(); part != nil && part.Urgent() == nil {
+			d.keepers.stopNode(ctx, d.revision.Domain, identity)
+		}
 		d.kept.keepNode(d.revision, identity, found.task)
 		if emitter := d.emitters[identity]; emitter != nil {
 			_ = emitter.CloseSink(ctx)
