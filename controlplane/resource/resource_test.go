@@ -253,3 +253,19 @@ func FuzzManifest(f *testing.F) {
 		}
 	})
 }
+
+func TestDamagedFilesAreNoticedAndUploadedAgain(t *testing.T) {
+	before, from := open(t), directory(t, map[string]string{"towns": "Allentown"})
+	root := send(t, before, from, 64).Root
+	path := filepath.Join(before.Directory(root), "towns")
+	require.NoError(t, os.WriteFile(path, []byte("Allentowm"), 0o600))
+
+	s, err := Open(before.root, bounds, 1)
+	require.NoError(t, err)
+	require.False(t, s.Has(root))
+	send(t, s, from, 64)
+	require.True(t, s.Has(root))
+	content, err := os.ReadFile(path)
+	require.NoError(t, err)
+	require.Equal(t, "Allentown", string(content))
+}

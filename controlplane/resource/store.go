@@ -1,8 +1,11 @@
 package resource
 
 import (
+	"bytes"
+	"crypto/sha256"
 	"encoding/hex"
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -31,6 +34,8 @@ type Store struct {
 	uploads chan struct{} // one token per open upload
 	// sealing lets one upload become visible at a time, so that an equal one finds it.
 	sealing sync.Mutex
+	// verified holds the places whose files this process has compared with their digests.
+	verified sync.Map
 }
 
 // Open opens or creates a store. At most uploads are open at a time. It fails with
@@ -50,10 +55,30 @@ func (s *Store) Limits() Limits { return s.limits }
 
 func (s *Store) place(root []byte) string { return filepath.Join(s.root, hex.EncodeToString(root)) }
 
-// Has tells whether the content of a root is here and complete.
+// Has tells whether the content of a root is here and whole. It reads the files until they were once found so.
 func (s *Store) Has(root []byte) bool {
-	_, err := s.Manifest(root)
-	return err == nil
+	manifest, err := s.Manifest(root)
+	if _, verified := s.verified.Load(s.place(root)); verified || err != nil {
+		return err == nil
+	}
+	for _, file := range manifest.Files {
+		if !hasDigest(filepath.Join(s.Directory(root), filepath.FromSlash(file.Path)), file.SHA256) {
+			return false
+		}
+	}
+	s.verified.Store(s.place(root), true)
+	return true
+}
+
+func hasDigest(path string, digest []byte) bool {
+	file, err := os.Open(path)
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	hash := sha256.New()
+	_, err = io.Copy(hash, file)
+	return err == nil && bytes.Equal(hash.Sum(nil), digest)
 }
 
 // Manifest reads the description of a content. It fails with failure.StoreRead or

@@ -179,7 +179,7 @@ func (u *Upload) seal() error {
 	}
 	target := u.store.place(u.root)
 	if exists(target) {
-		// What is there is damaged, since its manifest does not read.
+		// What is there is damaged: Has has denied it.
 		if err := os.RemoveAll(target); err != nil {
 			return err
 		}
