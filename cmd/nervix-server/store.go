@@ -18,13 +18,16 @@ import (
 	nodestate "nervix/runtime/state"
 )
 
+// lockName is the file that the process which uses a store holds locked.
+const lockName = "LOCK"
+
 // lockStore makes the directory of the store and takes it for this process. It fails with
 // failure.StoreLocked while another one has it.
 func lockStore(path string) (io.Closer, error) {
 	if err := os.MkdirAll(path, database.Private); err != nil {
 		return nil, database.Unavailable(path, err)
 	}
-	name := filepath.Join(path, database.LockName)
+	name := filepath.Join(path, lockName)
 	file, err := os.OpenFile(name, os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return nil, database.Unavailable(path, err)
@@ -131,7 +134,7 @@ func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus
 	return consensus.Open(ctx, config)
 }
 
-// sweepResources reports versions whose content is missing, and removes content that no recorded
+// sweepResources reports versions whose content is missing or damaged, and removes content that no recorded
 // version and no unfinished upload names. Everything committed must be applied, and no session be
 // served yet.
 func (n *node) sweepResources() {

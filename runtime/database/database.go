@@ -101,6 +101,7 @@ func (db *DB) options() *pebble.Options {
 		EventListener: &pebble.EventListener{
 			// Pebble would repeat a failed flush or compaction at once and without end.
 			BackgroundError: func(err error) { panic(db.fail(err)) },
+			WALCreated:      func(journal pebble.WALCreateInfo) { db.env.Directories.follow(journal.Path) },
 			// The read that met the damage returns it.
 			DataCorruption: func(pebble.DataCorruptionInfo) {},
 		},

@@ -6,19 +6,19 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"sync"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/generated/failure"
 )
 
-// LockName is the file that a process holds locked in a store and in each of its databases.
-const LockName = "LOCK"
-
 // The default reserve is enough to flush every database once. A small disk keeps a share instead.
 const (
 	defaultReserve = 64 << 20
 	reserveShare   = 10
+	reserveFiles   = 16
 )
 
 // Directories checks the directories of an open store. The checks are a few system calls and write
@@ -27,6 +27,11 @@ type Directories struct {
 	// Reserve is the room in bytes below which a disk counts as full; 0 chooses it by the disk.
 	Reserve uint64
 	known   []knownFile
+
+	// mu is held while journals are checked. Pebble announces a journal before it removes the one
+	// before, so a check never misses a journal that was rightly removed.
+	mu       sync.Mutex
+	journals []knownFile
 }
 
 type knownFile struct {
@@ -34,28 +39,38 @@ type knownFile struct {
 	info fs.FileInfo
 }
 
-// Add remembers which directory is at a path, and its lock file if it has one. The lock file shows a
-// directory that was emptied. It is held open, so no later file can have its identity.
+// Add remembers which directory is at a path.
 func (d *Directories) Add(dir string) error {
 	info, err := os.Stat(dir)
 	if err != nil {
 		return Unavailable(dir, err)
 	}
 	d.known = append(d.known, knownFile{dir, info})
-	lock := filepath.Join(dir, LockName)
-	if info, err := os.Stat(lock); err == nil {
-		d.known = append(d.known, knownFile{lock, info})
-	}
 	return nil
 }
 
-// InPlace fails with failure.StoreUnfit when a directory is missing or replaced.
+// follow remembers the journal to which a database writes from now on.
+func (d *Directories) follow(journal string) {
+	if d == nil {
+		return
+	}
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	if info, err := os.Stat(journal); err == nil {
+		d.journals = slices.DeleteFunc(d.journals, func(old knownFile) bool { return filepath.Dir(old.path) == filepath.Dir(journal) })
+		d.journals = append(d.journals, knownFile{journal, info})
+	}
+}
+
+// InPlace fails with failure.StoreUnfit when a directory or a journal is missing or replaced.
 func (d *Directories) InPlace() error {
 	if d == nil {
 		return nil
 	}
-	const advice = "put the directory back; a restart finds only what is at this path"
-	for _, known := range d.known {
+	const advice = "put it back; a restart finds only what is at this path"
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, known := range slices.Concat(d.known, d.journals) {
 		switch info, err := os.Stat(known.path); {
 		case errors.Is(err, fs.ErrNotExist):
 			return &failure.StoreUnfit{Path: known.path, Condition: "is missing", Advice: advice}
@@ -74,9 +89,6 @@ func (d *Directories) Check() error {
 		return err
 	}
 	for _, known := range d.known {
-		if !known.info.IsDir() {
-			continue
-		}
 		// The mode counts for a privileged user too: whoever set it wanted no writes.
 		if info, err := os.Stat(known.path); err == nil && (info.Mode()&0o200 == 0 || !writable(known.path)) {
 			return &failure.StoreUnfit{Path: known.path, Condition: "is read-only", Advice: "make the directory writable"}
@@ -90,6 +102,9 @@ func (d *Directories) Check() error {
 
 // room passes a file system that does not tell its size.
 func (d *Directories) room(dir string) error {
+	if fewFilesLeft(dir) {
+		return &failure.StoreUnfit{Path: dir, Condition: "has little room: its disk is running out of inodes", Advice: "make room on the disk"}
+	}
 	usage, err := vfs.Default.GetDiskUsage(dir)
 	reserve := d.Reserve
 	if reserve == 0 {

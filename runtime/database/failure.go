@@ -39,6 +39,9 @@ func systemCause(err error) error {
 }
 
 func (db *DB) damaged(cause error) error {
+	if info := pebble.ExtractDataCorruptionInfo(cause); info != nil {
+		cause = info.Details
+	}
 	return new(failure.StoreDamaged{Subject: db.config.Subject, Path: db.config.Dir, Advice: db.config.Remedy}).WithCause(cause)
 }
 

@@ -1,6 +1,7 @@
 package database
 
 import (
+	"slices"
 	"strings"
 
 	"nervix/generated/failure"
@@ -10,8 +11,9 @@ import (
 type Format struct {
 	// Key is where the stamp is stored.
 	Key []byte
-	// Layout is the version of the keys.
-	Layout string
+	// Layout is the version of the keys and of what they mean. Earlier are those that are read too.
+	Layout  string
+	Earlier []string
 	// Fingerprint is that of the records which this build writes.
 	Fingerprint string
 	// Readable tells whether this build reads the records of a fingerprint.
@@ -23,7 +25,8 @@ func (f *Format) Stamp() []byte { return []byte(f.Layout + ":" + f.Fingerprint) 
 
 // Accept fails with failure.ForeignStore unless this build reads what has the stamp.
 func (f *Format) Accept(path string, stamp []byte) error {
-	if layout, fingerprint, _ := strings.Cut(string(stamp), ":"); layout == f.Layout && f.Readable(fingerprint) {
+	layout, fingerprint, _ := strings.Cut(string(stamp), ":")
+	if (layout == f.Layout || slices.Contains(f.Earlier, layout)) && f.Readable(fingerprint) {
 		return nil
 	}
 	short := func(stamp []byte) string { return string(stamp[:min(len(stamp), 18)]) }

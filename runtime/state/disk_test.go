@@ -46,3 +46,16 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 		}
 	}
 }
+
+// Release 1 opens only layout 1.
+func TestUpgradedStoreIsClosedToRelease1(t *testing.T) {
+	disk := databasetest.NewDisk()
+	store := open(t, disk)
+	require.NoError(t, store.db.Set(format.Key, []byte("1:"+checkpoint.Fingerprint)))
+	require.NoError(t, store.Close())
+	store = open(t, disk)
+	defer store.Close()
+	stamp, err := store.db.Get(format.Key)
+	require.NoError(t, err)
+	require.Equal(t, "2:"+checkpoint.Fingerprint, string(stamp))
+}

@@ -18,7 +18,10 @@ const (
 )
 
 // format is the shape of the store: the layout of its keys and that of its records.
-var format = &database.Format{Key: []byte{spaceFormat}, Layout: "1", Fingerprint: checkpoint.Fingerprint, Readable: checkpoint.Readable}
+// Layout 2 names state by its Meaning. Release 1 must refuse it, because it would drop such state.
+var format = &database.Format{
+	Key: []byte{spaceFormat}, Layout: "2", Earlier: []string{"1"}, Fingerprint: checkpoint.Fingerprint, Readable: checkpoint.Readable,
+}
 
 // Store is the durable node state of one cluster node. It is safe for concurrent use.
 type Store struct{ db *database.DB }
