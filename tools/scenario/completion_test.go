@@ -12,9 +12,9 @@ import (
 // TestCompletionKnowsTheSession shows that completion offers what the session sees: what exists in
 // its domain, what its transaction has queued, and its own subscriptions.
 func TestCompletionKnowsTheSession(t *testing.T) {
+	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	p := begun(t)
 	c := sessionOf(t, ctx, p, client.Config{Domain: "shop"})
 	other := sessionOf(t, ctx, p, client.Config{Domain: "shop"})
 	completed(t, ctx, c, "CREATE DOMAIN shop;", "CREATE SCHEMA order_v1 (id I64, total F64);", "CREATE RELAY orders SCHEMA order_v1 UNBRANCHED;")

@@ -35,9 +35,9 @@ func TestKillsLoseAndRepeatNothing(t *testing.T) {
 		chosen = uint64(time.Now().UnixNano())
 	}
 	t.Logf("seed %d, %d kills; repeat with -seed", chosen, *kills)
+	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	p := begun(t)
 	w := newWorld(t, ctx, p, rand.New(rand.NewPCG(chosen, 0)))
 	for round := range *kills {
 		w.round = round

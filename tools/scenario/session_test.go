@@ -108,9 +108,10 @@ func (s *severed) cut() {
 // TestRefusedStatementsLeaveTheTransactionUsable shows that nothing of a refused statement is
 // queued and that the transaction goes on.
 func TestRefusedStatementsLeaveTheTransactionUsable(t *testing.T) {
+	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	c := sessionOf(t, ctx, begun(t), client.Config{Domain: "shop"})
+	c := sessionOf(t, ctx, p, client.Config{Domain: "shop"})
 	completed(t, ctx, c, "CREATE DOMAIN shop;", "CREATE DOMAIN other;", "BEGIN;", "CREATE SCHEMA a (x I64);")
 
 	refused(t, ctx, c, "DROP SCHEMA unknown;", failure.CodeInvalidStatement)
@@ -130,9 +131,9 @@ func TestRefusedStatementsLeaveTheTransactionUsable(t *testing.T) {
 // TestTransactionsOutliveTheirSession shows the difference between a session that says goodbye and
 // one whose connection breaks.
 func TestTransactionsOutliveTheirSession(t *testing.T) {
+	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	p := begun(t)
 	watcher := sessionOf(t, ctx, p, client.Config{Domain: "shop"})
 	completed(t, ctx, watcher, "CREATE DOMAIN shop;", "CREATE USER ann WITH PASSWORD 'secret';")
 
@@ -161,9 +162,9 @@ func TestTransactionsOutliveTheirSession(t *testing.T) {
 // TestTransactionsOutliveTheServer shows that an OPEN transaction is kept through a crash, and that
 // its session goes on with it as if nothing had happened.
 func TestTransactionsOutliveTheServer(t *testing.T) {
+	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	p := begun(t)
 	c := sessionOf(t, ctx, p, client.Config{Domain: "shop"})
 	completed(t, ctx, c, "CREATE DOMAIN shop;", "BEGIN;", "CREATE SCHEMA a (x I64);")
 	id := c.Transaction()
@@ -187,9 +188,9 @@ func TestTransactionsOutliveTheServer(t *testing.T) {
 
 // TestWrongPasswordsAreSlowedDown shows that guessing gets slower for its user only.
 func TestWrongPasswordsAreSlowedDown(t *testing.T) {
+	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	p := begun(t)
 	c := sessionOf(t, ctx, p, client.Config{})
 	completed(t, ctx, c, "CREATE USER ann WITH PASSWORD 'secret';", "CREATE USER bob WITH PASSWORD 'secret';")
 	attempt := func(user, password string) error {
