@@ -3,7 +3,17 @@ package connector
 import (
 	"context"
 	"sync/atomic"
+	"time"
 )
+
+// linkTimeout is how long a link waits for a successor. It takes records that other consumers could have.
+const linkTimeout = time.Minute
+
+// Link is a connection that goes on receiving, within bounds, between a source and its successor.
+type Link interface {
+	// Close ends the link within a bounded time and keeps what it received in the backlog.
+	Close()
+}
 
 // Backlog holds the records that a source took from its system and could not admit before it ended, for the
 // source that takes its place. A system that delivers again needs none.
@@ -12,7 +22,10 @@ import (
 type Backlog struct {
 	// Lost is told of records that no source will admit; it may be nil.
 	Lost func(records int)
+	// Continued tells a source that ends now that a successor follows.
+	Continued atomic.Bool
 
+	claim  func() Link // nil without a link
 	groups []Payloads
 	bytes  atomic.Int64
 }
@@ -42,8 +55,36 @@ func (b *Backlog) Admit(ctx context.Context, admission Admission) error {
 	return nil
 }
 
-// Discard gives the records up as lost.
+// Leave keeps a link for the successor, and closes it when none comes. It is the last call of a source.
+func (b *Backlog) Leave(link Link) {
+	closed := make(chan struct{})
+	timer := time.AfterFunc(linkTimeout, func() {
+		defer close(closed)
+		link.Close()
+	})
+	b.claim = func() Link {
+		if timer.Stop() {
+			return link
+		}
+		<-closed
+		return nil
+	}
+}
+
+// Claim takes over the link of the predecessor; nil when none is open. It is the first call of a source.
+func (b *Backlog) Claim() Link {
+	claim := b.claim
+	if b.claim = nil; claim == nil {
+		return nil
+	}
+	return claim()
+}
+
+// Discard closes the link and gives the records up as lost.
 func (b *Backlog) Discard() {
+	if link := b.Claim(); link != nil {
+		link.Close()
+	}
 	records := 0
 	for _, group := range b.groups {
 		records += len(group.Records)

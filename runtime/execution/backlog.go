@@ -67,3 +67,14 @@ func (k *keptState) pruneBacklogs(desired *revision.ExecutionRevision) {
 		}
 	}
 }
+
+// announce tells the sources that have a successor in a revision, until the returned function is called.
+func (k *keptState) announce(desired *revision.ExecutionRevision) (done func()) {
+	tell := func(staying []revision.Identity) {
+		for identity, kept := range k.backlogs {
+			kept.Continued.Store(slices.Contains(staying, identity))
+		}
+	}
+	tell(backlogged(desired))
+	return func() { tell(nil) }
+}

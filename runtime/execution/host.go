@@ -184,6 +184,7 @@ func (h *Host) prepare(ctx context.Context, s *slot, desired *revision.Execution
 	if err != nil {
 		return Outcome{}, (&failure.CertificateInstallation{Node: h.config.Node, Domain: desired.Domain}).WithCause(err)
 	}
+	defer s.kept.announce(presented)()
 	outcome, err := h.apply(ctx, s, desired, delta)
 	if err == nil {
 		install()

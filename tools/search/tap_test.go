@@ -21,7 +21,7 @@ func (r *run) tapped(system connector.System) connector.System {
 		OpenSource: func(ctx context.Context, config connector.SourceConfig) (connector.Source, error) {
 			config.Offsets = offsets{config.Offsets, r.faults}
 			source, err := system.OpenSource(ctx, config)
-			return &tap{Source: source, run: r, node: r.graph.find(config.Ingestor)}, err
+			return &tap{Source: source, run: r, node: r.graph.find(config.Ingestor), backlog: config.Backlog}, err
 		},
 		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
 			return sink{r, config.Emitter}, nil
@@ -34,7 +34,8 @@ type tap struct {
 	connector.Source
 	connector.Admission
 	*run
-	node *node
+	node    *node
+	backlog *connector.Backlog
 }
 
 func (t *tap) Run(ctx context.Context, admission connector.Admission) error {
@@ -44,7 +45,7 @@ func (t *tap) Run(ctx context.Context, admission connector.Admission) error {
 	<-t.Ready()
 	t.ledger.listen(t.node, true)
 	<-ctx.Done()
-	t.ledger.listen(t.node, false)
+	t.ledger.listen(t.node, t.backlog != nil && t.backlog.Continued.Load())
 	return <-ended
 }
 

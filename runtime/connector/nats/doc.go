@@ -3,7 +3,7 @@
 // A source subscribes to one subject in a queue group with the declared number of subscriptions
 // and admits what is there in groups. Core NATS has no flow control: what overruns the bounded
 // buffers is lost and reported. What a source has received and not admitted when it ends goes to its
-// successor through the backlog; what is published between the two reaches neither.
+// successor through the backlog. So do its open subscriptions when client, subject and queue group stay.
 //
 // A sink publishes with a flush for NO_ACK, and through JetStream
 // with a window of confirmations otherwise. Streams are never created.

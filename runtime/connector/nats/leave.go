@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -14,36 +15,60 @@ import (
 // leaveTimeout bounds the wait for messages that the server sent before it learned that a source ends.
 const leaveTimeout = time.Second
 
-// leave ends the subscriptions of instances that have stopped. The server delivers nothing twice, so everything
-// that they received goes to the backlog, and from there into the graph as far as that takes it without a wait.
-func (s *source) leave(ctx context.Context, conn *connection, instances []*instance) {
-	if conn.IsConnected() {
-		// With an error the connection is lost, and nothing more arrives either.
-		for _, i := range instances {
-			_ = i.subscription.Drain()
-		}
-		_ = conn.FlushTimeout(leaveTimeout)
+// cutAfter cuts the connection leaveTimeout after the end of a context, whichever call waits for a server that
+// does not answer. spare prevents that, and is false when it comes too late.
+func (c *connection) cutAfter(ctx context.Context) (spare func() bool) {
+	var decided atomic.Bool
+	unwatch := context.AfterFunc(ctx, func() {
+		time.AfterFunc(leaveTimeout, func() {
+			if !decided.Swap(true) {
+				c.cut()
+			}
+		})
+	})
+	return func() bool {
+		unwatch()
+		return !decided.Swap(true)
 	}
-	// One source holds no more than this, and a row of them that admit nothing must not add up.
-	room := int64(s.quiesce.MaxBytes) + int64(len(instances))*2*pendingBytes
+}
+
+// leave follows the end of the instances. The server delivers nothing twice, so everything that they received goes
+// to the backlog, and from there into the graph as far as that takes it without a wait. A sound link stays open
+// for a successor.
+func (s *source) leave(ctx context.Context, l *link, instances []*instance, spare func() bool) {
 	for _, i := range instances {
-		for messages := range slices.Chunk(slices.Concat(i.buffered, i.group, i.pending()), groupRecords) {
-			s.backlog.Keep(bequest(messages), room)
-		}
+		s.bequeath(slices.Concat(i.buffered, i.group, s.pending(i.subscription)))
+	}
+	stays := ctx.Err() != nil && s.backlog.Continued.Load() && l.sound()
+	if spare() && stays {
+		open := slices.Clone(l.subscriptions)
+		l.uncount = s.holding.Watch(func() int64 { return holds(open) })
+		defer s.backlog.Leave(l)
+	} else {
+		l.Close()
 	}
 	ended, end := context.WithCancel(ctx)
 	end()
 	_ = s.backlog.Admit(ended, s.admission) // the rest stays for the successor
 }
 
+// bequeath keeps messages in the backlog.
+func (s *source) bequeath(messages []*nats.Msg) {
+	// One source holds no more than this, and a row of them that admit nothing must not add up.
+	room := int64(s.quiesce.MaxBytes) + int64(max(s.plan.Instances, 1))*2*pendingBytes
+	for group := range slices.Chunk(messages, groupRecords) {
+		s.backlog.Keep(bequest(group), room)
+	}
+}
+
 // pending takes the messages that wait in the client library.
-func (i *instance) pending() (messages []*nats.Msg) {
-	for waiting, _, _ := i.subscription.Pending(); len(messages) < waiting; {
-		switch message, err := i.subscription.NextMsg(0); {
+func (s *source) pending(subscription *nats.Subscription) (messages []*nats.Msg) {
+	for waiting, _, _ := subscription.Pending(); len(messages) < waiting; {
+		switch message, err := subscription.NextMsg(0); {
 		case err == nil:
 			messages = append(messages, message)
 		case errors.Is(err, nats.ErrSlowConsumer):
-			i.source.overrun(i.subscription)
+			s.overrun(subscription)
 		default:
 			return messages
 		}

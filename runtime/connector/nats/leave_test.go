@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -49,4 +50,42 @@ func TestSuccessorAdmitsWhatWasReceived(t *testing.T) {
 			require.Zero(t, backlog.Bytes())
 		})
 	}
+}
+
+func TestWhatIsPublishedBetweenTwoSourcesArrivesOnce(t *testing.T) {
+	s := broker(t, -1, t.TempDir())
+	conn, graph, lost := connect(t, s), &connectortest.Graph{}, 0
+	backlog := &connector.Backlog{Lost: func(records int) { lost += records }}
+	backlog.Continued.Store(true)
+	var sent []string
+	send := func() {
+		for range 10 {
+			sent = append(sent, strconv.Itoa(len(sent)))
+		}
+		publish(t, conn, sent[len(sent)-10:]...)
+	}
+	for _, plan := range []revision.NatsSource{
+		{QueueGroup: "g", Instances: 1},
+		{QueueGroup: "g", Instances: 1},
+		{QueueGroup: "g", Instances: 3},
+		{QueueGroup: "g", Instances: 2},
+		{QueueGroup: "other", Instances: 1},
+	} {
+		plan.Subject = "in"
+		source, err := System().OpenSource(t.Context(), connector.SourceConfig{
+			Domain: "d", Ingestor: "i", Client: client(s.ClientURL()), Backlog: backlog, Source: &plan,
+			Quiesce: revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20},
+		})
+		require.NoError(t, err)
+		end := run(t, source, graph)
+		send()
+		eventually(t, func() bool { return len(graph.Records()) >= len(sent) })
+		end()
+		require.ElementsMatch(t, sent, graph.Records())
+		send()
+	}
+	require.Equal(t, sent[:30], graph.Records()[:30], "one instance keeps the order")
+	backlog.Discard()
+	require.Equal(t, 10, lost)
+	eventually(t, func() bool { return s.NumClients() == 1 })
 }

@@ -34,6 +34,7 @@ const (
 
 type source struct {
 	dialer   *dialer
+	client   *revision.Client
 	plan     *revision.NatsSource
 	ingestor string
 	quiesce  revision.Quiesce
@@ -42,8 +43,7 @@ type source struct {
 	backlog  *connector.Backlog
 	ready    chan struct{}
 
-	// lost is the connection once it was lost, or not made at first.
-	lost atomic.Pointer[nats.Conn]
+	stopping context.Context // that of Run
 
 	report    sync.Mutex
 	admission connector.Admission
@@ -60,7 +60,8 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		return nil, err
 	}
 	return &source{
-		dialer: dialer, plan: plan, ingestor: config.Ingestor, quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}),
+		dialer: dialer, client: config.Client, plan: plan, ingestor: config.Ingestor, quiesce: config.Quiesce,
+		headers: config.Headers, ready: make(chan struct{}),
 		settled: map[*nats.Subscription]int{}, holding: config.Holding, backlog: cmp.Or(config.Backlog, &connector.Backlog{}),
 	}, nil
 }
@@ -70,19 +71,16 @@ func (s *source) Ready() <-chan struct{} { return s.ready }
 
 // Run subscribes and admits until the context ends.
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
-	s.admission = admission
-	conn, err := s.connect(ctx)
+	s.admission, s.stopping = admission, ctx
+	conn, err := s.link(ctx)
 	if err != nil {
 		close(s.ready)
 		return s.unavailable(err)
 	}
-	defer func() {
-		limit, cancel := context.WithTimeout(context.WithoutCancel(ctx), stopTimeout)
-		defer cancel()
-		conn.close(limit)
-	}()
-	// A server that does not answer delays the end by leaveTimeout, whichever call waits for it.
-	defer context.AfterFunc(ctx, func() { time.AfterFunc(leaveTimeout, conn.cut) })()
+	spare := conn.cutAfter(ctx)
+	instances := make([]*instance, max(s.plan.Instances, 1))
+	defer s.leave(ctx, conn, instances, spare)
+	conn.shrink(len(instances))
 	group, running := errgroup.WithContext(ctx)
 	// What the predecessor left is older than everything that arrives.
 	inherited := make(chan struct{})
@@ -93,13 +91,8 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		}
 		return err
 	})
-	instances := make([]*instance, max(s.plan.Instances, 1))
-	defer s.leave(ctx, conn, instances)
 	for n := range instances {
-		subscription, err := conn.QueueSubscribeSync(s.plan.Subject, s.plan.QueueGroup)
-		if err == nil {
-			err = subscription.SetPendingLimits(pendingRecords, pendingBytes)
-		}
+		subscription, err := conn.subscription(n)
 		instance := &instance{source: s, subscription: subscription, room: int64(s.quiesce.MaxBytes / uint64(len(instances)))}
 		instances[n] = instance
 		group.Go(func() error {
@@ -117,6 +110,9 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	}
 	// The server knows the subscriptions before the source counts as ready.
 	if conn.IsConnected() {
+		if conn.inherited {
+			s.unready(nil, 0) // no handler tells of a connection that stands
+		}
 		if err := conn.FlushTimeout(dialTimeout); err != nil {
 			s.unready(err, 0)
 		}
@@ -133,46 +129,6 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 // unavailable wraps what the client library reports.
 func (s *source) unavailable(err error) error {
 	return (&failure.SourceUnavailable{Ingestor: s.ingestor}).WithCause(err)
-}
-
-// connect keeps trying in the background when the first attempt fails; only settings that can
-// never work are an error.
-func (s *source) connect(ctx context.Context) (*connection, error) {
-	return s.dialer.dial(ctx,
-		nats.SyncQueueLen(int(min(pendingRecords, sourceRecords/max(s.plan.Instances, 1)))),
-		nats.RetryOnFailedConnect(true), nats.CustomReconnectDelay(s.pause),
-		nats.ConnectHandler(func(*nats.Conn) { s.unready(nil, 0) }),
-		nats.ReconnectHandler(func(*nats.Conn) { s.unready(nil, 0) }),
-		nats.DisconnectErrHandler(func(conn *nats.Conn, err error) {
-			s.lost.Store(conn)
-			if err != nil && ctx.Err() == nil {
-				s.unready(err, s.dialer.delay(1))
-			}
-		}),
-		nats.ReconnectErrHandler(func(conn *nats.Conn, err error) {
-			s.lost.Store(conn)
-			s.unready(err, s.dialer.delay(int(conn.Reconnects)+1))
-		}),
-		nats.ErrorHandler(func(_ *nats.Conn, subscription *nats.Subscription, err error) {
-			if errors.Is(err, nats.ErrSlowConsumer) {
-				s.overrun(subscription)
-				return
-			}
-			s.unready(err, 0)
-		}),
-	)
-}
-
-// pause is the delay before the next try to connect. A server that is reached and refuses, as one whose
-// certificate is not trusted, is told here and nowhere else.
-func (s *source) pause(attempts int) time.Duration {
-	delay := s.dialer.delay(attempts)
-	if conn := s.lost.Load(); conn != nil {
-		if err := conn.LastError(); err != nil {
-			s.unready(err, delay)
-		}
-	}
-	return delay
 }
 
 // overrun reports how many messages a subscription lost. The client library tells it in its own
