@@ -2,6 +2,7 @@ package execution
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
@@ -106,6 +107,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		}
 		d.install(env, made)
 	}
+	d.kept.passRetained(d.nodes)
 	d.kept.prune(desired)
 	d.publishSnapshot(env)
 	return d, nil
@@ -377,13 +379,17 @@ func (d *Domain) evicted(gone []branch.Eviction) {
 
 // stop closes the intake, drains and ends every task. It gives the number of source groups that
 // were still open; their records have been acknowledged negatively. Subscribers get what is
-// drained, unless they stall.
+// drained, unless they stall. A rebuild keeps the retained rows that no source delivers again.
 func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) int {
 	drain, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	stopping, stopped := context.WithCancel(drain)
 	var watch sync.WaitGroup
 	watch.Go(func() { d.subscriptions.endStalled(stopping, reason) })
+	rebuilt := errors.Is(reason, ErrRebuilt)
+	if rebuilt {
+		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
+	}
 	d.closeIntakes(false)
 	// A pause that is engaged would hold what is drained.
 	for _, r := range d.snapshot.Load().Relays {
@@ -406,6 +412,9 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	watch.Wait()
 	tasks := d.snapshot.Load().Tasks
 	node.Halt(tasks)
+	if rebuilt {
+		d.kept.keepRetained(tasks)
+	}
 	for _, task := range tasks {
 		task.Stop(ack.ErrStopped)
 	}
@@ -439,7 +448,7 @@ func (n nodes) closeSinks(ctx context.Context) {
 	wait.Wait()
 }
 
-// drain empties the tasks; rows that wait for materialized state fail, and come again.
+// drain empties the tasks; rows that wait for materialized state fail, as far as Yield says.
 func (d *Domain) drain(ctx context.Context, tasks []*node.Task) {
 	defer during(tasks, (*node.Task).Yield)()
 	d.empty(ctx, tasks)

@@ -22,6 +22,7 @@ type keptState struct {
 	nodes     map[revision.Identity]keptNode
 	relays    map[string]keptRelay
 	tables    map[string]keptTable
+	retained  map[revision.Identity]keptRows
 	backlogs  map[revision.Identity]keptBacklog
 	offsets   map[revision.Identity]*keptOffsets // in memory; empty where there is a store
 	clock     *clock.Paced                       // of the current START; nil unless the domain is paced
@@ -50,7 +51,7 @@ type keptRelay struct {
 func newKeptState(saved saved) *keptState {
 	return &keptState{
 		saved: saved, branches: map[string]keptBranch{}, nodes: map[revision.Identity]keptNode{}, relays: map[string]keptRelay{},
-		tables:  map[string]keptTable{},
+		tables: map[string]keptTable{}, retained: map[revision.Identity]keptRows{},
 		offsets: map[revision.Identity]*keptOffsets{}, backlogs: map[revision.Identity]keptBacklog{},
 	}
 }
@@ -189,7 +190,10 @@ func (k *keptState) forgetRelay(name string) {
 }
 
 // forgetAll drops everything.
-func (k *keptState) forgetAll() { k.prune(&revision.ExecutionRevision{}) }
+func (k *keptState) forgetAll() {
+	k.passRetained(nodes{})
+	k.prune(&revision.ExecutionRevision{})
+}
 
 // restore gives a new task the state of its predecessor if the state means the same, or what is saved.
 func (k *keptState) restore(env *node.Environment, task *node.Task, planned *revision.Node) {

@@ -54,8 +54,10 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	release := holdAll(held, metric.HoldDomainPause)
 	tasks := d.snapshot.Load().Tasks
 	thaw := during(tasks, (*node.Task).Freeze)
+	retry := during(tasks, (*node.Task).Keep)
 	proceed, err := hold(ctx, tasks)
 	resume = func() {
+		retry()
 		thaw()
 		proceed()
 		release()

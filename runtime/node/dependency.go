@@ -40,6 +40,8 @@ type dependencies struct {
 	doubted atomic.Bool
 	// uncounted tells that what waits does not count as queued.
 	uncounted bool
+	// awaited tells that rows were parked outside a drain, so that sources may wait for them.
+	awaited bool
 }
 
 // dependency is one USING MATERIALIZED STATE.

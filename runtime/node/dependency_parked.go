@@ -8,13 +8,19 @@ import (
 	"nervix/runtime/branch"
 )
 
-// park keeps rows until a state changes. During a drain they fail instead, and come again.
+// park keeps rows until a state changes. During a drain they fail instead; see Yield.
 func (d *dependencies) park(input int, b *batch.Batch) {
 	switch {
 	case b.Rows == 0:
-		return
-	case d.yielding.Load():
+	case !d.yielding.Load():
+		d.awaited = true
+	case d.keeping.Load():
+		b = d.task.withoutAwaited(b)
+	default:
 		d.task.giveUp(b, ack.ErrStopped)
+		return
+	}
+	if b.Rows == 0 {
 		return
 	}
 	d.parked.Add(b, input)
@@ -76,8 +82,11 @@ func (d *dependencies) retry(ctx context.Context) {
 	if d == nil {
 		return
 	}
-	if d.yielding.Load() {
-		d.reject(ack.ErrStopped)
+	if d.yielding.Load() && (d.awaited || !d.keeping.Load()) {
+		d.awaited = false
+		for _, p := range d.release() {
+			d.park(p.Tag, p.Batch)
+		}
 	}
 	if d.doubted.CompareAndSwap(true, false) {
 		d.review()
@@ -117,7 +126,7 @@ func (d *dependencies) drop(keys []*branch.Key) {
 }
 
 // Yield tells a task whether rows may wait for state. While they may not, those that would wait are
-// acknowledged negatively, so that a drain never waits for them.
+// acknowledged negatively, so that a drain never waits for them. With Keep, those stay that no source awaits.
 func (t *Task) Yield(on bool) {
 	if t.states == nil {
 		return

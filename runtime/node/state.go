@@ -79,11 +79,18 @@ func (t *Task) GiveState(state *State) {
 
 // forgetEnded drops the given state of branches that ended before the domain could tell the task of evictions.
 func (t *Task) forgetEnded() {
-	if operation, is := t.operation().(*windowProcessor); is {
-		for key := range operation.windows {
-			if key.Evicted() {
-				operation.drop(key)
-			}
+	switch operation := t.operation().(type) {
+	case *windowProcessor:
+		dropEnded(operation.windows, operation.drop)
+	case *correlator:
+		dropEnded(operation.branches, operation.drop)
+	}
+}
+
+func dropEnded[State any](states map[*branch.Key]State, drop func(*branch.Key)) {
+	for key := range states {
+		if key.Evicted() {
+			drop(key)
 		}
 	}
 }

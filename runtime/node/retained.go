@@ -1,0 +1,152 @@
+package node
+
+import (
+	"slices"
+
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
+	"nervix/runtime/columnar"
+)
+
+// Retained are the rows that waited in a node for state or for a partner when its domain was rebuilt, and that no
+// source delivers again. They carry no acknowledgements: those end with their execution.
+type Retained struct {
+	from     *Task
+	parked   []inherited
+	unpaired map[*branch.Key]*[2]*waiting
+	rows     int
+	bytes    int64
+}
+
+// TakeRetained takes the rows out of a task between Halt and Stop; nil when there are none. Rows that a source
+// awaits fail, and come again.
+func (t *Task) TakeRetained() *Retained {
+	t.forget()
+	r := &Retained{from: t}
+	if t.states != nil {
+		for _, p := range t.states.release() {
+			if b := t.withoutAwaited(p.Batch); b.Rows > 0 {
+				r.parked = append(r.parked, inherited{p.Tag, b})
+				r.rows, r.bytes = r.rows+b.Rows, r.bytes+columnar.Bytes(b.Columns)
+			}
+		}
+	}
+	if c, is := t.operation().(*correlator); is {
+		r.unpaired, c.branches = c.branches, nil
+		for _, sides := range r.unpaired {
+			for _, w := range sides {
+				c.due.disarm(w)
+				w.endAwaited(t)
+				r.rows, r.bytes = r.rows+w.live, r.bytes+w.size()
+			}
+		}
+	}
+	if r.rows == 0 {
+		return nil
+	}
+	return r
+}
+
+// detach settles the share of a retained row, and tells whether the row stays because no source awaits it.
+func (t *Task) detach(share ack.Share) (stays bool) {
+	if !share.Awaited() {
+		share.Resolve(nil)
+		return true
+	}
+	if !share.Replayable() {
+		t.lose(1, ack.ErrStopped) // only a part of it comes again
+	}
+	share.Resolve(ack.ErrStopped)
+	return false
+}
+
+// withoutAwaited detaches the rows of a batch and gives those that stay, which may be none.
+func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
+	kept := make([]int32, 0, b.Rows)
+	for row := range b.Rows {
+		if t.detach(b.Acks.Row(row)) {
+			kept = append(kept, int32(row))
+		}
+	}
+	b.Acks = ack.Set{}
+	return b.Take(kept)
+}
+
+// endAwaited detaches the rows that wait and ends those that do not stay.
+func (w *waiting) endAwaited(task *Task) {
+	for _, row := range w.alive(nil) {
+		if !task.detach(w.rows[row].share) {
+			w.end(row)
+		}
+		w.rows[row].share = ack.Share{}
+	}
+	w.compact()
+}
+
+// Bytes is what the rows hold.
+func (r *Retained) Bytes() int64 { return r.bytes }
+
+// PassTo gives a task that has not started the rows that mean the same to it. The others are counted and reported
+// as lost, which are all when the task is nil.
+func (r *Retained) PassTo(t *Task) {
+	if t != nil && t.env.Revision.StartVersion == r.from.env.Revision.StartVersion {
+		r.passParked(t)
+		r.passUnpaired(t)
+	}
+	r.from.lost = 0 // Stop has reported these
+	r.from.lose(r.rows, ack.ErrStopped)
+	r.from.reportLoss(ack.ErrStopped)
+}
+
+func (r *Retained) passParked(t *Task) {
+	before, after := r.from.inputShapes(), t.inputShapes()
+	for _, p := range r.parked {
+		if input := slices.IndexFunc(after, before[p.input].equal); input >= 0 {
+			t.inherited = append(t.inherited, inherited{input, p.batch})
+			t.pending.Add(int64(p.batch.Rows))
+			r.rows -= p.batch.Rows
+		}
+	}
+}
+
+func (r *Retained) passUnpaired(t *Task) {
+	before, was := r.from.operation().(*correlator)
+	c, is := t.operation().(*correlator)
+	if !was || !is || c.plan.Right != before.plan.Right || !c.plan.Where.Equal(&before.plan.Where) ||
+		!slices.EqualFunc(r.from.inputShapes(), t.inputShapes(), inputShape.equal) {
+		return
+	}
+	c.branches = r.unpaired
+	for _, sides := range c.branches {
+		for _, w := range sides {
+			w.bytes = 0 // this correlator has not counted them yet
+			c.arm(w)
+			r.rows -= w.live
+		}
+	}
+}
+
+// inputShape is what the rows of an input mean, in any execution of a domain.
+type inputShape struct {
+	relay    string
+	schema   *revision.Schema
+	branches *branch.Registry // nil when unbranched
+}
+
+func (s inputShape) equal(other inputShape) bool {
+	return s.relay == other.relay && s.branches == other.branches && s.schema.Equal(other.schema)
+}
+
+func (t *Task) inputShapes() []inputShape {
+	shapes := make([]inputShape, len(t.inputs))
+	for i, in := range t.inputs {
+		plan := &t.env.Revision.Relays[slices.Index(t.env.Relays, in.relay)]
+		shapes[i] = inputShape{relay: plan.Name, schema: t.env.Schema(plan.Schema)}
+		if plan.Branch.Branched {
+			shapes[i].branches = t.env.Branches[plan.Branch.Branch]
+		}
+	}
+	return shapes
+}
