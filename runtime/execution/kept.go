@@ -1,8 +1,10 @@
 package execution
 
 import (
+	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
@@ -10,6 +12,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
+	"nervix/runtime/report"
 )
 
 // keptState is the node state that outlives an execution of its domain: a stop or an exchange keeps
@@ -171,12 +174,27 @@ func (k *keptState) prune(desired *revision.ExecutionRevision) {
 	k.summaries.prune(desired)
 	for identity := range k.nodes {
 		if !slices.ContainsFunc(desired.Nodes, func(planned revision.Node) bool { return planned.Identity == identity }) {
-			k.forget(identity)
+			k.discard(identity)
 		}
 	}
 }
 
-// forget drops the state of a node, such as one whose change purges it.
+// discard drops the state of a node because of a change, and reports the open windows that end with it.
+func (k *keptState) discard(identity revision.Identity) {
+	kept, exists := k.nodes[identity]
+	if !exists {
+		return
+	}
+	if windows, rows := kept.state.OpenWindows(); rows > 0 {
+		k.saved.config.Reporter.Report(report.Event{
+			Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: rows,
+			Message: fmt.Sprintf("a change dropped %d open window(s) with %d row(s)", windows, rows),
+		})
+	}
+	k.forget(identity)
+}
+
+// forget lets go of the state of a node.
 func (k *keptState) forget(identity revision.Identity) {
 	k.nodes[identity].account.Close()
 	delete(k.nodes, identity)
@@ -189,9 +207,12 @@ func (k *keptState) forgetRelay(name string) {
 	}
 }
 
-// forgetAll drops everything.
+// forgetAll lets go of everything. What is saved stays, so no window is reported.
 func (k *keptState) forgetAll() {
 	k.passRetained(nodes{})
+	for identity := range k.nodes {
+		k.forget(identity)
+	}
 	k.prune(&revision.ExecutionRevision{})
 }
 
@@ -205,6 +226,8 @@ func (k *keptState) restore(env *node.Environment, task *node.Task, planned *rev
 		state = kept.state
 	case !exists:
 		state = k.saved.node(env, planned)
+	default:
+		k.discard(planned.Identity)
 	}
 	if state != nil {
 		state.Rewind(env.Clock.Now())

@@ -72,3 +72,38 @@ func TestRetainedRowsOutliveARebuild(t *testing.T) {
 		}
 	}
 }
+
+func TestDroppedWindowsAreReported(t *testing.T) {
+	for name, change := range map[string]func(*revision.ExecutionRevision) revision.Change{
+		"another meaning": func(r *revision.ExecutionRevision) revision.Change {
+			r.Nodes[2].Plan.(*revision.Processor).Operation.(*revision.WindowProcessor).StateFingerprint = []byte("other")
+			return &revision.Install{}
+		},
+		"purged": func(r *revision.ExecutionRevision) revision.Change {
+			sums := []revision.Identity{r.Nodes[2].Identity}
+			return &revision.EntitySwap{Changed: sums, Purges: sums}
+		},
+		"dropped": func(r *revision.ExecutionRevision) revision.Change {
+			sums := []revision.Identity{r.Nodes[2].Identity}
+			r.Nodes = r.Nodes[:2]
+			return &revision.EntitySwap{Removed: sums}
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inBubble(t, func(t *testing.T, b *bench) {
+				ten := revision.WindowBound{Messages: 10}
+				r := b.with(base(), "sums", countAndSum(ten, ten), sumRoute())
+				r.Nodes[0].Plan.(*revision.Ingestor).Delivery.Mode = revision.AckModeNoAck
+				b.run(r)
+				b.feed(`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":2}`, `{"tenant":"b","amount":3}`)
+				b.rebuild(r)
+				next := r.Clone()
+				b.inPlace(next, change(next))
+				b.feed(`{"tenant":"a","amount":4}`)
+				b.host.Close(t.Context())
+				require.Len(t, b.events.texts(), 1, "neither a rebuild nor a shutdown drops a window")
+				require.Contains(t, b.events.texts()[0], "'sums' state loss in domain 'shop': a change dropped 2 open window(s) with 3 row(s)")
+			})
+		})
+	}
+}

@@ -112,7 +112,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 	}
 	for _, purged := range change.Purges {
 		d.keepers.stopNode(ctx, desired.Domain, purged)
-		d.kept.forget(purged)
+		d.kept.discard(purged)
 	}
 	d.install(env, made)
 	d.complete(env)

@@ -103,6 +103,14 @@ func (t *Task) operation() transform {
 	return nil
 }
 
+// OpenWindows counts the windows that hold rows, and their rows.
+func (s *State) OpenWindows() (windows, rows int) {
+	for _, kept := range s.windows {
+		windows, rows = windows+min(kept.rows(), 1), rows+kept.rows()
+	}
+	return windows, rows
+}
+
 // Bytes is what the state holds.
 func (s *State) Bytes() int64 {
 	bytes := int64(0)
