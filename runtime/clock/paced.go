@@ -50,6 +50,9 @@ func (p *Paced) at(elapsed int64) int64 {
 	return min(Add(p.mapping.Logical, scale(max(0, elapsed), p.mapping.Rate, math.Floor)), p.end)
 }
 
+// End is the instant at which the clock stands still.
+func (p *Paced) End() int64 { return p.end }
+
 // Until is the rest of the time divided by the rate.
 func (p *Paced) Until(instant int64) time.Duration {
 	elapsed := p.elapsed()

@@ -271,6 +271,7 @@ func (d *Domain) start() {
 	d.cancel = cancel
 	d.upkeep.Go(func() { d.keepAlive(ctx) })
 	d.upkeep.Go(func() { d.expireBranches(ctx) })
+	d.upkeep.Go(func() { d.watchClock(ctx) })
 }
 
 // startTasks runs tasks once all of them are consumers.
