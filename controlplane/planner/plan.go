@@ -200,6 +200,7 @@ func (p *plan) nodes() ([]revision.Node, error) {
 		if err != nil {
 			return nil, failed(p.schedule.Domain, sectionOf(key.Kind), violation.Owner(key), err)
 		}
+		p.nameAsWritten(key, &node)
 		node.Placement = revision.Placement{Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode}
 		nodes = append(nodes, node)
 	}

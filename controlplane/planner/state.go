@@ -7,6 +7,7 @@ import (
 
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/typing"
+	"nervix/controlplane/registry/violation"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 )
@@ -113,4 +114,21 @@ func (t *tables) nameAsReleased(node *revision.Node) {
 		branch = t.branches[node.Branch.Branch].Name
 	}
 	node.State.Released = slices.Concat(node.SchemaFingerprint, definition, []byte(branch))
+}
+
+// nameAsWritten gives a window processor that runs with lowered numbers the name that release 1 made of the
+// written ones. Its saved rows depend on neither.
+func (p *plan) nameAsWritten(key model.Key, node *revision.Node) {
+	if windowOf(node) == nil || p.graph == p.stored {
+		return
+	}
+	m, _ := p.stored.Find(key)
+	report := &violation.Report{Key: key}
+	written := plan{graph: p.graph, tables: newTables(p.graph), contracts: map[model.Key]contract.Contract{key: contract.Resolve(m, p.graph, report)}}
+	if len(report.Violations()) > 0 {
+		return
+	}
+	if as, err := written.node(key); err == nil {
+		node.State.Released = as.State.Released
+	}
 }
