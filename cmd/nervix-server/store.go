@@ -118,12 +118,11 @@ func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus
 		return opened, nil
 	case !errors.Is(damage, failure.CodeStoreDamaged):
 		return opened, damage
-	case !n.state.Whole():
-		return nil, new(failure.LogNotRebuilt{
-			Reason: "the state is damaged too",
-			Advice: "restore the store from a copy, or accept the loss of the newest commands and start again with --rebuild-consensus-log",
-		}).WithCause(damage)
-	case !rebuild:
+	}
+	if err := n.requireWholeState(damage); err != nil {
+		return nil, err
+	}
+	if !rebuild {
 		return nil, damage
 	}
 	aside, err := consensus.RebuildLog(config)
@@ -132,6 +131,21 @@ func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus
 	}
 	n.log.Warn("the consensus log was rebuilt from the state", "old", aside, "error", damage)
 	return consensus.Open(ctx, config)
+}
+
+// requireWholeState refuses to give up a damaged log while the state lacks commands. Only the start that
+// cuts the state's journal knows of that, so it leaves a file for the automatic restarts that follow.
+func (n *node) requireWholeState(damage error) error {
+	note := filepath.Join(n.config.store.state, "INCOMPLETE")
+	if !n.state.Whole() {
+		damage = errors.Join(damage, os.WriteFile(note, nil, 0o600))
+	} else if _, err := os.Stat(note); err != nil {
+		return nil
+	}
+	return new(failure.LogNotRebuilt{
+		Reason: "the state is damaged too",
+		Advice: "restore the store from a copy, or remove '" + note + "' to accept the loss of the newest commands",
+	}).WithCause(damage)
 }
 
 // sweepResources reports versions whose content is missing or damaged, and removes content that no recorded
