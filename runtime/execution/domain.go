@@ -391,6 +391,8 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
 	}
+	// Sources and generators may stand behind rows that wait for state, and are waited for before the drain.
+	during(d.snapshot.Load().Tasks, (*node.Task).MakeRoom)
 	d.closeIntakes(false)
 	// A pause that is engaged would hold what is drained.
 	for _, r := range d.snapshot.Load().Relays {

@@ -174,3 +174,27 @@ func TestWindowBecomesDueDuringADomainPause(t *testing.T) {
 		require.Equal(t, []string{`{"tenant":"a","amount":3}`}, b.await("the window", count(1)))
 	})
 }
+
+// A generator may stand behind rows that wait for state. A stop makes room before it waits for the generator.
+func TestStopDrainsAGeneratorBehindWaitingRows(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		r := b.waiting(revision.AckModeNoAck)
+		r.Relays = append(r.Relays, revision.Relay{Name: "empty", Branch: r.Relays[0].Branch, Capacity: 1, Materialized: true})
+		r.Nodes[2].Plan.(*revision.Processor).States[0].Relay = 3
+		beat := revision.Construction{Registers: 2, Operations: []revision.ConstructionOperation{
+			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: []revision.Instruction{phrase(0, "a")}}},
+			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: []revision.Instruction{integer(1, 1)}, Result: 1}},
+		}}
+		b.with(r, "beats", &revision.Generator{Interval: int64(time.Second)}, revision.Route{Construction: beat, Flush: immediate, OnError: logged})
+		r.Nodes[3].Identity.Kind, r.Nodes[3].Plan.(*revision.Processor).Inputs = revision.NodeKindGenerator, nil
+		r.Nodes[3].Plan.(*revision.Processor).States = []revision.StateDependency{{Relay: 2}}
+		b.run(r)
+		b.feed(`{"tenant":"a","amount":1}`)
+		rest()
+		b.keep()
+		time.Sleep(3 * time.Second)
+		began := time.Now()
+		b.host.Close(t.Context())
+		require.Less(t, time.Since(began), time.Second)
+	})
+}
