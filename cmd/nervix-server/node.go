@@ -13,10 +13,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/controlplane/application"
-	"nervix/controlplane/binding"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/conversation"
+	"nervix/controlplane/contentcheck"
+	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/scheduler"
@@ -32,7 +32,7 @@ import (
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/database"
 	"nervix/runtime/execution"
-	nodestate "nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // node is the assembled cluster node. Parts are opened in the order in which they depend on each
@@ -131,7 +131,7 @@ func (n *node) assemble(password string) {
 	c := &n.config
 	table := intake.NewTable(0)
 	table.Measure(n.metrics)
-	notices := conversation.NewNotices(n.settings.NodeID, n.log)
+	notices := frontend.NewNotices(n.settings.NodeID, n.log)
 	c.memory.Metrics, c.memory.Logger = n.metrics, n.log
 	n.budget = budget.New(c.memory)
 	c.intake.Metrics, c.intake.Logger, c.intake.Budget = n.metrics, n.log, n.budget
@@ -139,12 +139,12 @@ func (n *node) assemble(password string) {
 	if n.listeners.secure != nil {
 		n.certificates = intake.NewCertificates()
 	}
-	content := &binding.Content{View: n.state.View, Store: n.resources}
+	content := &contentcheck.Content{View: n.state.View, Store: n.resources}
 	c.host.Endpoints = endpoints{table, n.certificates, content, n.log}
 	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, n.metrics, n.budget
 	c.host.Connectors = connector.Registry{intake.Name: intake.System(table), nats.Name: nats.System(), kafka.Name: kafka.System()}
 	c.host.Store = n.nodes
-	c.host.Content, c.commands.Bindings = content, &binding.Checks{Library: content}
+	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content}
 	n.host = execution.NewHost(c.host)
 	applied := application.New(n.state.View, n.host, n.metrics, n.log)
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, applied, n.members
@@ -152,7 +152,7 @@ func (n *node) assemble(password string) {
 	c.commands.Writable = n.directories.Check
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
-	n.sessions = session.New(c.sessions, &conversation.Server{
+	n.sessions = session.New(c.sessions, &frontend.Server{
 		Commands: n.commands, Application: applied, Notices: notices, Resources: n.resources, Cluster: n.cluster,
 	})
 	n.watch()

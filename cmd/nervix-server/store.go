@@ -15,7 +15,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/runtime/database"
-	nodestate "nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // lockName is the file that the process which uses a store holds locked.

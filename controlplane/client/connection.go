@@ -13,7 +13,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/keepalive"
 
-	"nervix/controlplane/session/transport"
+	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
@@ -63,7 +63,7 @@ func connect(ctx context.Context, config *Config, address string) (*connection, 
 		grpc.WithTransportCredentials(transportCredentials(config.TLS)),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return config.Dial(ctx, address) }),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: keepaliveTimeout}),
-		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(transport.Codec()),
+		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(frames.Codec()),
 			grpc.MaxCallRecvMsgSize(config.FrameBytes), grpc.MaxCallSendMsgSize(config.FrameBytes)))
 	if err != nil {
 		return nil, (&failure.ConnectFailed{Address: address}).WithCause(err)
@@ -98,7 +98,7 @@ func (c *connection) open(ctx, lifetime context.Context, config *Config) error {
 	ctx, cancel := context.WithTimeout(ctx, config.ConnectTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, c.cancel)()
-	stream, err := c.conn.NewStream(lifetime, &transport.StreamDesc, transport.Path)
+	stream, err := c.conn.NewStream(lifetime, &frames.StreamDesc, frames.Path)
 	if err != nil {
 		return c.unreachable(ctx, err)
 	}
@@ -143,12 +143,12 @@ func (c *connection) send(request *wire.Request) error {
 	}
 	c.sending.Lock()
 	defer c.sending.Unlock()
-	return c.stream.SendMsg(&transport.Frame{Bytes: frame})
+	return c.stream.SendMsg(&frames.Frame{Bytes: frame})
 }
 
 // next reads one event.
 func (c *connection) next() (*wire.Event, error) {
-	var message transport.Frame
+	var message frames.Frame
 	if err := c.stream.RecvMsg(&message); err != nil {
 		return nil, err
 	}

@@ -17,7 +17,7 @@ import (
 // transaction gives the record of the session's transaction.
 func (n *node) transaction(session string) *record.Transaction {
 	n.t.Helper()
-	b := n.service.Binding(session)
+	b := n.service.Attachment(session)
 	require.NotNil(n.t, b)
 	t, err := n.service.View().Transaction(b.ID)
 	require.NoError(n.t, err)

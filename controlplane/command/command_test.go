@@ -427,15 +427,15 @@ func TestTransactionLimitsAndExpiry(t *testing.T) {
 
 	n.clock.advance(29 * time.Minute)
 	require.NoError(t, n.service.Maintain(t.Context()))
-	id := n.service.Binding("1").ID
+	id := n.service.Attachment("1").ID
 	_, err = n.service.Attach(t.Context(), Caller{Session: "1", User: "admin"}, id)
 	require.NoError(t, err)
 	n.clock.advance(29 * time.Minute)
 	require.NoError(t, n.service.Maintain(t.Context()))
-	require.Equal(t, machine.TransactionStateOpen, n.service.Binding("1").State, "attaching renewed the deadline")
+	require.Equal(t, machine.TransactionStateOpen, n.service.Attachment("1").State, "attaching renewed the deadline")
 	n.clock.advance(time.Minute)
 	require.NoError(t, n.service.Maintain(t.Context()))
-	require.Equal(t, machine.TransactionStateExpired, n.service.Binding("1").State)
+	require.Equal(t, machine.TransactionStateExpired, n.service.Attachment("1").State)
 	_, err = n.service.Attach(t.Context(), Caller{Session: "1", User: "admin"}, id)
 	require.ErrorIs(t, err, failure.CodeTransactionTerminal)
 	n.clock.advance(24 * time.Hour)

@@ -57,8 +57,8 @@ type Config struct {
 	DeriveQuiesce bool
 	// PlainOnly tells that the nodes have no HTTPS listener.
 	PlainOnly bool
-	// Bindings judge the content of resources; nil takes it unread.
-	Bindings registry.Bindings
+	// ContentCheck judges the content of resources; nil takes it unread.
+	ContentCheck registry.ContentCheck
 	// Superuser and Password are the user that always exists. An empty password keeps the stored one.
 	Superuser, Password string
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted

@@ -14,7 +14,7 @@ import (
 // transaction.Inspect.
 func (s *Service) Inspect(ctx context.Context, c Caller, id string, operation uint64) (*transaction.Inspection, error) {
 	if id == "" {
-		bound := s.Binding(c.Session)
+		bound := s.Attachment(c.Session)
 		if bound == nil {
 			return nil, &failure.NoAttachedTransaction{}
 		}

@@ -153,7 +153,7 @@ func (s *Service) settleChange(ctx context.Context, e *record.Execution, lock *l
 func (s *Service) inputs(provisional bool) transaction.Inputs {
 	return transaction.Inputs{
 		View: s.View(), Members: s.config.Members(), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
-		Bindings: s.config.Bindings, Provisional: provisional,
+		ContentCheck: s.config.ContentCheck, Provisional: provisional,
 	}
 }
 

@@ -27,7 +27,7 @@ func (unreadable) Check(_ *registry.Graph, m model.Model, report *violation.Repo
 func TestPreflightJudgesEverything(t *testing.T) {
 	eligible := []string{"n1"}
 	n := start(t, func(c *Config) {
-		c.Bindings = unreadable{}
+		c.ContentCheck = unreadable{}
 		c.Members = func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: eligible} }
 	})
 	n.must("1", "", `CREATE DOMAIN d;`)

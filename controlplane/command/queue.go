@@ -132,9 +132,9 @@ func queued(v *state.View, id string) []statement.Statement {
 	return statements
 }
 
-// Binding gives the transaction that a session works in; nil for none.
-func (s *Service) Binding(session string) *Binding {
-	id, err := s.bindings.Of(session)
+// Attachment gives the transaction that a session works in; nil for none.
+func (s *Service) Attachment(session string) *Attachment {
+	id, err := s.sessions.Of(session)
 	if err != nil || id == "" {
 		return nil
 	}
@@ -145,8 +145,8 @@ func (s *Service) Binding(session string) *Binding {
 	return bindingOf(t)
 }
 
-func bindingOf(t *record.Transaction) *Binding {
-	b := &Binding{ID: t.ID, Domain: t.Domain, State: machine.TransactionState(t.State), Preview: t.Preview}
+func bindingOf(t *record.Transaction) *Attachment {
+	b := &Attachment{ID: t.ID, Domain: t.Domain, State: machine.TransactionState(t.State), Preview: t.Preview}
 	if !b.State.Terminal() {
 		b.Pending = t.Operations
 	}
@@ -181,13 +181,13 @@ func (s *Service) Attach(ctx context.Context, c Caller, id string) (*Result, err
 	default:
 		return r, &failure.TransactionTerminal{Transaction: id, Outcome: current.String()}
 	}
-	s.bindings.Bind(c.Session, id)
+	s.sessions.Bind(c.Session, id)
 	return r, nil
 }
 
 // Closed ends the binding of a session. A clean close reverts its OPEN transaction (CP-057).
 func (s *Service) Closed(ctx context.Context, session string, clean bool) error {
-	id := s.bindings.Release(session)
+	id := s.sessions.Release(session)
 	if id == "" || !clean {
 		return nil
 	}
@@ -219,12 +219,12 @@ func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result
 		return []*Result{one}, err
 	}
 	if err := s.batchable(r.Session, items); err != nil {
-		return []*Result{{Transaction: s.Binding(r.Session)}}, err
+		return []*Result{{Transaction: s.Attachment(r.Session)}}, err
 	}
 	if r.Reference != "" {
 		canonical, _, err := state.Reference(r.Reference)
 		if err != nil {
-			return []*Result{{Transaction: s.Binding(r.Session)}}, err
+			return []*Result{{Transaction: s.Attachment(r.Session)}}, err
 		}
 		r.Reference = canonical
 	}
@@ -253,7 +253,7 @@ func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result
 }
 
 func (s *Service) batchable(session string, items []Item) error {
-	if s.Binding(session) != nil {
+	if s.Attachment(session) != nil {
 		return nil
 	}
 	if len(items) > 0 {

@@ -55,15 +55,15 @@ type Result struct {
 	// Level is the quiesce level of a model change or COMMIT; nil for other statements.
 	Level *model.Level
 	// Transaction is the transaction that the session works in afterwards; nil for none.
-	Transaction *Binding
+	Transaction *Attachment
 	// Expected and Current are the previews of a refused COMMIT.
 	Expected, Current *record.Preview
 	// Reference is the canonical execution reference.
 	Reference string
 }
 
-// Binding is the transaction of a session.
-type Binding struct {
+// Attachment is the transaction of a session.
+type Attachment struct {
 	ID, Domain string
 	State      machine.TransactionState
 	// Pending counts the queued statements.

@@ -21,7 +21,7 @@ type Service struct {
 	config   Config
 	hasher   *user.Hasher
 	locks    lifecycle.Locks
-	bindings transaction.Bindings
+	sessions transaction.Sessions
 
 	measures measures
 
@@ -90,7 +90,7 @@ func (s *Service) Execute(ctx context.Context, r Request) (*Result, error) {
 	if result == nil {
 		result = &Result{Reference: r.Reference}
 	}
-	result.Transaction = s.Binding(r.Session)
+	result.Transaction = s.Attachment(r.Session)
 	return result, err
 }
 
@@ -143,7 +143,7 @@ func (s *Service) repeated(ctx context.Context, r *Request, e *record.Execution)
 // bound gives the transaction that a session works in; empty for none. One that ended otherwise is
 // reported once, except to BEGIN.
 func (s *Service) bound(r *Request) (string, error) {
-	id, err := s.bindings.Of(r.Session)
+	id, err := s.sessions.Of(r.Session)
 	if err != nil || id == "" {
 		return "", err
 	}
@@ -151,7 +151,7 @@ func (s *Service) bound(r *Request) (string, error) {
 	if err == nil && !machine.TransactionState(t.State).Terminal() {
 		return id, nil
 	}
-	s.bindings.Release(r.Session)
+	s.sessions.Release(r.Session)
 	if _, begins := r.Statement.(*statement.Begin); begins {
 		return "", nil
 	}
@@ -204,7 +204,7 @@ func (s *Service) dispatch(ctx context.Context, r *Request, e *record.Execution,
 // TRANSACTION and SHOW TRANSACTIONS, each on its own, is allowed beside a transaction. It fails with
 // failure.NotQueueable or failure.NotAlone.
 func (s *Service) Guard(session string, statements ...statement.Statement) error {
-	if bound, err := s.bindings.Of(session); err != nil || bound == "" {
+	if bound, err := s.sessions.Of(session); err != nil || bound == "" {
 		return err
 	}
 	for _, found := range statements {
@@ -281,9 +281,9 @@ func (s *Service) rebind(r *Request, e *record.Execution) {
 	live := err == nil && !machine.TransactionState(t.State).Terminal()
 	switch _, begins := r.Statement.(*statement.Begin); {
 	case begins && live:
-		s.bindings.Bind(r.Session, t.ID)
+		s.sessions.Bind(r.Session, t.ID)
 	case !begins && !live:
-		s.bindings.Release(r.Session)
+		s.sessions.Release(r.Session)
 	}
 }
 

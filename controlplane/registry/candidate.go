@@ -24,12 +24,12 @@ type Options struct {
 	Resources Resources
 	// Paced tells that the clock of the domain is paced, so that ingestors need event times.
 	Paced bool
-	// Bindings judge the content of resources; nil takes it unread.
-	Bindings Bindings
+	// ContentCheck judges the content of resources; nil takes it unread.
+	ContentCheck ContentCheck
 }
 
-// Bindings judges what models bind outside of the registry (CP-219).
-type Bindings interface {
+// ContentCheck judges what models bind outside of the registry (CP-219).
+type ContentCheck interface {
 	// Check adds what is wrong with the content that a model of a candidate graph binds. The model
 	// keeps every static rule; what it names may be missing while Options.Provisional.
 	Check(graph *Graph, m model.Model, report *violation.Report)

@@ -14,8 +14,8 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
 
+	"nervix/controlplane/session/frames"
 	"nervix/controlplane/session/sessiontest"
-	"nervix/controlplane/session/transport"
 	wire "nervix/generated/session"
 )
 
@@ -35,10 +35,10 @@ func dialRaw(t *testing.T, server *sessiontest.Server) *raw {
 	conn, err := grpc.NewClient("passthrough:///"+server.Address,
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return server.Dial(ctx, address) }),
-		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(transport.Codec()), grpc.MaxCallRecvMsgSize(64<<20)))
+		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(frames.Codec()), grpc.MaxCallRecvMsgSize(64<<20)))
 	require.NoError(t, err)
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
-	stream, err := conn.NewStream(ctx, &transport.StreamDesc, transport.Path)
+	stream, err := conn.NewStream(ctx, &frames.StreamDesc, frames.Path)
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		cancel()
@@ -66,7 +66,7 @@ func encode(t *testing.T, body wire.Body) []byte {
 }
 
 func (r *raw) send(frame []byte) {
-	require.NoError(r.t, r.stream.SendMsg(&transport.Frame{Bytes: frame}))
+	require.NoError(r.t, r.stream.SendMsg(&frames.Frame{Bytes: frame}))
 }
 
 func (r *raw) request(id uint64, action wire.Action) {
@@ -74,7 +74,7 @@ func (r *raw) request(id uint64, action wire.Action) {
 }
 
 func (r *raw) next() *wire.Event {
-	var message transport.Frame
+	var message frames.Frame
 	require.NoError(r.t, r.stream.RecvMsg(&message))
 	frame, err := wire.Decode(message.Bytes, wire.Limits{Bytes: 64 << 20, Depth: 32, Tables: 1 << 20})
 	require.NoError(r.t, err)
@@ -83,7 +83,7 @@ func (r *raw) next() *wire.Event {
 
 // end reads the end of the stream.
 func (r *raw) end() error {
-	var message transport.Frame
+	var message frames.Frame
 	return r.stream.RecvMsg(&message)
 }
 

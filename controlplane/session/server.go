@@ -10,7 +10,7 @@ import (
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/status"
 
-	"nervix/controlplane/session/transport"
+	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	wire "nervix/generated/session"
@@ -56,7 +56,7 @@ func New(config Config, handler Handler) *Server {
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	options := []grpc.ServerOption{
-		grpc.ForceServerCodecV2(transport.Codec()),
+		grpc.ForceServerCodecV2(frames.Codec()),
 		grpc.MaxRecvMsgSize(config.FrameBytes + oversizeSlack),
 		grpc.MaxSendMsgSize(config.FrameBytes),
 		grpc.KeepaliveParams(keepalive.ServerParameters{
@@ -69,9 +69,9 @@ func New(config Config, handler Handler) *Server {
 		options = append(options, grpc.Creds(credentials.NewTLS(config.TLS)))
 	}
 	s.grpc = grpc.NewServer(options...)
-	stream := transport.StreamDesc
+	stream := frames.StreamDesc
 	stream.Handler = func(_ any, stream grpc.ServerStream) error { return s.serve(stream) }
-	s.grpc.RegisterService(&grpc.ServiceDesc{ServiceName: transport.Service, Streams: []grpc.StreamDesc{stream}}, nil)
+	s.grpc.RegisterService(&grpc.ServiceDesc{ServiceName: frames.Service, Streams: []grpc.StreamDesc{stream}}, nil)
 	return s
 }
 
@@ -151,7 +151,7 @@ func (s *Server) admit() error {
 // receive reads the stream: the first message goes to authentication, the others to the session
 // once it is open. It ends with the stream.
 func receive(stream grpc.ServerStream, first chan<- received, receiving <-chan func([]byte, error) bool) {
-	var frame transport.Frame
+	var frame frames.Frame
 	err := stream.RecvMsg(&frame)
 	first <- received{frame.Bytes, err}
 	if err != nil {
@@ -164,7 +164,7 @@ func receive(stream grpc.ServerStream, first chan<- received, receiving <-chan f
 		return
 	}
 	for {
-		var frame transport.Frame
+		var frame frames.Frame
 		err := stream.RecvMsg(&frame)
 		if !dispatch(frame.Bytes, err) {
 			return
@@ -176,7 +176,7 @@ func receive(stream grpc.ServerStream, first chan<- received, receiving <-chan f
 func (s *Server) refuse(stream grpc.ServerStream, err error) error {
 	refused := firstFailure(err)
 	frame, encodeErr := wire.Encode(&wire.Frame{Body: &wire.Event{Report: &wire.Refused{Failure: refused}}}, s.limits)
-	if encodeErr == nil && stream.SendMsg(&transport.Frame{Bytes: frame}) != nil {
+	if encodeErr == nil && stream.SendMsg(&frames.Frame{Bytes: frame}) != nil {
 		return err
 	}
 	return status.Error(failure.ClassOf(err).Status(), refused.Message)

@@ -8,7 +8,7 @@ import (
 
 	"google.golang.org/grpc"
 
-	"nervix/controlplane/session/transport"
+	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
@@ -93,7 +93,7 @@ func (s *session) run(welcome []byte, receiving chan<- func([]byte, error) bool)
 
 // send writes events to the stream until the last one, or until the stream breaks.
 func (s *session) send(welcome []byte) {
-	if s.stream.SendMsg(&transport.Frame{Bytes: welcome}) != nil {
+	if s.stream.SendMsg(&frames.Frame{Bytes: welcome}) != nil {
 		s.leave(ending{})
 		return
 	}
@@ -121,7 +121,7 @@ func (s *session) send(welcome []byte) {
 			s.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonFailed, Failure: firstFailure(err)}})
 			continue
 		}
-		if s.stream.SendMsg(&transport.Frame{Bytes: frame}) != nil {
+		if s.stream.SendMsg(&frames.Frame{Bytes: frame}) != nil {
 			s.leave(ending{})
 			return
 		}

@@ -29,8 +29,8 @@ type Inputs struct {
 	DeriveQuiesce bool
 	// PlainOnly tells that the nodes have no HTTPS listener.
 	PlainOnly bool
-	// Bindings judge the content of resources; nil takes it unread.
-	Bindings registry.Bindings
+	// ContentCheck judges the content of resources; nil takes it unread.
+	ContentCheck registry.ContentCheck
 	// Provisional lets the last model run stay incomplete, for statements that are queued (CP-107).
 	Provisional bool
 }
@@ -235,7 +235,7 @@ func (s *simulation) lifecycle(at int, to record.Lifecycle, point *statement.Sta
 func (s *simulation) models(first int, run []statement.Statement, final bool) error {
 	options := registry.Options{
 		DeriveQuiesce: s.in.DeriveQuiesce, Intakes: s.intakes, Resources: s.resources, Paced: s.domain.Pace != nil,
-		Bindings: s.in.Bindings,
+		ContentCheck: s.in.ContentCheck,
 	}
 	candidate, err := s.graph.Apply(run, options)
 	if err != nil && final && s.in.Provisional {

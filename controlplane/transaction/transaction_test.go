@@ -172,7 +172,7 @@ func TestBasisFollowsTheInputs(t *testing.T) {
 }
 
 func TestBindings(t *testing.T) {
-	var b Bindings
+	var b Sessions
 	b.Bind("1", "t")
 	id, err := b.Of("1")
 	require.NoError(t, err)
@@ -258,7 +258,7 @@ CREATE JUNCTION j FROM r UNBRANCHED TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE 
 		"missing":  {`CREATE RELAY late SCHEMA nowhere UNBRANCHED;`, failure.CodeUnknownReference, true, func(*Inputs) {}},
 		"binding": {
 			`CREATE HASH MAP h KEY a FROM RESOURCE files PATH 'h.jsonl' DECODE USING c;`, failure.CodeUnknownResourceFile, false,
-			func(in *Inputs) { in.Bindings = unreadable{} },
+			func(in *Inputs) { in.ContentCheck = unreadable{} },
 		},
 		"function": {`ALTER JUNCTION j SET FILTER WHERE udf::nowhere(a) > 1;`, failure.CodeUnknownReference, true, func(*Inputs) {}},
 		"schedule": {`CREATE RELAY p SCHEMA s UNBRANCHED;`, failure.CodeNoSchedulableNode, false, func(in *Inputs) { in.Members.Eligible = nil }},

@@ -10,7 +10,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // saved is what a registry knows of its saved form: the inventory of branches with their last
@@ -47,7 +47,7 @@ func savedShape(schema *revision.Schema) *arrow.Schema {
 }
 
 // Shape gives the columns of saved branches.
-func (r *Registry) Shape() state.Shape { return state.Shape{Rows: r.shape} }
+func (r *Registry) Shape() nodestate.Shape { return nodestate.Shape{Rows: r.shape} }
 
 // Urgent never delivers: the inventory may lag.
 func (r *Registry) Urgent() <-chan struct{} { return nil }
@@ -63,7 +63,7 @@ func (r *Registry) Released() {
 }
 
 // Capture gives the branches that rows entered since the previous call, and those that ended.
-func (r *Registry) Capture(_ context.Context, whole bool) (state.Changes, error) {
+func (r *Registry) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	r.lock.Lock()
 	defer r.lock.Unlock()
 	var entries []entry
@@ -76,19 +76,19 @@ func (r *Registry) Capture(_ context.Context, whole bool) (state.Changes, error)
 		entries = append(entries, *found)
 	}
 	slices.Reverse(entries)
-	changes := state.Changes{Live: len(r.entries)}
+	changes := nodestate.Changes{Live: len(r.entries)}
 	if !whole {
 		changes.Gone = r.saved.gone
 	}
 	r.saved = saved{kept: true, batch: r.batch}
 	if len(entries) > 0 {
-		changes.Tables = func() (state.Table, state.Table, error) { return r.table(entries), state.Table{}, nil }
+		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return r.table(entries), nodestate.Table{}, nil }
 	}
 	return changes, nil
 }
 
 // table gives the saved form of entries.
-func (r *Registry) table(entries []entry) state.Table {
+func (r *Registry) table(entries []entry) nodestate.Table {
 	builder := array.NewRecordBuilder(memory.DefaultAllocator, r.shape)
 	for i := range entries {
 		builder.Field(savedIncarnation).(*array.Uint64Builder).Append(entries[i].key.Incarnation)
@@ -97,11 +97,11 @@ func (r *Registry) table(entries []entry) state.Table {
 			appendTo(builder.Field(savedKey+column), value)
 		}
 	}
-	return state.Table{Schema: r.shape, Columns: builder.NewRecordBatch().Columns()}
+	return nodestate.Table{Schema: r.shape, Columns: builder.NewRecordBatch().Columns()}
 }
 
 // Restore takes over saved branches. It is called before the first Assign.
-func (r *Registry) Restore(s state.Section) error {
+func (r *Registry) Restore(s nodestate.Section) error {
 	r.lock.Lock()
 	defer r.lock.Unlock()
 	gone := map[uint64]bool{}

@@ -10,7 +10,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/database/databasetest"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // A source is acknowledged for exactly the rows whose keys a crash keeps.
@@ -18,7 +18,7 @@ func TestFailingDiskAcknowledgesNothing(t *testing.T) {
 	for name, fault := range databasetest.Faults {
 		t.Run(name, func(t *testing.T) {
 			failing := databasetest.NewDisk()
-			store, err := state.Open(failing, "nodes", nil)
+			store, err := nodestate.Open(failing, "nodes", nil)
 			require.NoError(t, err)
 			t.Cleanup(func() { require.NoError(t, store.Close()) })
 			b := newBenchOn(t, store)

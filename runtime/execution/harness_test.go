@@ -17,8 +17,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/report"
-	"nervix/runtime/state"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -38,7 +38,7 @@ type bench struct {
 func newBench(t *testing.T) *bench { return newBenchOn(t, nil) }
 
 // newBenchOn makes a bench that keeps node state in a store, which it leaves open.
-func newBenchOn(t *testing.T, saved *state.Store) *bench {
+func newBenchOn(t *testing.T, saved *nodestate.Store) *bench {
 	series := prometheus.NewRegistry()
 	families, err := metric.New(series)
 	require.NoError(t, err)

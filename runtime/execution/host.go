@@ -15,8 +15,8 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/content"
 	"nervix/runtime/node"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/report"
-	"nervix/runtime/state"
 )
 
 // Endpoints is the intake of the node's listeners.
@@ -48,7 +48,7 @@ type Config struct {
 	// BranchScan is the longest time between two searches for idle branches. Default 30 s.
 	BranchScan time.Duration
 	// Store keeps node state beyond the process; nil keeps it in memory alone.
-	Store *state.Store
+	Store *nodestate.Store
 	// SaveInterval is the longest time between a change of node state and its capture for the store.
 	// Default 1 s.
 	SaveInterval time.Duration

@@ -6,13 +6,13 @@ import (
 	"nervix/generated/checkpoint"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // savedOffsets keeps the positions of one source in the store.
 type savedOffsets struct {
-	store *state.Store
-	place state.Place
+	store *nodestate.Store
+	place nodestate.Place
 }
 
 func (o savedOffsets) Load() (*checkpoint.Offsets, error) { return o.store.LoadOffsets(o.place) }

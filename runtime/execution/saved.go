@@ -13,9 +13,9 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
 	"nervix/runtime/node"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
-	"nervix/runtime/state"
 )
 
 // saveInterval is the default of Config.SaveInterval.
@@ -28,16 +28,16 @@ type saved struct {
 	domain string
 }
 
-func (s saved) place(kind, name string) state.Place {
-	return state.Place{Domain: s.domain, Kind: kind, Name: name}
+func (s saved) place(kind, name string) nodestate.Place {
+	return nodestate.Place{Domain: s.domain, Kind: kind, Name: name}
 }
 
-func nodePlace(domain string, identity revision.Identity) state.Place {
-	return state.Place{Domain: domain, Kind: strings.ToLower(strings.ReplaceAll(identity.Kind.String(), "_", " ")), Name: identity.Name}
+func nodePlace(domain string, identity revision.Identity) nodestate.Place {
+	return nodestate.Place{Domain: domain, Kind: strings.ToLower(strings.ReplaceAll(identity.Kind.String(), "_", " ")), Name: identity.Name}
 }
 
 // load applies a saved state and tells whether all of it was.
-func (s saved) load(place state.Place, meaning state.Meaning, shape state.Shape, apply func(state.Section) error) bool {
+func (s saved) load(place nodestate.Place, meaning nodestate.Meaning, shape nodestate.Shape, apply func(nodestate.Section) error) bool {
 	if s.config.Store == nil {
 		return false
 	}
@@ -108,7 +108,7 @@ func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, 
 		}
 	}
 	kept, live := made(), lives(registry)
-	apply := func(section state.Section) error {
+	apply := func(section nodestate.Section) error {
 		kept.saved.Restore(live, section)
 		return nil
 	}
@@ -152,27 +152,27 @@ const (
 )
 
 // meaningOf gives what the control plane calls a state.
-func meaningOf(m *revision.StateMeaning) state.Meaning {
+func meaningOf(m *revision.StateMeaning) nodestate.Meaning {
 	if m == nil {
-		return state.Meaning{}
+		return nodestate.Meaning{}
 	}
-	return state.Meaning{Text: m.Text, Released: m.Released}
+	return nodestate.Meaning{Text: m.Text, Released: m.Released}
 }
 
 // relayMeaning binds the rows of a relay to the start of their domain.
-func relayMeaning(desired *revision.ExecutionRevision, plan *revision.Relay) state.Meaning {
+func relayMeaning(desired *revision.ExecutionRevision, plan *revision.Relay) nodestate.Meaning {
 	meaning := meaningOf(plan.State)
 	meaning.Run = new(desired.StartVersion)
 	return meaning
 }
 
 // keepers make the state of a domain's parts durable while it runs.
-type keepers map[state.Place]*state.Keeper
+type keepers map[nodestate.Place]*nodestate.Keeper
 
 // wanted is what a place of a running domain holds.
 type wanted struct {
-	meaning state.Meaning
-	part    state.Part
+	meaning nodestate.Meaning
+	part    nodestate.Part
 	// always tells that the part is kept in a stopped domain too.
 	always bool
 }
@@ -198,7 +198,7 @@ func (d *Domain) keepSaved(s *Snapshot) {
 		if d.keepers[place] != nil || want.part == nil || s.Revision.Mode != revision.BuildModeRunning && !want.always {
 			continue
 		}
-		keeping := state.Keeping{
+		keeping := nodestate.Keeping{
 			Place: place, Meaning: want.meaning, Part: want.part, Interval: d.config.SaveInterval, Saved: d.kept.saved.observer(),
 		}
 		if place == d.kept.saved.summariesPlace() {
@@ -209,8 +209,8 @@ func (d *Domain) keepSaved(s *Snapshot) {
 }
 
 // wanted lists the places of a revision. Those of a stopped domain have no parts, but stay.
-func (d *Domain) wanted(s *Snapshot) map[state.Place]wanted {
-	places := map[state.Place]wanted{d.kept.saved.summariesPlace(): {summariesMeaning, d.kept.summaries, true}}
+func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
+	places := map[nodestate.Place]wanted{d.kept.saved.summariesPlace(): {summariesMeaning, d.kept.summaries, true}}
 	for i := range s.Revision.Branches {
 		plan := &s.Revision.Branches[i]
 		places[d.kept.saved.place(kindBranch, plan.Name)] = wanted{meaning: meaningOf(plan.State), part: s.Branches[plan.Name]}
@@ -243,7 +243,7 @@ func (d *Domain) wanted(s *Snapshot) map[state.Place]wanted {
 }
 
 // forgetOthers purges the state of everything but the given places.
-func (s saved) forgetOthers(places map[state.Place]wanted) {
+func (s saved) forgetOthers(places map[nodestate.Place]wanted) {
 	found, err := s.config.Store.Places(s.domain)
 	if err != nil {
 		s.report(err)

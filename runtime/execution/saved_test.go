@@ -11,7 +11,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // disk is a file system that may crash.
@@ -25,7 +25,7 @@ func newDisk(t *testing.T) *disk { return &disk{t, vfs.NewCrashableMem()} }
 // start begins a process on what the disk holds.
 func (d *disk) start() *bench {
 	d.t.Helper()
-	store, err := state.Open(d.fs, "nodes", nil)
+	store, err := nodestate.Open(d.fs, "nodes", nil)
 	require.NoError(d.t, err)
 	d.t.Cleanup(func() { require.NoError(d.t, store.Close()) })
 	return newBenchOn(d.t, store)
@@ -186,7 +186,7 @@ func TestReusedBranchStartsEmpty(t *testing.T) {
 	b.feed(`{"tenant":"b","amount":2}`)
 	b.taken(r.Nodes[2].Identity, 2)
 	// The inventory is saved, the end of the window is not.
-	require.NoError(t, b.host.Domain("shop").keepers[state.Place{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}].Save(t.Context()))
+	require.NoError(t, b.host.Domain("shop").keepers[nodestate.Place{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}].Save(t.Context()))
 
 	after := d.crash().start()
 	after.run(sums(2))
@@ -270,7 +270,7 @@ func TestDroppedStateIsPurged(t *testing.T) {
 	b.move(1, dropped, &revision.EntitySwap{Removed: []revision.Identity{r.Nodes[2].Identity}, GateRelays: []string{"in", "out"}})
 	places, err = b.host.config.Store.Places("shop")
 	require.NoError(t, err)
-	require.ElementsMatch(t, []state.Place{{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}, {Domain: "shop", Kind: "summaries", Name: "all"}}, places)
+	require.ElementsMatch(t, []nodestate.Place{{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}, {Domain: "shop", Kind: "summaries", Name: "all"}}, places)
 	_, err = b.host.Prepare(t.Context(), dropped, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Teardown{}})
 	require.NoError(t, err)
 	places, err = b.host.config.Store.Places("shop")

@@ -15,8 +15,8 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/relay"
-	"nervix/runtime/state"
 	"nervix/runtime/summary"
 )
 
@@ -159,7 +159,7 @@ func (s *summaries) Kept() {}
 func (s *summaries) Released() {}
 
 // Capture gives the summaries that changed since the previous call.
-func (s *summaries) Capture(_ context.Context, whole bool) (state.Changes, error) {
+func (s *summaries) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	s.lock.Lock()
 	defer s.lock.Unlock()
 	var list []checkpoint.Series
@@ -184,9 +184,9 @@ func (s *summaries) Capture(_ context.Context, whole bool) (state.Changes, error
 		}
 	}
 	s.gone = nil
-	changes := state.Changes{Live: len(s.saved)}
+	changes := nodestate.Changes{Live: len(s.saved)}
 	if len(list) > 0 {
-		changes.Tables = func() (rows, departed state.Table, err error) {
+		changes.Tables = func() (rows, departed nodestate.Table, err error) {
 			rows, err = seriesTable(list)
 			return rows, departed, err
 		}
@@ -200,26 +200,26 @@ func (of series) stored() checkpoint.Series {
 
 // summariesMeaning stands for the meaning of stored summaries; what they look like is known to the
 // store.
-var summariesMeaning = state.Meaning{Text: "summaries 1"}
+var summariesMeaning = nodestate.Meaning{Text: "summaries 1"}
 
 // summariesShape has one column, of encoded series. A later row of a series replaces an earlier one.
-var summariesShape = state.Shape{Rows: arrow.NewSchema([]arrow.Field{{Name: "series", Type: arrow.ListOfNonNullable(arrow.PrimitiveTypes.Uint8)}}, nil)}
+var summariesShape = nodestate.Shape{Rows: arrow.NewSchema([]arrow.Field{{Name: "series", Type: arrow.ListOfNonNullable(arrow.PrimitiveTypes.Uint8)}}, nil)}
 
-func seriesTable(list []checkpoint.Series) (state.Table, error) {
+func seriesTable(list []checkpoint.Series) (nodestate.Table, error) {
 	rows := array.NewListBuilderWithField(memory.DefaultAllocator, summariesShape.Rows.Field(0).Type.(*arrow.ListType).ElemField())
 	bytes := rows.ValueBuilder().(*array.Uint8Builder)
 	for i := range list {
 		encoded, err := list[i].Encode()
 		if err != nil {
-			return state.Table{}, err
+			return nodestate.Table{}, err
 		}
 		rows.Append(true)
 		bytes.AppendValues(encoded, nil)
 	}
-	return state.Table{Schema: summariesShape.Rows, Columns: []arrow.Array{rows.NewArray()}}, nil
+	return nodestate.Table{Schema: summariesShape.Rows, Columns: []arrow.Array{rows.NewArray()}}, nil
 }
 
-func (s saved) summariesPlace() state.Place { return s.place("summaries", "all") }
+func (s saved) summariesPlace() nodestate.Place { return s.place("summaries", "all") }
 
 // summaries gives the saved summaries of the domain.
 func (s saved) summaries() *summaries {
@@ -232,9 +232,9 @@ func (s saved) summaries() *summaries {
 
 // restore takes over sections of stored summaries. An entry that cannot be read is reported and left
 // out.
-func (s saved) restore(into *summaries) func(state.Section) error {
+func (s saved) restore(into *summaries) func(nodestate.Section) error {
 	entry := 0
-	return func(section state.Section) error {
+	return func(section nodestate.Section) error {
 		if section.Rows.Rows() == 0 {
 			return nil
 		}

@@ -7,7 +7,7 @@ import (
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/revision"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/summary"
 )
 
@@ -124,7 +124,7 @@ func TestSummariesAreCapturedByTheirChanges(t *testing.T) {
 		}
 		rows, _, err := changes.Tables()
 		require.NoError(t, err)
-		require.NoError(t, saved{config: &Config{Reporter: &log{}}, domain: "shop"}.restore(restored)(state.Section{Rows: rows}))
+		require.NoError(t, saved{config: &Config{Reporter: &log{}}, domain: "shop"}.restore(restored)(nodestate.Section{Rows: rows}))
 		return rows.Rows()
 	}
 	s.flow(pass, "unused", true)
@@ -152,7 +152,7 @@ func TestSummariesAreCapturedByTheirChanges(t *testing.T) {
 	whole.Flow = flow.Save()
 	table, err := seriesTable([]checkpoint.Series{foreign, spoiled, whole})
 	require.NoError(t, err)
-	require.NoError(t, apply(state.Section{Rows: table}))
+	require.NoError(t, apply(nodestate.Section{Rows: table}))
 	require.Equal(t, uint64(1), restored.flow(pass, "out", true).Messages())
 	require.Empty(t, restored.depths)
 	require.Equal(t, []string{

@@ -12,7 +12,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // savedRecent is what recent keys know of their saved form: the keys of rows that nobody may deliver
@@ -107,7 +107,7 @@ func (k *recentKeys) Released() {
 }
 
 // Capture gives the keys whose rows were forwarded for good since the previous call.
-func (k *recentKeys) Capture(_ context.Context, whole bool) (state.Changes, error) {
+func (k *recentKeys) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	k.lock.Lock()
 	defer k.lock.Unlock()
 	from := max(k.saved.next, k.oldest)
@@ -124,9 +124,9 @@ func (k *recentKeys) Capture(_ context.Context, whole bool) (state.Changes, erro
 	for number := from; number < k.next; number++ {
 		keys.add(k, k.entry(number))
 	}
-	changes := state.Changes{Live: k.live}
+	changes := nodestate.Changes{Live: k.live}
 	if len(keys.seen) > 0 {
-		changes.Tables = func() (state.Table, state.Table, error) { return keys.table() }
+		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return keys.table() }
 	}
 	if waiting := k.saved.waiting; len(waiting) > 0 || len(keys.seen) > 0 {
 		changes.Settled = func(err error) {
@@ -162,7 +162,7 @@ func (c *capturedKeys) add(from *recentKeys, entry *recentEntry) {
 	c.text = append(c.text, from.key(entry)...)
 }
 
-func (c *capturedKeys) table() (rows, none state.Table, err error) {
+func (c *capturedKeys) table() (rows, none nodestate.Table, err error) {
 	if c.over {
 		return rows, none, &failure.RecordTooLarge{Record: "the keys of a deduplicator", Size: uint64(len(c.text)), Limit: math.MaxInt32}
 	}
@@ -178,7 +178,7 @@ func (c *capturedKeys) table() (rows, none state.Table, err error) {
 		keys.Append(true)
 		bytes.AppendValues(c.text[start:end], nil)
 	}
-	return state.Table{Schema: savedKeys, Columns: []arrow.Array{seen.NewArray(), keys.NewArray()}}, none, nil
+	return nodestate.Table{Schema: savedKeys, Columns: []arrow.Array{seen.NewArray(), keys.NewArray()}}, none, nil
 }
 
 // restoredKeys collects saved keys.
@@ -189,7 +189,7 @@ type restoredKey struct {
 	key  []byte
 }
 
-func (r *restoredKeys) add(from state.Section) {
+func (r *restoredKeys) add(from nodestate.Section) {
 	rows := from.Rows.Rows()
 	if rows == 0 {
 		return

@@ -5,13 +5,13 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/relay"
-	"nervix/runtime/state"
 )
 
 // Saved is the part of a processor's state that outlives the process; nil for processors that have
 // none. Correlators and reorderers hold rows that their sources deliver again.
-func (t *Task) Saved() state.Part {
+func (t *Task) Saved() nodestate.Part {
 	switch operation := t.operation().(type) {
 	case *deduplicator:
 		return operation.recent
@@ -37,13 +37,13 @@ func (s taskWindows) Kept() {}
 func (s taskWindows) Released() {}
 
 // Capture runs between two batches of the task, or after its end.
-func (s taskWindows) Capture(ctx context.Context, whole bool) (state.Changes, error) {
-	captured := new(state.Changes)
+func (s taskWindows) Capture(ctx context.Context, whole bool) (nodestate.Changes, error) {
+	captured := new(nodestate.Changes)
 	done := false
 	err := s.task.Call(ctx, func(context.Context) { *captured, done = s.windows.capture(whole), true })
 	if err != relay.ErrClosed {
 		if err != nil {
-			return state.Changes{}, err
+			return nodestate.Changes{}, err
 		}
 		return *captured, nil
 	}
@@ -55,14 +55,14 @@ func (s taskWindows) Capture(ctx context.Context, whole bool) (state.Changes, er
 }
 
 // SavedShape gives the columns in which the state of an operation is saved; false without state.
-func SavedShape(plan revision.ProcessorOperation) (state.Shape, bool) {
+func SavedShape(plan revision.ProcessorOperation) (nodestate.Shape, bool) {
 	switch operation := plan.(type) {
 	case *revision.Deduplicator:
-		return state.Shape{Rows: savedKeys}, true
+		return nodestate.Shape{Rows: savedKeys}, true
 	case *revision.WindowProcessor:
 		return windowShape(operation), true
 	}
-	return state.Shape{}, false
+	return nodestate.Shape{}, false
 }
 
 // Restoring collects the saved state of one processor.
@@ -83,7 +83,7 @@ func NewRestoring(plan revision.ProcessorOperation) *Restoring {
 }
 
 // Add applies one section.
-func (r *Restoring) Add(from state.Section) error {
+func (r *Restoring) Add(from nodestate.Section) error {
 	if r.keys != nil {
 		r.keys.add(from)
 	} else {

@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // savedWindows is what a window processor knows of its saved form: for every branch incarnation the
@@ -60,7 +60,7 @@ var savedDepartures = arrow.NewSchema([]arrow.Field{
 }, nil)
 
 // windowShape gives the columns of the saved windows of a plan.
-func windowShape(plan *revision.WindowProcessor) state.Shape {
+func windowShape(plan *revision.WindowProcessor) nodestate.Shape {
 	fields := []arrow.Field{
 		savedIncarnation: {Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64},
 		savedTime:        {Name: "time", Type: arrow.PrimitiveTypes.Int64},
@@ -68,7 +68,7 @@ func windowShape(plan *revision.WindowProcessor) state.Shape {
 	for _, argument := range plan.ArgumentTypes {
 		fields = append(fields, arrow.Field{Name: "argument", Type: seriesType(argument), Nullable: true})
 	}
-	return state.Shape{Rows: arrow.NewSchema(fields, nil), Departed: savedDepartures}
+	return nodestate.Shape{Rows: arrow.NewSchema(fields, nil), Departed: savedDepartures}
 }
 
 // seriesType is the type of the slice that holds an argument.
@@ -95,9 +95,9 @@ type capturedWindow struct {
 }
 
 // capture gives what changed since the previous call, on the goroutine of the task.
-func (w *windowProcessor) capture(whole bool) state.Changes {
+func (w *windowProcessor) capture(whole bool) nodestate.Changes {
 	fresh := w.saved.fresh
-	changes := state.Changes{}
+	changes := nodestate.Changes{}
 	if whole {
 		fresh = nil
 		for _, open := range w.windows {
@@ -121,7 +121,7 @@ func (w *windowProcessor) capture(whole bool) state.Changes {
 	w.saved = savedWindows{kept: true}
 	if len(captured) > 0 {
 		shape := windowShape(w.plan)
-		changes.Tables = func() (state.Table, state.Table, error) { return tablesOf(shape.Rows, captured) }
+		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return tablesOf(shape.Rows, captured) }
 	}
 	return changes
 }
@@ -192,7 +192,7 @@ func (c *capturedWindow) window(key *branch.Key) *window {
 }
 
 // tablesOf gives the saved form of windows.
-func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed state.Table, err error) {
+func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed nodestate.Table, err error) {
 	builder := array.NewRecordBuilder(memory.DefaultAllocator, shape)
 	lists := make([][]arrow.Array, shape.NumFields())
 	gone := array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)
@@ -224,8 +224,8 @@ func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed state.
 			return rows, departed, err
 		}
 	}
-	return state.Table{Schema: shape, Columns: columns},
-		state.Table{Schema: savedDepartures, Columns: gone.NewRecordBatch().Columns()}, nil
+	return nodestate.Table{Schema: shape, Columns: columns},
+		nodestate.Table{Schema: savedDepartures, Columns: gone.NewRecordBatch().Columns()}, nil
 }
 
 // appendAll writes the values that are not collections.
@@ -248,7 +248,7 @@ type restoredWindows struct {
 	list map[uint64]*window
 }
 
-func (r *restoredWindows) add(from state.Section) {
+func (r *restoredWindows) add(from nodestate.Section) {
 	for _, incarnation := range from.Gone {
 		delete(r.list, incarnation)
 	}

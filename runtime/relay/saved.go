@@ -9,7 +9,7 @@ import (
 
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 // saved is what a state knows of its saved form: one row for each branch incarnation.
@@ -41,7 +41,7 @@ const (
 )
 
 // Saved is the form in which the latest rows of a relay outlive the process (runtime semantics,
-// section 6). It implements state.Part.
+// section 6). It implements nodestate.Part.
 type Saved struct {
 	state *State
 	shape *arrow.Schema
@@ -58,7 +58,7 @@ func NewSaved(of *State, schema *arrow.Schema) *Saved {
 }
 
 // Shape gives the columns of saved rows.
-func (s *Saved) Shape() state.Shape { return state.Shape{Rows: s.shape} }
+func (s *Saved) Shape() nodestate.Shape { return nodestate.Shape{Rows: s.shape} }
 
 // Urgent never delivers: a row that is lost comes again with the next one of its branch.
 func (s *Saved) Urgent() <-chan struct{} { return nil }
@@ -74,11 +74,11 @@ func (s *Saved) Released() {
 }
 
 // Capture gives the rows that were stored since the previous call, and the branches that ended.
-func (s *Saved) Capture(_ context.Context, whole bool) (state.Changes, error) {
+func (s *Saved) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	of := s.state
 	of.lock.Lock()
 	defer of.lock.Unlock()
-	changes := state.Changes{Live: len(of.latest)}
+	changes := nodestate.Changes{Live: len(of.latest)}
 	var lives []uint64
 	var rows []kept
 	if whole {
@@ -93,16 +93,16 @@ func (s *Saved) Capture(_ context.Context, whole bool) (state.Changes, error) {
 	}
 	of.saved = saved{kept: true, fresh: map[*branch.Key]struct{}{}}
 	if len(rows) > 0 {
-		changes.Tables = func() (state.Table, state.Table, error) {
+		changes.Tables = func() (nodestate.Table, nodestate.Table, error) {
 			table, err := s.table(lives, rows)
-			return table, state.Table{}, err
+			return table, nodestate.Table{}, err
 		}
 	}
 	return changes, nil
 }
 
 // table gives the saved form of rows; the columns of chunks never change.
-func (s *Saved) table(lives []uint64, rows []kept) (state.Table, error) {
+func (s *Saved) table(lives []uint64, rows []kept) (nodestate.Table, error) {
 	var chunks []*chunk
 	var parts [][]int32
 	ordinals, part := map[*chunk]int{}, make([]int, len(rows))
@@ -119,7 +119,7 @@ func (s *Saved) table(lives []uint64, rows []kept) (state.Table, error) {
 	}
 	columns, first, err := joinChunks(chunks, parts)
 	if err != nil {
-		return state.Table{}, err
+		return nodestate.Table{}, err
 	}
 	for i := range places {
 		places[i] += first[part[i]]
@@ -132,12 +132,12 @@ func (s *Saved) table(lives []uint64, rows []kept) (state.Table, error) {
 		high.Append(rows[i].high)
 	}
 	all := []arrow.Array{savedIncarnation: incarnations.NewArray(), savedLow: low.NewArray(), savedHigh: high.NewArray()}
-	return state.Table{Schema: s.shape, Columns: append(all, columnar.TakeAll(columns, places)...)}, nil
+	return nodestate.Table{Schema: s.shape, Columns: append(all, columnar.TakeAll(columns, places)...)}, nil
 }
 
 // Restore takes over saved rows of branches that are alive, by incarnation; 0 is the nil key of
 // unbranched rows. It is called before the first update.
-func (s *Saved) Restore(live map[uint64]*branch.Key, from state.Section) {
+func (s *Saved) Restore(live map[uint64]*branch.Key, from nodestate.Section) {
 	of := s.state
 	of.lock.Lock()
 	defer of.lock.Unlock()

@@ -16,7 +16,7 @@ import (
 	"nervix/controlplane/client"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/conversation"
+	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/session"
@@ -84,7 +84,7 @@ func startServer(t testing.TB, graph string) *server {
 	t.Cleanup(func() { require.NoError(t, raft.Close()) })
 
 	table := intake.NewTable(0)
-	notices := conversation.NewNotices("n1", log)
+	notices := frontend.NewNotices("n1", log)
 	host := execution.NewHost(execution.Config{
 		Node: "n1", Endpoints: routes{table}, Reporter: notices, Metrics: families, DrainTimeout: patience,
 		Connectors: connector.Registry{intake.Name: intake.System(table)},
@@ -100,7 +100,7 @@ func startServer(t testing.TB, graph string) *server {
 	awaitLeader(t, raft)
 	require.NoError(t, commands.Recover(t.Context()))
 	s := &server{t: t}
-	s.serve(table, log, &conversation.Server{
+	s.serve(table, log, &frontend.Server{
 		Commands: commands, Application: applied, Notices: notices, Cluster: func() *inspect.Cluster { return &inspect.Cluster{Self: "n1"} },
 	})
 	s.client, err = client.Dial(t.Context(), client.Config{Address: s.session, User: settings.SuperuserName, Domain: "bench"})

@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
 
-	"nervix/controlplane/rehearsal"
+	"nervix/controlplane/check"
 	declared "nervix/gen/failure"
 	"nervix/gen/spec"
 	"nervix/generated/failure"
@@ -35,7 +35,7 @@ func TestEveryFailureIsShown(t *testing.T) {
 	var faults []string
 	declarations, err := os.ReadFile(filepath.Join("testdata", "shop.nspl"))
 	require.NoError(t, err)
-	base := rehearsal.New(rehearsal.Options{})
+	base := check.New(check.Options{})
 	require.Empty(t, base.Script(string(declarations), unwatched))
 	datadriven.Walk(t, filepath.Join("testdata", "areas"), func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
@@ -84,7 +84,7 @@ func TestEveryFailureIsShown(t *testing.T) {
 
 func unwatched(int) {}
 
-func projections(findings []rehearsal.Finding) []failure.Projection {
+func projections(findings []check.Finding) []failure.Projection {
 	var list []failure.Projection
 	for _, finding := range findings {
 		list = append(list, finding.Failure)

@@ -19,7 +19,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/status"
 
-	"nervix/controlplane/session/transport"
+	"nervix/controlplane/session/frames"
 )
 
 // post sends lines in the background; the script ends it.
@@ -145,21 +145,21 @@ func sendFrame(ts *testscript.TestScript, neg bool, args []string) error {
 		return errors.New("usage: grpc ADDRESS FILE")
 	}
 	connection, err := grpc.NewClient(args[0], grpc.WithTransportCredentials(insecure.NewCredentials()),
-		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(transport.Codec())))
+		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(frames.Codec())))
 	if err != nil {
 		return err
 	}
 	defer connection.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
 	defer cancel()
-	stream, err := connection.NewStream(ctx, &transport.StreamDesc, transport.Path)
+	stream, err := connection.NewStream(ctx, &frames.StreamDesc, frames.Path)
 	if err != nil {
 		return err
 	}
 	// A refused stream may end before it has taken the frame.
-	_ = stream.SendMsg(&transport.Frame{Bytes: []byte(ts.ReadFile(args[1]))})
+	_ = stream.SendMsg(&frames.Frame{Bytes: []byte(ts.ReadFile(args[1]))})
 	for err == nil {
-		err = stream.RecvMsg(&transport.Frame{})
+		err = stream.RecvMsg(&frames.Frame{})
 	}
 	if code := status.Code(err); code == codes.DeadlineExceeded || code == codes.Unavailable {
 		return fmt.Errorf("the session was not refused: %w", err)

@@ -20,7 +20,7 @@ import (
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/execution"
-	"nervix/runtime/state"
+	"nervix/runtime/nodestate"
 )
 
 const (
@@ -40,7 +40,7 @@ type server struct {
 	losses *losses
 	table  *intake.Table
 	intake *intake.Server
-	store  *state.Store
+	store  *nodestate.Store
 	budget *budget.Budget
 	host   *execution.Host
 
@@ -59,7 +59,7 @@ func newServer(r *run) *server {
 		table: intake.NewTable(0), lifecycle: scheduler.Lifecycle{Status: stored.DomainStatusRunning, StartVersion: 1},
 	}
 	s.intake = intake.NewServer(s.table, intake.Options{Logger: slog.New(slog.DiscardHandler)})
-	s.store, err = state.Open(vfs.NewMem(), "state", nil)
+	s.store, err = nodestate.Open(vfs.NewMem(), "state", nil)
 	require.NoError(r.t, err)
 	r.t.Cleanup(func() { require.NoError(r.t, s.store.Close()) })
 	return s

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"nervix/cmd/nervix-cli/output"
-	"nervix/controlplane/rehearsal"
+	"nervix/controlplane/check"
 	"nervix/generated/failure"
 )
 
@@ -61,7 +61,7 @@ func (a *application) checkCommand() *cobra.Command {
 
 // run checks all files and goes on after mistakes.
 func (c *checking) run(files []string) error {
-	base := rehearsal.New(rehearsal.Options{DeriveQuiesce: c.derive, SyntaxOnly: c.syntax})
+	base := check.New(check.Options{DeriveQuiesce: c.derive, SyntaxOnly: c.syntax})
 	for _, file := range c.catalogue {
 		if err := c.file(base, file); err != nil {
 			return err
@@ -82,7 +82,7 @@ func (c *checking) run(files []string) error {
 }
 
 // file checks one file. The error is that of the output.
-func (c *checking) file(r *rehearsal.Rehearsal, file string) error {
+func (c *checking) file(r *check.Rehearsal, file string) error {
 	text, err := c.read(file)
 	if err != nil {
 		c.printer.Problem(output.Because("", (&failure.ReadFailed{Path: file}).WithCause(failure.Safe(err))))
@@ -95,7 +95,7 @@ func (c *checking) file(r *rehearsal.Rehearsal, file string) error {
 	if len(found) > 0 {
 		c.code = max(c.code, exitFindings)
 	}
-	if len(found) == rehearsal.MaximumFindings {
+	if len(found) == check.MaximumFindings {
 		c.printer.Remark(fmt.Sprintf("%s: only the first %d mistakes are reported", named(file), len(found)))
 	}
 	return c.printer.Findings(named(file), text, found)

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"nervix/cmd/nervix-cli/conversation"
 	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/runner"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 )
@@ -18,12 +18,12 @@ import (
 const farewell = 5 * time.Second
 
 // connected runs something with a conversation over a new session, which it ends afterwards.
-func (a *application) connected(ctx context.Context, run func(context.Context, *client.Client, *conversation.Conversation) error) error {
+func (a *application) connected(ctx context.Context, run func(context.Context, *client.Client, *runner.Conversation) error) error {
 	c, err := a.dial(ctx)
 	if err != nil {
 		return err
 	}
-	talk := conversation.New(c, a.printer, a.settings.WaitTimeout)
+	talk := runner.New(c, a.printer, a.settings.WaitTimeout)
 	defer func() {
 		ending, cancel := context.WithTimeout(context.WithoutCancel(ctx), farewell)
 		defer cancel()

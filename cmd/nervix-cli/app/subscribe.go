@@ -9,8 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"nervix/cmd/nervix-cli/conversation"
 	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/runner"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 	"nervix/generated/statement"
@@ -106,7 +106,7 @@ func (a *application) subscribe(ctx context.Context, wanted *subscribing) error 
 		defer cancel()
 	}
 	received := 0
-	err = a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *conversation.Conversation) error {
+	err = a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Conversation) error {
 		subscription, err := talk.Subscribe(ctx, text)
 		if err != nil {
 			return err

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"nervix/controlplane/rehearsal"
+	"nervix/controlplane/check"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
@@ -22,8 +22,8 @@ type document struct {
 	lines []int
 
 	judged   bool
-	after    *rehearsal.Rehearsal
-	findings []rehearsal.Finding
+	after    *check.Rehearsal
+	findings []check.Finding
 	index    *index
 }
 
@@ -128,12 +128,12 @@ func (d *document) offset(p position) int {
 
 // catalogue is what exists before a document.
 type catalogue struct {
-	after *rehearsal.Rehearsal
+	after *check.Rehearsal
 	files []*document
 }
 
-func newCatalogue(options rehearsal.Options, scripts []Script) *catalogue {
-	c := &catalogue{after: rehearsal.New(options)}
+func newCatalogue(options check.Options, scripts []Script) *catalogue {
+	c := &catalogue{after: check.New(options)}
 	for _, script := range scripts {
 		c.after.Script(script.Text, func(int) {})
 		c.files = append(c.files, &document{uri: script.URI, text: script.Text, index: newIndex(script.URI, script.Text)})

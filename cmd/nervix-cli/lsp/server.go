@@ -7,7 +7,7 @@ import (
 	"io"
 	"slices"
 
-	"nervix/controlplane/rehearsal"
+	"nervix/controlplane/check"
 )
 
 // maximumDocuments is how many documents may be open.
@@ -41,7 +41,7 @@ type Server struct {
 // New makes a server.
 func New(options Options) *Server {
 	s := &Server{options: options, documents: map[string]*document{}}
-	s.catalogue = newCatalogue(rehearsal.Options{DeriveQuiesce: options.DeriveQuiesce}, options.Catalogue)
+	s.catalogue = newCatalogue(check.Options{DeriveQuiesce: options.DeriveQuiesce}, options.Catalogue)
 	return s
 }
 

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"strings"
 
-	"nervix/controlplane/rehearsal"
+	"nervix/controlplane/check"
 	"nervix/generated/failure"
 	"nervix/grammar/diagnostic"
 )
 
 // Findings writes the mistakes of a file to the stream of results: annotated for people, one line
 // each as plain text, a document each for programs. The error is that of the stream.
-func (p *Printer) Findings(file, text string, findings []rehearsal.Finding) error {
+func (p *Printer) Findings(file, text string, findings []check.Finding) error {
 	if len(findings) == 0 {
 		return nil
 	}
@@ -89,7 +89,7 @@ type findingDocument struct {
 	Causes []errorDocument   `json:"causes,omitempty"`
 }
 
-func newFindingDocument(file, text string, f rehearsal.Finding) findingDocument {
+func newFindingDocument(file, text string, f check.Finding) findingDocument {
 	described := newErrorDocument(&Problem{Text: text, Failures: []failure.Projection{f.Failure}}, f.Failure)
 	d := findingDocument{
 		Type: "finding", File: file, Statement: f.Statement, Code: described.Code, Class: described.Class,

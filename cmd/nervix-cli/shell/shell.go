@@ -6,8 +6,8 @@ import (
 	"io"
 	"strings"
 
-	"nervix/cmd/nervix-cli/conversation"
 	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/runner"
 	"nervix/cmd/nervix-cli/script"
 )
 
@@ -23,7 +23,7 @@ type Editor interface {
 // Shell reads and runs statements until the user leaves.
 type Shell struct {
 	Editor       Editor
-	Conversation *conversation.Conversation
+	Conversation *runner.Conversation
 	Printer      *output.Printer
 	// Interruptible derives a context that ends when the user interrupts.
 	Interruptible func(context.Context) (context.Context, context.CancelFunc)

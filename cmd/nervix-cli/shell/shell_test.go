@@ -15,8 +15,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
-	"nervix/cmd/nervix-cli/conversation"
 	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/runner"
 	"nervix/cmd/nervix-cli/shell"
 	"nervix/controlplane/client"
 	"nervix/controlplane/session"
@@ -61,7 +61,7 @@ func TestShellRunsUntilTheUserLeaves(t *testing.T) {
 	defer c.Close(ctx)
 	var out, errs bytes.Buffer
 	printer := output.New(&out, &errs, output.Options{})
-	talk := conversation.New(c, printer, 0)
+	talk := runner.New(c, printer, 0)
 	defer talk.Close()
 	editor := &typist{[]string{"help", "^C", "  ", "USE a; STOP; START;", "BOGUS;", "START;", "quit", "USE b;"}}
 	s := &shell.Shell{

@@ -10,11 +10,11 @@ import (
 	"github.com/twmb/franz-go/pkg/sasl/scram"
 
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/transport"
+	"nervix/runtime/connector/clienttls"
 )
 
 // certificates are the properties that make the TLS of a client.
-var certificates = transport.Names{
+var certificates = clienttls.Names{
 	AuthoritiesFile: "ssl.ca.location", Authorities: "ssl.ca.pem",
 	CertificateFile: "ssl.certificate.location", Certificate: "ssl.certificate.pem",
 	KeyFile: "ssl.key.location", Key: "ssl.key.pem", Password: "ssl.key.password",
@@ -72,21 +72,21 @@ func encryption(settings connector.Settings, values map[string]string) (kgo.Opt,
 	if err := known(settings, "ssl."); err != nil {
 		return nil, err
 	}
-	config, err := transport.Config(settings, certificates)
+	config, err := clienttls.Config(settings, certificates)
 	if err != nil {
 		return nil, err
 	}
 	switch strings.ToLower(values["ssl.endpoint.identification.algorithm"]) {
 	case "", "https":
 	case "none":
-		transport.WithoutHostName(config)
+		clienttls.WithoutHostName(config)
 	default:
 		return nil, settings.Invalid("ssl.endpoint.identification.algorithm", "must be https or none")
 	}
 	switch strings.ToLower(values["enable.ssl.certificate.verification"]) {
 	case "", "true":
 	case "false":
-		transport.WithoutVerification(config)
+		clienttls.WithoutVerification(config)
 	default:
 		return nil, settings.Invalid("enable.ssl.certificate.verification", "must be true or false")
 	}

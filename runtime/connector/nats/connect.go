@@ -13,7 +13,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/connector/transport"
+	"nervix/runtime/connector/clienttls"
 )
 
 // Name is the system under which the connector is registered.
@@ -61,8 +61,8 @@ func newDialer(client *revision.Client, name string, retry revision.Retry) (*dia
 		nats.Name(name), nats.Timeout(dialTimeout), nats.MaxReconnects(-1), nats.CustomReconnectDelay(d.delay),
 	}
 	// The scheme tls demands TLS too, then with the authorities of the system.
-	if transport.Given(settings, transport.Standard) {
-		config, err := transport.Config(settings, transport.Standard)
+	if clienttls.Given(settings, clienttls.Standard) {
+		config, err := clienttls.Config(settings, clienttls.Standard)
 		if err != nil {
 			return nil, err
 		}
