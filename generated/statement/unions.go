@@ -484,3 +484,367 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 	}
 	panic("statement: nil Statement")
 }
+
+// ModelStatement: Model mutation; consecutive ones form one atomic batch.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type ModelStatement interface {
+	isModelStatement()
+	Statement
+}
+
+func (*CreateModel) isModelStatement()    {}
+func (*AlterModel) isModelStatement()     {}
+func (*DropModel) isModelStatement()      {}
+func (*RebindResource) isModelStatement() {}
+
+// ModelStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type ModelStatementVisitor[R any] interface {
+	VisitCreateModel(*CreateModel) R
+	VisitAlterModel(*AlterModel) R
+	VisitDropModel(*DropModel) R
+	VisitRebindResource(*RebindResource) R
+}
+
+// VisitModelStatement calls the method of the value's variant; value must not be nil.
+func VisitModelStatement[R any](value ModelStatement, visitor ModelStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *CreateModel:
+		return visitor.VisitCreateModel(v)
+	case *AlterModel:
+		return visitor.VisitAlterModel(v)
+	case *DropModel:
+		return visitor.VisitDropModel(v)
+	case *RebindResource:
+		return visitor.VisitRebindResource(v)
+	}
+	panic("statement: nil ModelStatement")
+}
+
+// EffectStatement: Other replicated effect of the selected domain.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type EffectStatement interface {
+	isEffectStatement()
+	Statement
+}
+
+func (*AlterDomain) isEffectStatement()    {}
+func (*StartDomain) isEffectStatement()    {}
+func (*StopDomain) isEffectStatement()     {}
+func (*CreateResource) isEffectStatement() {}
+func (*ResetState) isEffectStatement()     {}
+
+// EffectStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type EffectStatementVisitor[R any] interface {
+	VisitAlterDomain(*AlterDomain) R
+	VisitStartDomain(*StartDomain) R
+	VisitStopDomain(*StopDomain) R
+	VisitCreateResource(*CreateResource) R
+	VisitResetState(*ResetState) R
+}
+
+// VisitEffectStatement calls the method of the value's variant; value must not be nil.
+func VisitEffectStatement[R any](value EffectStatement, visitor EffectStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *AlterDomain:
+		return visitor.VisitAlterDomain(v)
+	case *StartDomain:
+		return visitor.VisitStartDomain(v)
+	case *StopDomain:
+		return visitor.VisitStopDomain(v)
+	case *CreateResource:
+		return visitor.VisitCreateResource(v)
+	case *ResetState:
+		return visitor.VisitResetState(v)
+	}
+	panic("statement: nil EffectStatement")
+}
+
+// AdminStatement: Immediate command outside any domain's content.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type AdminStatement interface {
+	isAdminStatement()
+	Statement
+}
+
+func (*CreateDomain) isAdminStatement() {}
+func (*CreateUser) isAdminStatement()   {}
+func (*CordonNode) isAdminStatement()   {}
+func (*UncordonNode) isAdminStatement() {}
+func (*DrainNode) isAdminStatement()    {}
+func (*DropNode) isAdminStatement()     {}
+func (*Relocate) isAdminStatement()     {}
+
+// AdminStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type AdminStatementVisitor[R any] interface {
+	VisitCreateDomain(*CreateDomain) R
+	VisitCreateUser(*CreateUser) R
+	VisitCordonNode(*CordonNode) R
+	VisitUncordonNode(*UncordonNode) R
+	VisitDrainNode(*DrainNode) R
+	VisitDropNode(*DropNode) R
+	VisitRelocate(*Relocate) R
+}
+
+// VisitAdminStatement calls the method of the value's variant; value must not be nil.
+func VisitAdminStatement[R any](value AdminStatement, visitor AdminStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *CreateDomain:
+		return visitor.VisitCreateDomain(v)
+	case *CreateUser:
+		return visitor.VisitCreateUser(v)
+	case *CordonNode:
+		return visitor.VisitCordonNode(v)
+	case *UncordonNode:
+		return visitor.VisitUncordonNode(v)
+	case *DrainNode:
+		return visitor.VisitDrainNode(v)
+	case *DropNode:
+		return visitor.VisitDropNode(v)
+	case *Relocate:
+		return visitor.VisitRelocate(v)
+	}
+	panic("statement: nil AdminStatement")
+}
+
+// ReadStatement: Changes nothing and records no execution.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type ReadStatement interface {
+	isReadStatement()
+	Statement
+}
+
+func (*ShowCreate) isReadStatement()         {}
+func (*ShowState) isReadStatement()          {}
+func (*ShowClusterStatus) isReadStatement()  {}
+func (*ShowPlacements) isReadStatement()     {}
+func (*ShowUDFs) isReadStatement()           {}
+func (*ShowTransactions) isReadStatement()   {}
+func (*DescribeDomain) isReadStatement()     {}
+func (*DescribeModel) isReadStatement()      {}
+func (*DescribeResource) isReadStatement()   {}
+func (*DescribeRelocation) isReadStatement() {}
+func (*Lookup) isReadStatement()             {}
+
+// ReadStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type ReadStatementVisitor[R any] interface {
+	VisitShowCreate(*ShowCreate) R
+	VisitShowState(*ShowState) R
+	VisitShowClusterStatus(*ShowClusterStatus) R
+	VisitShowPlacements(*ShowPlacements) R
+	VisitShowUDFs(*ShowUDFs) R
+	VisitShowTransactions(*ShowTransactions) R
+	VisitDescribeDomain(*DescribeDomain) R
+	VisitDescribeModel(*DescribeModel) R
+	VisitDescribeResource(*DescribeResource) R
+	VisitDescribeRelocation(*DescribeRelocation) R
+	VisitLookup(*Lookup) R
+}
+
+// VisitReadStatement calls the method of the value's variant; value must not be nil.
+func VisitReadStatement[R any](value ReadStatement, visitor ReadStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *ShowCreate:
+		return visitor.VisitShowCreate(v)
+	case *ShowState:
+		return visitor.VisitShowState(v)
+	case *ShowClusterStatus:
+		return visitor.VisitShowClusterStatus(v)
+	case *ShowPlacements:
+		return visitor.VisitShowPlacements(v)
+	case *ShowUDFs:
+		return visitor.VisitShowUDFs(v)
+	case *ShowTransactions:
+		return visitor.VisitShowTransactions(v)
+	case *DescribeDomain:
+		return visitor.VisitDescribeDomain(v)
+	case *DescribeModel:
+		return visitor.VisitDescribeModel(v)
+	case *DescribeResource:
+		return visitor.VisitDescribeResource(v)
+	case *DescribeRelocation:
+		return visitor.VisitDescribeRelocation(v)
+	case *Lookup:
+		return visitor.VisitLookup(v)
+	}
+	panic("statement: nil ReadStatement")
+}
+
+// ReadTxStatement: A read that the session answers before queueing.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type ReadTxStatement interface {
+	isReadTxStatement()
+	Statement
+}
+
+func (*DescribeTransaction) isReadTxStatement() {}
+
+// ReadTxStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type ReadTxStatementVisitor[R any] interface {
+	VisitDescribeTransaction(*DescribeTransaction) R
+}
+
+// VisitReadTxStatement calls the method of the value's variant; value must not be nil.
+func VisitReadTxStatement[R any](value ReadTxStatement, visitor ReadTxStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *DescribeTransaction:
+		return visitor.VisitDescribeTransaction(v)
+	}
+	panic("statement: nil ReadTxStatement")
+}
+
+// TxStatement: Controls the session's transaction.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type TxStatement interface {
+	isTxStatement()
+	Statement
+}
+
+func (*Begin) isTxStatement()             {}
+func (*Commit) isTxStatement()            {}
+func (*Revert) isTxStatement()            {}
+func (*AttachTransaction) isTxStatement() {}
+
+// TxStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type TxStatementVisitor[R any] interface {
+	VisitBegin(*Begin) R
+	VisitCommit(*Commit) R
+	VisitRevert(*Revert) R
+	VisitAttachTransaction(*AttachTransaction) R
+}
+
+// VisitTxStatement calls the method of the value's variant; value must not be nil.
+func VisitTxStatement[R any](value TxStatement, visitor TxStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *Begin:
+		return visitor.VisitBegin(v)
+	case *Commit:
+		return visitor.VisitCommit(v)
+	case *Revert:
+		return visitor.VisitRevert(v)
+	case *AttachTransaction:
+		return visitor.VisitAttachTransaction(v)
+	}
+	panic("statement: nil TxStatement")
+}
+
+// SessionStatement: State of this session only.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type SessionStatement interface {
+	isSessionStatement()
+	Statement
+}
+
+func (*CreateSubscription) isSessionStatement() {}
+func (*DeleteSubscription) isSessionStatement() {}
+
+// SessionStatementVisitor has one method per variant, so that a new variant fails to compile
+// until every visitor deals with it.
+type SessionStatementVisitor[R any] interface {
+	VisitCreateSubscription(*CreateSubscription) R
+	VisitDeleteSubscription(*DeleteSubscription) R
+}
+
+// VisitSessionStatement calls the method of the value's variant; value must not be nil.
+func VisitSessionStatement[R any](value SessionStatement, visitor SessionStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *CreateSubscription:
+		return visitor.VisitCreateSubscription(v)
+	case *DeleteSubscription:
+		return visitor.VisitDeleteSubscription(v)
+	}
+	panic("statement: nil SessionStatement")
+}
+
+// ClientStatement: Executed by the client program.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type ClientStatement interface {
+	isClientStatement()
+	Statement
+}
+
+func (*UploadResource) isClientStatement() {}
+func (*UseDomain) isClientStatement()      {}
+func (*ListDomains) isClientStatement()    {}
+func (*Backup) isClientStatement()         {}
+func (*Restore) isClientStatement()        {}
+func (*DescribeBackup) isClientStatement() {}
+
+// ClientStatementVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type ClientStatementVisitor[R any] interface {
+	VisitUploadResource(*UploadResource) R
+	VisitUseDomain(*UseDomain) R
+	VisitListDomains(*ListDomains) R
+	VisitBackup(*Backup) R
+	VisitRestore(*Restore) R
+	VisitDescribeBackup(*DescribeBackup) R
+}
+
+// VisitClientStatement calls the method of the value's variant; value must not be nil.
+func VisitClientStatement[R any](value ClientStatement, visitor ClientStatementVisitor[R]) R {
+	switch v := value.(type) {
+	case *UploadResource:
+		return visitor.VisitUploadResource(v)
+	case *UseDomain:
+		return visitor.VisitUseDomain(v)
+	case *ListDomains:
+		return visitor.VisitListDomains(v)
+	case *Backup:
+		return visitor.VisitBackup(v)
+	case *Restore:
+		return visitor.VisitRestore(v)
+	case *DescribeBackup:
+		return visitor.VisitDescribeBackup(v)
+	}
+	panic("statement: nil ClientStatement")
+}
+
+// ClassVisitor has one method per class, so that a new class fails to compile until every visitor
+// deals with it.
+type ClassVisitor[R any] interface {
+	VisitModel(ModelStatement) R
+	VisitEffect(EffectStatement) R
+	VisitAdmin(AdminStatement) R
+	VisitRead(ReadStatement) R
+	VisitReadTx(ReadTxStatement) R
+	VisitTx(TxStatement) R
+	VisitSession(SessionStatement) R
+	VisitClient(ClientStatement) R
+}
+
+// VisitClass calls the method of the value's class; value must not be nil.
+func VisitClass[R any](value Statement, visitor ClassVisitor[R]) R {
+	switch v := value.(type) {
+	case ModelStatement:
+		return visitor.VisitModel(v)
+	case EffectStatement:
+		return visitor.VisitEffect(v)
+	case AdminStatement:
+		return visitor.VisitAdmin(v)
+	case ReadStatement:
+		return visitor.VisitRead(v)
+	case ReadTxStatement:
+		return visitor.VisitReadTx(v)
+	case TxStatement:
+		return visitor.VisitTx(v)
+	case SessionStatement:
+		return visitor.VisitSession(v)
+	case ClientStatement:
+		return visitor.VisitClient(v)
+	}
+	panic("statement: nil Statement")
+}
