@@ -15,7 +15,7 @@ import (
 func (s *Service) Inspect(ctx context.Context, c Caller, id string, operation uint64) (*transaction.Inspection, error) {
 	if id == "" {
 		bound := s.Attachment(c.Session)
-		if bound == nil {
+		if bound == nil || bound.Displaced {
 			return nil, &failure.NoAttachedTransaction{}
 		}
 		id = bound.ID

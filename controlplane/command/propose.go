@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -23,9 +24,11 @@ const (
 var errNoAnswer = errors.New("the log applied something other than a command")
 
 // propose makes a command durable and gives the state machine's answer. A refusal is an error of the
-// answer; any other error tells that the fate of the command is open.
+// answer. Once one try has an unknown outcome, so has the command: a later try that the log refuses
+// proves nothing about the earlier one.
 func (s *Service) propose(ctx context.Context, command record.Command) (state.Answer, error) {
 	backoff := firstBackoff
+	var unknown error
 	for attempt := 1; ; attempt++ {
 		proposal, err := state.Encode(s.now(), command)
 		if err != nil {
@@ -42,8 +45,11 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 		if tooLarge(err) {
 			return state.Answer{Refusal: err}, nil
 		}
+		if errors.Is(err, failure.ClassOutcomeUnknown) {
+			unknown = err
+		}
 		if !passing(err) || attempt == proposals || wait(ctx, backoff) != nil {
-			return state.Answer{}, err
+			return state.Answer{}, cmp.Or(unknown, err)
 		}
 		backoff = min(2*backoff, lastBackoff)
 	}
@@ -83,7 +89,7 @@ func (s *Service) now() int64 { return s.config.Clock().UnixMilli() }
 // leading turns what the log says about another leader into what sessions act on.
 func leading(err error) error {
 	var other *failure.NotConsensusLeader
-	if errors.As(err, &other) {
+	if errors.As(err, &other) && !errors.Is(err, failure.ClassOutcomeUnknown) {
 		return new(failure.NotLeader{Leader: other.Leader, Address: "unknown address"}).WithCause(err)
 	}
 	return err

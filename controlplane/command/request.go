@@ -43,6 +43,11 @@ type Request struct {
 	ExpectedPosition *uint64
 	// ExpectedPreview is the preview a COMMIT must match; nil for the latest.
 	ExpectedPreview *record.Preview
+
+	// batched marks one of several statements of a request; it never runs outside of a transaction.
+	// within is the transaction of the statement before it.
+	batched bool
+	within  string
 }
 
 // Result is what a statement led to. With an error next to it only Transaction, Expected and
@@ -60,12 +65,17 @@ type Result struct {
 	Expected, Current *record.Preview
 	// Reference is the canonical execution reference.
 	Reference string
+
+	// of is the transaction that the statement belongs to; empty for none.
+	of string
 }
 
 // Attachment is the transaction of a session.
 type Attachment struct {
 	ID, Domain string
 	State      machine.TransactionState
+	// Displaced tells that another session has taken it over, which this one has yet to hear.
+	Displaced bool
 	// Pending counts the queued statements.
 	Pending uint64
 	// Preview is the latest preview; nil before the first statement.
@@ -76,7 +86,7 @@ type Attachment struct {
 func result(reference string, o *record.Outcome) (*Result, error) {
 	return &Result{
 		Lines: o.Lines, AlreadyExisted: o.AlreadyExisted, Level: o.Level,
-		Expected: o.Expected, Current: o.Current, Reference: reference,
+		Expected: o.Expected, Current: o.Current, Reference: reference, of: o.Transaction,
 	}, state.Failure(o.Faults)
 }
 

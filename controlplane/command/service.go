@@ -115,6 +115,9 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := r.fits(bound); err != nil {
+		return nil, err
+	}
 	return s.dispatch(ctx, r, e, bound)
 }
 
@@ -138,27 +141,6 @@ func (s *Service) repeated(ctx context.Context, r *Request, e *record.Execution)
 		return nil, err
 	}
 	return admitted(r, stored, nil)
-}
-
-// bound gives the transaction that a session works in; empty for none. One that ended otherwise is
-// reported once, except to BEGIN.
-func (s *Service) bound(r *Request) (string, error) {
-	id, err := s.sessions.Of(r.Session)
-	if err != nil || id == "" {
-		return "", err
-	}
-	t, err := s.View().Transaction(id)
-	if err == nil && !machine.TransactionState(t.State).Terminal() {
-		return id, nil
-	}
-	s.sessions.Release(r.Session)
-	if _, begins := r.Statement.(*statement.Begin); begins {
-		return "", nil
-	}
-	if err == nil {
-		err = &failure.TransactionTerminal{Transaction: id, Outcome: machine.TransactionState(t.State).String()}
-	}
-	return "", err
 }
 
 // dispatch leads a new request to where its class belongs.
@@ -198,30 +180,6 @@ func (s *Service) dispatch(ctx context.Context, r *Request, e *record.Execution,
 		return s.admit(ctx, r, e)
 	}
 	return nil, &failure.NotExecutable{Form: r.Statement.Form()}
-}
-
-// Guard checks that a session may run a statement that is no ordered command: none but DESCRIBE
-// TRANSACTION and SHOW TRANSACTIONS, each on its own, is allowed beside a transaction. It fails with
-// failure.NotQueueable or failure.NotAlone.
-func (s *Service) Guard(session string, statements ...statement.Statement) error {
-	if bound, err := s.sessions.Of(session); err != nil || bound == "" {
-		return err
-	}
-	for _, found := range statements {
-		if _, shows := found.(*statement.ShowTransactions); shows && len(statements) == 1 {
-			return nil
-		}
-		if found.Class() == statement.ClassReadTx {
-			if len(statements) > 1 {
-				return &failure.NotAlone{Form: found.Form()}
-			}
-			return nil
-		}
-		if err := transaction.Queueable(found); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // admit makes a command durable and waits for its result.
@@ -270,21 +228,6 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 	}
 	s.rebind(r, e)
 	return result(e.Reference, e.Outcome)
-}
-
-// rebind lets the session follow what its command did to its transaction.
-func (s *Service) rebind(r *Request, e *record.Execution) {
-	if e.Outcome.Transaction == "" || r.Session == "" {
-		return
-	}
-	t, err := s.View().Transaction(e.Outcome.Transaction)
-	live := err == nil && !machine.TransactionState(t.State).Terminal()
-	switch _, begins := r.Statement.(*statement.Begin); {
-	case begins && live:
-		s.sessions.Bind(r.Session, t.ID)
-	case !begins && !live:
-		s.sessions.Release(r.Session)
-	}
 }
 
 // start gives the goroutine that owns an execution, a new one if there is none; resumed tells that

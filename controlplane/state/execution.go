@@ -171,8 +171,8 @@ func (w *work) expire(e *record.Execution) error {
 			return err
 		}
 	}
-	if _, created, err := Reference(e.Reference); err == nil && created > w.Fence {
-		return w.putExecution(&record.Execution{Reference: e.Reference, State: e.State})
+	if !w.behindFence(e.Reference) {
+		return w.putExpired(e.Reference)
 	}
 	if err := moveExecution(e, machine.CommandEventFencePassed); err != nil {
 		return err
@@ -180,6 +180,16 @@ func (w *work) expire(e *record.Execution) error {
 	w.executions.Delete(e.Reference)
 	w.remove(key(kindExecution, e.Reference))
 	return nil
+}
+
+// behindFence reports whether the retry fence alone refuses a reference.
+func (w *work) behindFence(reference string) bool {
+	_, created, err := Reference(reference)
+	return err != nil || created <= w.Fence
+}
+
+func (w *work) putExpired(reference string) error {
+	return w.putExecution(&record.Execution{Reference: reference, State: uint8(machine.CommandStateExpired)})
 }
 
 // retire expires an idle transaction or removes a tombstone.
@@ -192,6 +202,12 @@ func (w *work) retire(t *record.Transaction) error {
 		w.operations.Delete(child)
 		w.appends.Delete(o.Reference)
 		w.remove(key(kindOperation, child))
+		// A repeat of the append would run as a command of its own until the fence refuses it.
+		if !w.behindFence(o.Reference) {
+			if err := w.putExpired(o.Reference); err != nil {
+				return err
+			}
+		}
 	}
 	for _, s := range w.Steps(t.ID) {
 		child := childKey(t.ID, s.Number)

@@ -43,6 +43,14 @@ func (b *Sessions) Of(session string) (string, error) {
 	return id, nil
 }
 
+// Peek is Of for callers that cannot report a takeover: the session keeps its claim to hear of it.
+func (b *Sessions) Peek(session string) (id string, displaced bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	id, bound := b.transactions[session]
+	return id, bound && b.sessions[id] != session
+}
+
 // Release ends the binding of a session and gives its transaction; empty for none or one that
 // another session took over.
 func (b *Sessions) Release(session string) string {
