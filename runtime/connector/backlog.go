@@ -40,7 +40,7 @@ func (b *Backlog) Keep(group Payloads, room int64) {
 		return
 	}
 	b.groups = append(b.groups, group)
-	b.bytes.Add(bytesOf(group))
+	b.bytes.Add(int64(group.Size()))
 }
 
 // Admit brings the records into the graph in order and waits out holds. With an error the rest stays.
@@ -49,7 +49,7 @@ func (b *Backlog) Admit(ctx context.Context, admission Admission) error {
 		if _, err := AdmitSuspended(ctx, admission, b.groups[0]); err != nil {
 			return err
 		}
-		b.bytes.Add(-bytesOf(b.groups[0]))
+		b.bytes.Add(-int64(b.groups[0].Size()))
 		b.groups[0], b.groups = Payloads{}, b.groups[1:]
 	}
 	return nil
@@ -98,11 +98,4 @@ func (b *Backlog) lose(records int) {
 	if records > 0 && b.Lost != nil {
 		b.Lost(records)
 	}
-}
-
-func bytesOf(group Payloads) (bytes int64) {
-	for _, record := range group.Records {
-		bytes += int64(len(record))
-	}
-	return bytes
 }

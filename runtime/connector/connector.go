@@ -25,6 +25,15 @@ type Payloads struct {
 	Arrived int64
 }
 
+// Size returns the bytes of the records, without headers.
+func (p *Payloads) Size() int {
+	total := len(p.Lines)
+	for _, record := range p.Records {
+		total += len(record)
+	}
+	return total
+}
+
 // Position is the place of a record in a partitioned log.
 type Position struct {
 	Topic     string

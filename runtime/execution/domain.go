@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
+	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
@@ -119,7 +120,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	env := &node.Environment{
 		Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
-		Content: d.config.Content,
+		Content: d.config.Content, Evicted: d.evicted,
 		Flow:    d.kept.summaries.flow,
 		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
 	}
@@ -144,7 +145,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 			existing = previous.Relays[plan.Name]
 		}
 		if existing == nil {
-			existing = relay.New(plan.Name, node.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
+			existing = relay.New(plan.Name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
 			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, d.kept.summaries.depth(plan.Name), d.kept.summaries.branches(plan.Name))
 		}
 		existing.Materialize(d.kept.materialized(desired, plan, env.Branches))
@@ -170,37 +171,12 @@ func (d *Domain) prepare(ctx context.Context, env *node.Environment, chosen func
 		if !chosen(planned.Identity) {
 			continue
 		}
-		if err := d.prepareNode(ctx, env, planned, made); err != nil {
+		if err := revision.VisitPlan[error](planned.Plan, preparation{ctx, env, planned, made}); err != nil {
 			made.closeSinks(ctx)
 			return nodes{}, err
 		}
 	}
 	return made, nil
-}
-
-func (d *Domain) prepareNode(ctx context.Context, env *node.Environment, planned *revision.Node, into nodes) error {
-	switch plan := planned.Plan.(type) {
-	case *revision.RelayNode:
-	case *revision.Ingestor:
-		made, err := node.NewIngestor(ctx, env, planned, plan, node.Hooks{Evicted: d.evicted})
-		if err != nil {
-			return err
-		}
-		into.ingestors[planned.Identity] = made
-	case *revision.Processor:
-		made, err := node.NewProcessor(env, planned, plan, node.Hooks{Evicted: d.evicted})
-		if err != nil {
-			return err
-		}
-		into.processors[planned.Identity] = made
-	case *revision.Emitter:
-		made, err := node.NewEmitter(ctx, env, planned, plan)
-		if err != nil {
-			return err
-		}
-		into.emitters[planned.Identity] = made
-	}
-	return nil
 }
 
 // install makes prepared nodes part of the domain, with the state that is kept for them. Ingestors

@@ -15,38 +15,46 @@ type flow struct {
 
 // flows lists the nodes of the revision, without relays.
 func (s *Snapshot) flows() []flow {
-	name := func(index uint32) string { return s.Revision.Relays[index].Name }
 	var list []flow
 	for i := range s.Revision.Nodes {
-		f := flow{identity: s.Revision.Nodes[i].Identity}
-		switch plan := s.Revision.Nodes[i].Plan.(type) {
-		case *revision.Ingestor:
-			f.to = s.targets(plan.Routes)
-		case *revision.Processor:
-			for _, in := range plan.Inputs {
-				f.from = append(f.from, name(in.Relay))
-			}
-			f.to = s.targets(plan.Routes)
-			if correlator, is := plan.Operation.(*revision.Correlator); is {
-				for _, timeout := range [2]*uint32{correlator.LeftTimeout, correlator.RightTimeout} {
-					if timeout != nil {
-						f.to = append(f.to, name(*timeout))
-					}
-				}
-			}
-		case *revision.Emitter:
-			for _, in := range plan.Inputs {
-				f.from = append(f.from, name(in.Relay))
-			}
-			if plan.OnError.Action == revision.ErrorActionSend {
-				f.to = append(f.to, name(plan.OnError.Relay))
-			}
-		default:
-			continue
+		if f := revision.VisitPlan[*flow](s.Revision.Nodes[i].Plan, flowOf{s}); f != nil {
+			f.identity = s.Revision.Nodes[i].Identity
+			list = append(list, *f)
 		}
-		list = append(list, f)
 	}
 	return list
+}
+
+// flowOf visits a plan and returns its flow; nil for a relay.
+type flowOf struct{ *Snapshot }
+
+func (flowOf) VisitRelayNode(*revision.RelayNode) *flow { return nil }
+
+func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
+	return &flow{to: s.targets(plan.Routes)}
+}
+
+func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
+	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes)}
+	for _, side := range node.SideRelays(plan.Operation) {
+		f.to = append(f.to, s.Revision.Relays[side].Name)
+	}
+	return f
+}
+
+func (s flowOf) VisitEmitter(plan *revision.Emitter) *flow {
+	f := &flow{from: s.consumed(plan.Inputs)}
+	if plan.OnError.Action == revision.ErrorActionSend {
+		f.to = []string{s.Revision.Relays[plan.OnError.Relay].Name}
+	}
+	return f
+}
+
+func (s flowOf) consumed(inputs []revision.Input) (names []string) {
+	for _, in := range inputs {
+		names = append(names, s.Revision.Relays[in.Relay].Name)
+	}
+	return names
 }
 
 // targets lists the relays of routes and of their error records.

@@ -37,8 +37,7 @@ type keptBranch struct {
 }
 
 type keptNode struct {
-	plan    revision.ProcessorOperation
-	state   *node.State
+	state   node.State
 	account *budget.Account
 }
 
@@ -128,24 +127,17 @@ func (k *keptState) evicted(gone []branch.Eviction) {
 // keep takes over the state of a stopped domain's nodes.
 func (k *keptState) keep(d *Domain) {
 	for identity, task := range d.processors {
-		k.keepNode(d.revision, identity, task)
+		k.keepNode(identity, task)
 	}
 }
 
 // keepNode takes over the state of one stopped node.
-func (k *keptState) keepNode(from *revision.ExecutionRevision, identity revision.Identity, task *node.Task) {
-	for i := range from.Nodes {
-		if from.Nodes[i].Identity != identity {
-			continue
-		}
-		if plan, isProcessor := from.Nodes[i].Plan.(*revision.Processor); isProcessor {
-			if state := task.TakeState(); state != nil {
-				k.forget(identity)
-				kept := keptNode{plan: plan.Operation, state: state, account: k.saved.account(identity.Kind.String(), identity.Name)}
-				kept.account.Set(state.Bytes())
-				k.nodes[identity] = kept
-			}
-		}
+func (k *keptState) keepNode(identity revision.Identity, task *node.Task) {
+	if state := task.TakeState(); state != nil {
+		k.forget(identity)
+		kept := keptNode{state: state, account: k.saved.account(identity.Kind.String(), identity.Name)}
+		kept.account.Set(state.Bytes())
+		k.nodes[identity] = kept
 	}
 }
 
@@ -218,20 +210,12 @@ func (k *keptState) forgetAll() {
 
 // restore gives a new task the state of its predecessor if the state means the same, or what is saved.
 func (k *keptState) restore(env *node.Environment, task *node.Task, planned *revision.Node) {
-	plan := planned.Plan.(*revision.Processor)
-	kept, exists := k.nodes[planned.Identity]
-	var state *node.State
-	switch {
-	case exists && node.SameState(kept.plan, plan.Operation):
-		state = kept.state
-	case !exists:
-		state = k.saved.node(env, planned)
-	default:
+	if kept, exists := k.nodes[planned.Identity]; !exists {
+		if state := k.saved.node(env, planned); state != nil {
+			state.PassTo(task) // it was restored for this plan
+		}
+	} else if !kept.state.PassTo(task) {
 		k.discard(planned.Identity)
-	}
-	if state != nil {
-		state.Rewind(env.Clock.Now())
-		task.GiveState(state)
 	}
 	k.forget(planned.Identity)
 }

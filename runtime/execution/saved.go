@@ -12,6 +12,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
+	"nervix/runtime/columnar"
 	"nervix/runtime/node"
 	"nervix/runtime/nodestate"
 	"nervix/runtime/relay"
@@ -104,7 +105,7 @@ func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, 
 		empty.Account = s.account(revision.NodeKindRelay.String(), plan.Name)
 		return keptRelay{
 			schema: *schema, registry: registry, start: desired.StartVersion, state: empty,
-			saved: relay.NewSaved(empty, node.ArrowSchema(schema)),
+			saved: relay.NewSaved(empty, columnar.ArrowSchema(schema)),
 		}
 	}
 	kept, live := made(), lives(registry)
@@ -120,14 +121,14 @@ func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, 
 }
 
 // node gives the saved state of a processor; nil when there is none.
-func (s saved) node(env *node.Environment, planned *revision.Node) *node.State {
+func (s saved) node(env *node.Environment, planned *revision.Node) node.State {
 	plan := planned.Plan.(*revision.Processor)
-	shape, keeps := node.SavedShape(plan.Operation)
-	if !keeps {
+	restoring := node.NewRestoring(plan.Operation)
+	add := func(section nodestate.Section) error {
+		restoring.Add(section)
 		return nil
 	}
-	restoring := node.NewRestoring(plan.Operation)
-	if !s.load(nodePlace(s.domain, planned.Identity), meaningOf(planned.State), shape, restoring.Add) {
+	if restoring == nil || !s.load(nodePlace(s.domain, planned.Identity), meaningOf(planned.State), restoring.Shape(), add) {
 		return nil
 	}
 	var registry *branch.Registry
@@ -227,10 +228,7 @@ func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
 			places[nodePlace(s.Revision.Domain, planned.Identity)] = wanted{}
 		}
 		plan, isProcessor := planned.Plan.(*revision.Processor)
-		if !isProcessor {
-			continue
-		}
-		if _, keeps := node.SavedShape(plan.Operation); !keeps {
+		if !isProcessor || node.NewRestoring(plan.Operation) == nil {
 			continue
 		}
 		want := wanted{meaning: meaningOf(planned.State)}

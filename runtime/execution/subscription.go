@@ -15,7 +15,6 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -144,7 +143,7 @@ func relaySchema(r *revision.ExecutionRevision, name string) *revision.Schema {
 
 // masked gives the delivered shape: sensitive columns become text.
 func masked(shape *revision.Schema) (*arrow.Schema, []bool) {
-	fields := node.ArrowSchema(shape).Fields()
+	fields := columnar.ArrowSchema(shape).Fields()
 	mask := make([]bool, len(fields))
 	for i := range fields {
 		if mask[i] = shape.Fields[i].Sensitive; mask[i] {

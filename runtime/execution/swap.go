@@ -62,7 +62,7 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 	}
 	switch plan := planned.Plan.(type) {
 	case *revision.Processor:
-		next, err := node.NewProcessor(env, planned, plan, node.Hooks{Evicted: d.evicted})
+		next, err := node.NewProcessor(env, planned, plan)
 		if err != nil {
 			return false, err
 		}
@@ -153,7 +153,7 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		if part := found.task.Saved(); part != nil && part.Urgent() == nil {
 			d.keepers.stopNode(ctx, d.revision.Domain, identity)
 		}
-		d.kept.keepNode(d.revision, identity, found.task)
+		d.kept.keepNode(identity, found.task)
 		if emitter := d.emitters[identity]; emitter != nil {
 			_ = emitter.CloseSink(ctx)
 		}

@@ -34,7 +34,7 @@ func TestAbandonedRowsLeaveACorrelator(t *testing.T) {
 	require.Equal(t, "<nil>", outcomes(partner))
 	d.at(200)
 	require.Equal(t, []string{"b 1"}, d.published(4))
-	require.Zero(t, d.task.remembers().remembered())
+	require.Zero(t, stateBytes(d.task))
 }
 
 // Rows of a source without acknowledgement share one counter and never come again: the failure of one drops no other.
@@ -58,5 +58,5 @@ func TestFailedRowStaysWhileItsAttemptIsOpen(t *testing.T) {
 	b.Acks.Row(0).Fork(1)
 	b.Acks.Row(0).Resolve(context.Canceled)
 	d.task.take(t.Context(), 0, b)
-	require.Zero(t, d.task.remembers().remembered())
+	require.Zero(t, stateBytes(d.task))
 }

@@ -4,13 +4,12 @@ import (
 	"context"
 	"slices"
 
-	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/flush"
 )
 
-// Adopt gives a running task the hot-applicable values of a new plan: predicates, collection, route
+// Adopt gives a running processor the hot-applicable values of a new plan: predicates, collection, route
 // construction, flush and error policies, MAX TIME. Buffers and branch state stay. The new task
 // was prepared from the new plan and never ran. It is false when the plans differ in structure,
 // and then nothing was changed.
@@ -18,7 +17,8 @@ import (
 // Adopt does not wait, because the task may stand at a closed gate or behind a broken sink. The batch
 // in process ends by the old values; every batch that the task takes later meets the new ones.
 func (t *Task) Adopt(next *Task) bool {
-	if !t.sameStructure(next) {
+	running, successor := t.work.(*processor), next.work.(*processor)
+	if !t.sameStructure(next) || !running.sameAs(successor.transform) {
 		return false
 	}
 	t.offer(func(ctx context.Context) {
@@ -32,9 +32,8 @@ func (t *Task) Adopt(next *Task) bool {
 		for i, out := range t.outputs {
 			out.adopt(next.outputs[i])
 		}
-		if work, isProcessor := t.work.(*processor); isProcessor {
-			work.adopt(next.work.(*processor))
-		}
+		running.filter, running.keySchema = successor.filter, successor.keySchema
+		running.adopt(successor.transform)
 	})
 	return true
 }
@@ -102,38 +101,7 @@ func (t *Task) sameStructure(next *Task) bool {
 			return false
 		}
 	}
-	if !t.states.same(next.states) {
-		return false
-	}
-	if work, isProcessor := t.work.(*processor); isProcessor {
-		other, same := next.work.(*processor)
-		if !same {
-			return false
-		}
-		if c, is := work.operation.(*correlator); is {
-			next, same := other.operation.(*correlator)
-			return same && c.same(next)
-		}
-		return sameOperation(work.plan.Operation, other.plan.Operation)
-	}
-	return true
-}
-
-// sameOperation tells whether a running operation can go on as the next one.
-func sameOperation(running, next revision.ProcessorOperation) bool {
-	switch running.(type) {
-	case *revision.Junction:
-		_, same := next.(*revision.Junction)
-		return same
-	case *revision.Reingest:
-		_, same := next.(*revision.Reingest)
-		return same
-	}
-	if generator, is := running.(*revision.Generator); is {
-		other, same := next.(*revision.Generator)
-		return same && generator.Equal(other)
-	}
-	return SameState(running, next)
+	return t.states.same(next.states)
 }
 
 // adopt takes over programs and policies; pending rows stay and are judged by the new policy.
@@ -150,18 +118,5 @@ func (o *output) adopt(next *output) {
 func (o *output) setPolicy(next *flush.Buffer) {
 	if o.buffer != nil && next != nil {
 		o.buffer.SetPolicy(next.Policy())
-	}
-}
-
-func (p *processor) adopt(next *processor) {
-	p.filter, p.keySchema = next.filter, next.keySchema
-	if d, isDeduplicator := p.operation.(*deduplicator); isDeduplicator {
-		d.maxTime = next.operation.(*deduplicator).maxTime
-	}
-	if w, isWindow := p.operation.(*windowProcessor); isWindow {
-		w.keySchema = next.operation.(*windowProcessor).keySchema
-	}
-	if c, isCorrelator := p.operation.(*correlator); isCorrelator {
-		c.keySchema = next.operation.(*correlator).keySchema
 	}
 }

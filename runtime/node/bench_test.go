@@ -82,6 +82,7 @@ func benchEnvironment(b testing.TB) (*Environment, *benchClock) {
 	}
 	clock := &benchClock{now: 1}
 	env := &Environment{
+		Evicted:  func([]branch.Eviction) {},
 		Revision: r, Clock: clock, Reporter: silent{}, Tracker: &ack.Tracker{}, Metrics: families,
 		Branches: []*branch.Registry{branch.NewRegistry(&r.Branches[0], &r.Schemas[1])},
 		Connectors: connector.Registry{"NATS": {OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) {
@@ -142,7 +143,7 @@ func benchProcessor(b *testing.B, keys int, operation revision.ProcessorOperatio
 	branched := revision.BranchContract{Branched: true}
 	task, err := NewProcessor(env, &revision.Node{Branch: branched}, &revision.Processor{
 		Inputs: []revision.Input{{Relay: 0}}, Operation: operation, Routes: []revision.Route{route},
-	}, Hooks{})
+	})
 	require.NoError(b, err)
 	benchConsume(b, env, clock, task, keys)
 }

@@ -15,11 +15,11 @@ import (
 	"nervix/runtime/relay"
 )
 
-// correlator pairs the rows of two sides within each concrete branch (runtime semantics, section
-// 8.5). An arriving row is compared with every row of the other side that waits, or with those of equal
+// correlator pairs the rows of two sides within each concrete branch. An arriving row is compared with every row of the other side that waits, or with those of equal
 // keys when the predicate has conjuncts that compare the sides for equality; all that match are
 // consumed, and one of them becomes its partner. A row without match waits for MAX TIME.
 type correlator struct {
+	noHooks
 	task  *Task
 	plan  *revision.Correlator
 	where *program.Filter
@@ -57,10 +57,6 @@ type pairs struct {
 	partners  [][]arrow.Array // per branch, in the order of rows
 	low, high []int64
 	groups    [][]ack.Share
-}
-
-func newCorrelator(task *Task, plan *revision.Correlator, where *program.Filter) *correlator {
-	return &correlator{task: task, plan: plan, where: where, encoded: columnar.RowKeys{Fold: true}, branches: map[*branch.Key]*[2]*waiting{}}
 }
 
 // place puts the rows of an input where programs read them.
@@ -252,8 +248,7 @@ func (c *correlator) arm(w *waiting) {
 	}
 }
 
-// remembered implements rememberer.
-func (c *correlator) remembered() int64 { return c.bytes }
+func (c *correlator) remembered() (int64, bool) { return c.bytes, true }
 
 func (c *correlator) deadline() (int64, bool) { return c.due.next() }
 
@@ -311,7 +306,13 @@ func single(shares []ack.Share) [][]ack.Share {
 	return groups
 }
 
-func (c *correlator) drop(key *branch.Key) {
+func (c *correlator) drop(keys []*branch.Key) {
+	for _, key := range keys {
+		c.dropBranch(key)
+	}
+}
+
+func (c *correlator) dropBranch(key *branch.Key) {
 	sides := c.branches[key]
 	if sides == nil {
 		return
@@ -332,18 +333,4 @@ func (c *correlator) stop(err error) {
 			w.release(c.task, err)
 		}
 	}
-}
-
-// same tells whether a running correlation can go on as another one.
-func (c *correlator) same(next *correlator) bool {
-	if c.plan.Right != next.plan.Right || c.plan.Match != next.plan.Match || c.plan.MaxTime != next.plan.MaxTime || !c.plan.Where.Equal(&next.plan.Where) {
-		return false
-	}
-	for side := range c.timeouts {
-		before, after := c.timeouts[side], next.timeouts[side]
-		if (before == nil) != (after == nil) || before != nil && before.to != after.to {
-			return false
-		}
-	}
-	return true
 }

@@ -119,7 +119,7 @@ func pairing(t testing.TB, where revision.Filter, match revision.MatchOrder) (*E
 	}
 }
 
-func correlatorOf(task *Task) *correlator { return task.work.(*processor).operation.(*correlator) }
+func correlatorOf(task *Task) *correlator { return task.work.(*processor).transform.(*correlator) }
 
 // With keys and without them the same pairs leave, and the same records are settled.
 func TestKeysChangeNoPair(t *testing.T) {
@@ -195,7 +195,7 @@ func BenchmarkCorrelator(b *testing.B) {
 				var p predicate
 				p.sameAmount(false)
 				env, clock, plan := pairing(b, p.filter(), revision.MatchOrderEarliest)
-				task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan, Hooks{})
+				task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 				require.NoError(b, err)
 				if !keyed {
 					correlatorOf(task).keys = [2]*program.Values{}

@@ -5,10 +5,11 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/program"
 )
 
@@ -17,9 +18,11 @@ import (
 // it, as a rebalance of partitions does.
 //
 // The history of a branch survives its eviction: it is kept under the branch's text, not under
-// its incarnation (runtime semantics, section 4).
+// its incarnation.
 type deduplicator struct {
+	noHooks
 	task    *Task
+	plan    *revision.Deduplicator // as it was built, without hot changes
 	keys    *program.Values
 	maxTime int64
 
@@ -27,6 +30,26 @@ type deduplicator struct {
 	values  columnar.RowKeys
 	scratch []byte
 }
+
+func (b *processorBuilder) VisitDeduplicator(plan *revision.Deduplicator) transform {
+	schemas := b.inputSide()
+	keys := b.values(&plan.Keys, schemas, program.OperationDeduplicate)
+	b.routes(schemas, b.env.Clock)
+	return &deduplicator{task: b.task, plan: plan, keys: keys, maxTime: plan.MaxTime, recent: newRecentKeys(), values: columnar.RowKeys{Fold: true}}
+}
+
+func (restorers) VisitDeduplicator(plan *revision.Deduplicator) Restoring {
+	return &restoredKeys{plan: plan}
+}
+
+func (sideRelays) VisitDeduplicator(*revision.Deduplicator) []uint32 { return nil }
+
+func (d *deduplicator) sameAs(next transform) bool {
+	other, same := next.(*deduplicator)
+	return same && d.plan.Keys.Equal(&other.plan.Keys)
+}
+
+func (d *deduplicator) adopt(next transform) { d.maxTime = next.(*deduplicator).maxTime }
 
 func (d *deduplicator) process(ctx context.Context, r *rows) {
 	result, err := d.keys.Run(&d.task.machine, &r.frame)
@@ -114,31 +137,26 @@ func (d *deduplicator) guard(r *rows, reserved *reservation) ack.Set {
 	})
 }
 
-// remembered implements rememberer.
-func (d *deduplicator) remembered() int64 { return d.recent.size() }
+func (d *deduplicator) remembered() (int64, bool) { return d.recent.size(), true }
+func (d *deduplicator) savedPart() nodestate.Part { return d.recent }
+func (d *deduplicator) takeState() State          { return keptKeys{d.plan, d.recent} }
 
-func (d *deduplicator) deadline() (int64, bool)     { return 0, false }
-func (d *deduplicator) tick(context.Context, int64) {}
-func (d *deduplicator) drop(*branch.Key)            {}
-func (d *deduplicator) stop(error)                  {}
+// keptKeys is the State of a deduplicator.
+type keptKeys struct {
+	plan   *revision.Deduplicator
+	recent *recentKeys
+}
 
-// restrictRoutes narrows the rows to those whose node operation succeeded. A failed row fails on
-// every route, each with its own policy (runtime semantics, section 3).
-func (r *rows) restrictRoutes(ctx context.Context, task *Task, result *program.Result) {
-	if len(result.Errors) == 0 && result.Selected == nil {
-		return
+func (k keptKeys) Bytes() int64                     { return k.recent.size() }
+func (k keptKeys) OpenWindows() (windows, rows int) { return 0, 0 }
+
+// PassTo clamps the times of the keys to now, because the domain clock may have been set back.
+func (k keptKeys) PassTo(t *Task) bool {
+	d, same := transformOf[*deduplicator](t)
+	if !same || !k.plan.Keys.Equal(&d.plan.Keys) {
+		return false
 	}
-	failed := failedRows(r, result)
-	for i := range failed {
-		failed[i].share.Fork(len(task.outputs) - 1)
-	}
-	if len(failed) > 0 {
-		for _, out := range task.outputs {
-			out.failed.apply(ctx, r, failed, nil)
-		}
-	}
-	if result.Selected != nil {
-		r.dropOthers(result.Selected)
-		r.frame.Selection = result.Selected
-	}
+	k.recent.rewind(t.env.Clock.Now())
+	d.recent = k.recent
+	return true
 }

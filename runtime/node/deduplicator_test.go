@@ -23,7 +23,7 @@ func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
 		}},
 	}
 	prepare := func() *Task {
-		task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan, Hooks{})
+		task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 		require.NoError(t, err)
 		return task
 	}
@@ -37,7 +37,7 @@ func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
 	}
 	first, second := prepare(), prepare()
 	consume(first, 0)
-	second.GiveState(first.TakeState())
+	require.True(t, first.TakeState().PassTo(second))
 	onTheirWay := inbox.Take()
 	var failing sync.WaitGroup
 	failing.Go(func() { onTheirWay.Acks.Resolve(errors.New("failed")) })

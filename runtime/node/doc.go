@@ -10,7 +10,11 @@
 // Call therefore brings a context that ends. Hot changes, evictions and the modes of a pause are left for the task
 // without a wait.
 //
+// Each kind of processor stands in the files that carry its name. It implements transform, embeds noHooks for the
+// optional parts, and has one method on each visitor of revision.ProcessorOperation: processorBuilder, restorers and
+// sideRelays. No other file names a kind, and a kind without these methods does not compile.
+//
 // The package never reads a Model, never decides placement and never builds a graph; package
 // execution installs, swaps and ends nodes. Main types: Environment (what the domain lends to its
-// nodes), Task (the goroutine), Ingestor, Processor, Emitter.
+// nodes), Task (the goroutine), Ingestor, Emitter, State.
 package node

@@ -50,7 +50,7 @@ func driveIn(t *testing.T, env *Environment, clock *benchClock, plan *revision.P
 }
 
 func (d *driven) prepare(plan *revision.Processor) *Task {
-	task, err := NewProcessor(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan, Hooks{Evicted: func([]branch.Eviction) {}})
+	task, err := NewProcessor(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 	require.NoError(d.t, err)
 	return task
 }
@@ -129,4 +129,9 @@ func (d *driven) evict(tenant string) {
 	gone, _ := d.env.Branches[0].Expire(1 << 62)
 	require.NotEmpty(d.t, gone)
 	d.task.drop([]*branch.Key{key})
+}
+
+func stateBytes(task *Task) int64 {
+	size, _ := task.work.remembered()
+	return size
 }

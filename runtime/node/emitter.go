@@ -26,6 +26,7 @@ import (
 // emitter constructs records, encodes them and publishes them until each is settled. While
 // confirmations or retries are pending it does not consume its relays.
 type emitter struct {
+	noHooks
 	task      *Task
 	plan      *revision.Emitter
 	construct *program.Construction
@@ -290,3 +291,5 @@ func (e *emitter) stop(err error) {
 
 // held is the number of rows that wait to be published.
 func (e *emitter) held() int { return e.buffer.Rows() }
+
+func (e *emitter) unpublished() int64 { return e.buffer.Bytes() + e.publishing }

@@ -45,6 +45,8 @@ type Environment struct {
 	// Flow gives what sums up the records that a node sends to a relay or receives from it; the relay is
 	// metric.None for the edge of an external system. Nil sums them up for the edge alone.
 	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow
+	// Evicted receives the concrete branches that ended to make room. It must not block.
+	Evicted func([]branch.Eviction)
 	// Offsets gives what keeps the positions of an ingestor whose domain owns them.
 	Offsets func(ingestor revision.Identity) connector.OffsetKeeper
 	// Backlogs are those of the ingestors whose systems deliver nothing twice.

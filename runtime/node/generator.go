@@ -10,13 +10,15 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
+	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
 
 // generator makes a row for every route from the materialized state of each branch, in rounds of
-// domain time that begin when the branch first has state (runtime semantics, section 8.9). Rounds
+// domain time that begin when the branch first has state. Rounds
 // that were missed are not made up for.
 type generator struct {
+	noHooks
 	task     *Task
 	source   *relay.Relay
 	interval int64
@@ -25,7 +27,7 @@ type generator struct {
 	watch     *relay.Watch // nil before the first round
 	rounds    schedule[*round]
 	byKey     map[*branch.Key]*round
-	held      atomic.Bool // a pause goes on
+	suspended atomic.Bool // a pause goes on
 	pressed   atomic.Bool // there is memory pressure
 	flushes   atomic.Bool // pressure began, and what is pending leaves first
 	leave     func()      // ends the control of the budget
@@ -37,9 +39,23 @@ type round struct {
 	key *branch.Key
 }
 
-func newGenerator(task *Task, source *relay.Relay, interval int64) *generator {
-	return &generator{task: task, source: source, interval: interval, byKey: map[*branch.Key]*round{}, leave: func() {}}
+func (b *processorBuilder) VisitGenerator(plan *revision.Generator) transform {
+	b.inputSide()
+	return &generator{
+		task: b.task, source: b.env.Relays[b.plan.States[0].Relay], interval: plan.Interval, byKey: map[*branch.Key]*round{}, leave: func() {},
+		keySchema: b.derivedRoutes(program.Schemas{Branch: b.key, State: b.state}),
+	}
 }
+
+func (restorers) VisitGenerator(*revision.Generator) Restoring { return nil }
+func (sideRelays) VisitGenerator(*revision.Generator) []uint32 { return nil }
+
+func (g *generator) sameAs(next transform) bool {
+	other, same := next.(*generator)
+	return same && g.interval == other.interval
+}
+
+func (g *generator) adopt(next transform) { g.keySchema = next.(*generator).keySchema }
 
 // process is never called: a generator has no inputs.
 func (g *generator) process(context.Context, *rows) {}
@@ -49,7 +65,7 @@ func (g *generator) deadline() (int64, bool) {
 	switch {
 	case g.flushes.Load():
 		return 0, true
-	case g.held.Load() || g.pressed.Load() || g.source.State() == nil:
+	case g.suspended.Load() || g.pressed.Load() || g.source.State() == nil:
 		return 0, false
 	}
 	if g.watch == nil {
@@ -65,7 +81,7 @@ func (g *generator) deadline() (int64, bool) {
 }
 
 // tick evaluates the branches whose round has come, all as one batch. The first one begins the cadence of
-// the flushes (runtime semantics, section 8.9).
+// the flushes.
 func (g *generator) tick(ctx context.Context, now int64) {
 	if g.flushes.CompareAndSwap(true, false) {
 		for out := range g.task.buffered() {
@@ -125,12 +141,16 @@ func (g *generator) generate(ctx context.Context, keys batch.Keys, now int64) {
 	g.task.fanOut(ctx, r)
 }
 
-func (g *generator) drop(key *branch.Key) {
-	if ended := g.byKey[key]; ended != nil {
-		g.rounds.disarm(ended)
-		delete(g.byKey, key)
+func (g *generator) drop(keys []*branch.Key) {
+	for _, key := range keys {
+		if ended := g.byKey[key]; ended != nil {
+			g.rounds.disarm(ended)
+			delete(g.byKey, key)
+		}
 	}
 }
+
+func (g *generator) start() { g.leave = g.task.env.Budget.Enlist(g) }
 
 func (g *generator) stop(error) {
 	g.leave()
@@ -153,35 +173,7 @@ func (g *generator) Resume() {
 	g.task.wakeUp()
 }
 
-// Hold lets a generator publish what it has and makes it idle until Release. Other tasks go on.
-func (t *Task) Hold(ctx context.Context) error {
-	g := t.generator()
-	if g == nil {
-		return nil
-	}
-	g.held.Store(true) // not by the request, which may outlast its caller and the Release
-	return t.Call(ctx, func(ctx context.Context) {
-		for out := range t.buffered() {
-			out.flushAll(ctx)
-		}
-		t.measure()
-	})
-}
-
-// Release ends a Hold.
-func (t *Task) Release() {
-	if g := t.generator(); g != nil {
-		g.held.Store(false)
-		t.wakeUp()
-	}
-}
-
-// generator gives the operation of a generator; nil for other nodes.
-func (t *Task) generator() *generator {
-	work, isProcessor := t.work.(*processor)
-	if !isProcessor {
-		return nil
-	}
-	g, _ := work.operation.(*generator)
-	return g
+func (g *generator) suspend(on bool) bool {
+	g.suspended.Store(on)
+	return true
 }

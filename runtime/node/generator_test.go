@@ -118,7 +118,7 @@ func TestGeneratorPausesUnderPressure(t *testing.T) {
 	d := generating(t, &revision.Flush{Interval: 1 << 40, MaxBytes: 1 << 30})
 	d.keep(3, order{"a", 1}) // at 1
 	d.at(1)
-	g := d.task.generator()
+	g, _ := transformOf[*generator](d.task)
 	g.Pause()
 	d.at(2)
 	require.Equal(t, []string{"a 1"}, d.published(1))
@@ -148,7 +148,7 @@ func TestPressureReachesGenerators(t *testing.T) {
 	other := d.env.Budget.Open(metric.HoldingState, "d", "o")
 	d.task.Attach()
 	d.task.Start()
-	g := d.task.generator()
+	g, _ := transformOf[*generator](d.task)
 	other.Set(1000)
 	require.Eventually(t, g.pressed.Load, 5*time.Second, time.Millisecond)
 	other.Set(0)

@@ -56,7 +56,7 @@ func (d *decoded) add(set ack.Set, count int, arrived int64) {
 
 // charge counts the payloads of a group as held; discharge does not any more.
 func (n *ingestor) charge(group *decoded, payloads connector.Payloads) {
-	bytes := int64(size(payloads))
+	bytes := int64(payloads.Size())
 	for _, list := range payloads.Headers {
 		bytes += int64(header.Bytes(list))
 	}
@@ -65,14 +65,6 @@ func (n *ingestor) charge(group *decoded, payloads connector.Payloads) {
 }
 
 func (n *ingestor) discharge(group *decoded) { n.task.accounts.intake.Add(-group.bytes) }
-
-func size(payloads connector.Payloads) int {
-	total := len(payloads.Lines)
-	for _, payload := range payloads.Records {
-		total += len(payload)
-	}
-	return total
-}
 
 func (n *ingestor) takeGroup() *decoded {
 	n.lock.Lock()

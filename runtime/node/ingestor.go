@@ -15,7 +15,6 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
-	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
@@ -39,6 +38,7 @@ const (
 // ingestor decodes what its source delivers, and runs filter and routes over it. Decoding happens
 // on the source's goroutines, everything else on the task's.
 type ingestor struct {
+	noHooks
 	task   *Task
 	plan   *revision.Ingestor
 	paced  *clock.Paced // nil in an unpaced domain
@@ -92,7 +92,7 @@ func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (conn
 		return nil, held
 	}
 	defer n.entering.Add(-1)
-	if size(payloads) <= sharedBytes {
+	if payloads.Size() <= sharedBytes {
 		return n.admitShared(ctx, payloads)
 	}
 	group := n.takeGroup()
@@ -192,7 +192,7 @@ func (n *ingestor) decode(group *decoded, payloads connector.Payloads) connector
 	if rows := group.decoder.Rows() - before; n.headers && rows > 0 && len(payloads.Headers) <= 1 {
 		group.addHeaders(shared(payloads.Headers), rows)
 	}
-	n.received.arrive(records, size(payloads))
+	n.received.arrive(records, payloads.Size())
 	for _, record := range group.bad {
 		n.general(n.failures.decode, group.broken[record])
 	}
@@ -399,11 +399,11 @@ func (n *ingestor) held() int {
 	return n.queued
 }
 
+func (n *ingestor) unpolled() (int, bool) { return n.held(), true }
+func (n *ingestor) decoding() bool        { return n.entering.Load() > 0 }
+
+// consume is never called: an ingestor has no inputs.
 func (n *ingestor) consume(context.Context, int, *batch.Batch, []arrow.Array) {}
-func (n *ingestor) deadline() (int64, bool)                                   { return 0, false }
-func (n *ingestor) tick(context.Context, int64)                               {}
-func (n *ingestor) drop([]*branch.Key)                                        {}
-func (n *ingestor) flush(context.Context)                                     {}
 
 func (n *ingestor) stop(err error) {
 	n.lock.Lock()

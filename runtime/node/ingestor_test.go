@@ -24,7 +24,7 @@ func TestUndecodableGroupsTakeNoRoom(t *testing.T) {
 	}
 	made, err := NewIngestor(t.Context(), env, &revision.Node{}, &revision.Ingestor{
 		Source: &revision.EndpointSource{}, Delivery: revision.Delivery{Mode: revision.AckModeParallel},
-	}, Hooks{})
+	})
 	require.NoError(t, err)
 	for range 100 {
 		attempt, err := made.work.Admit(t.Context(), connector.Payloads{Lines: []byte("broken")})

@@ -12,7 +12,6 @@ import (
 	"nervix/generated/function"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 	"nervix/runtime/relay"
@@ -22,7 +21,7 @@ import (
 // included, on the goroutine of the benchmark.
 func benchTake(b *testing.B, env *Environment, clock *benchClock, plan *revision.Processor, keys int) {
 	b.Helper()
-	task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan, Hooks{Evicted: func([]branch.Eviction) {}})
+	task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 	require.NoError(b, err)
 	defer task.work.stop(ack.ErrStopped)
 	batches := benchOrders(env, keys)
@@ -124,7 +123,7 @@ func BenchmarkGenerator(b *testing.B) {
 			&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceBranch, 0, datatype.KindString)}},
 			&revision.AssignColumn{Output: 1, Value: revision.Block{Instructions: benchLoad(1, revision.ColumnSourceState, 1, datatype.KindI64), Result: 1}},
 		}}
-		task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan, Hooks{})
+		task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 		require.NoError(b, err)
 		defer task.work.stop(ack.ErrStopped)
 		b.ReportAllocs()
@@ -150,7 +149,7 @@ func BenchmarkIngestor(b *testing.B) {
 			route.Keys = byTenant()
 			made, err := NewIngestor(b.Context(), env, &revision.Node{}, &revision.Ingestor{
 				Source: &revision.EndpointSource{}, Delivery: revision.Delivery{Mode: revision.AckModeParallel}, Routes: []revision.Route{route},
-			}, Hooks{Evicted: func([]branch.Eviction) {}})
+			})
 			require.NoError(b, err)
 			var lines bytes.Buffer
 			for row := range group {

@@ -22,9 +22,9 @@ func (t *Task) Queues() []Queue {
 		Kind: metric.QueueNodeRequests, Owner: owner,
 		Length: func() int { return len(t.requests) }, Capacity: func() int { return cap(t.requests) },
 	}}
-	if n, isIngestor := t.work.(*ingestor); isIngestor {
+	if _, polls := t.work.unpolled(); polls {
 		list = append(list, Queue{
-			Kind: metric.QueueDecodedRows, Owner: owner, Length: n.held, Capacity: func() int { return queuedRows },
+			Kind: metric.QueueDecodedRows, Owner: owner, Length: t.unpolled, Capacity: func() int { return queuedRows },
 		})
 	}
 	for _, in := range t.inputs {

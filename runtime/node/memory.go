@@ -25,10 +25,10 @@ func (t *Task) openAccounts() {
 		return t.env.Budget.Open(kind, t.env.Revision.Domain, ownerOf(t.identity))
 	}
 	t.accounts.routes = open(metric.HoldingRoutes)
-	if _, isIngestor := t.work.(*ingestor); isIngestor {
+	if _, polls := t.work.unpolled(); polls {
 		t.accounts.intake = open(metric.HoldingIntake)
 	}
-	if t.remembers() != nil {
+	if _, stateful := t.work.remembered(); stateful {
 		t.accounts.state = open(metric.HoldingState)
 	}
 	if len(t.inputs) > 0 {
@@ -56,25 +56,9 @@ func (t *Task) closeAccounts() {
 	}
 }
 
-// rememberer is an operation with state of its own.
-type rememberer interface {
-	// remembered gives the bytes of the state.
-	remembered() int64
-}
-
-// remembers gives the state of the operation; nil when it has none.
-func (t *Task) remembers() rememberer {
-	if work, isProcessor := t.work.(*processor); isProcessor {
-		if state, has := work.operation.(rememberer); has {
-			return state
-		}
-	}
-	return nil
-}
-
 // account brings the accounts of the task's goroutine up to date.
 func (t *Task) account() {
-	routes := int64(0)
+	routes := t.work.unpublished()
 	for _, in := range t.inputs {
 		routes += in.collect.bytes()
 	}
@@ -83,11 +67,8 @@ func (t *Task) account() {
 			routes += out.buffer.Bytes()
 		}
 	}
-	if e, isEmitter := t.work.(*emitter); isEmitter {
-		routes += e.buffer.Bytes() + e.publishing
-	}
 	t.accounts.routes.Set(routes)
-	if state := t.remembers(); state != nil {
-		t.accounts.state.Set(state.remembered())
+	if size, stateful := t.work.remembered(); stateful {
+		t.accounts.state.Set(size)
 	}
 }

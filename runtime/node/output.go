@@ -26,7 +26,7 @@ type output struct {
 	// unbranched takes the rows out of their branch.
 	unbranched bool
 	registry   *branch.Registry
-	evicted    evicted
+	evicted    func([]branch.Eviction)
 	// buffer is nil for routes that publish at once.
 	buffer *flush.Buffer
 	// order sorts what leaves the buffer, whose rows carry their tuples behind the columns of the

@@ -7,44 +7,97 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
-	"nervix/runtime/branch"
+	"nervix/runtime/clock"
 	"nervix/runtime/program"
 )
 
 // processor runs what all relay-consuming processors share: source predicates, the filter, the
 // node operation and the routes.
 type processor struct {
+	transform
 	task   *Task
-	plan   *revision.Processor // as it was built, without hot changes
 	filter *program.Filter
 	// keySchema is the branch schema when some program reads the key; nil otherwise.
 	keySchema *revision.Schema
-	operation transform
 }
 
-// transform is the node operation of a processor.
+// transform is what distinguishes one kind of processor.
 type transform interface {
+	hooks
 	// process handles the selected rows and takes over their shares.
 	process(ctx context.Context, r *rows)
-	deadline() (int64, bool)
-	tick(ctx context.Context, now int64)
-	drop(key *branch.Key)
-	stop(err error)
+	// sameAs reports whether next differs only in what adopt takes over. It runs beside the task,
+	// so it must not read what adopt writes.
+	sameAs(next transform) bool
+	// adopt takes over the hot-applicable values of a transform that sameAs accepted.
+	adopt(next transform)
 }
+
+// NewProcessor prepares the task of a processor.
+func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Processor) (*Task, error) {
+	task := newTask(env, planned.Identity)
+	b := &processorBuilder{
+		builder: builder{env: env, task: task, planned: planned, input: env.Schema(plan.Schema), key: env.branchSchema(planned.Branch)},
+		plan:    plan, work: &processor{task: task},
+	}
+	task.work = b.work
+	b.work.transform = revision.VisitProcessorOperation[transform](plan.Operation, b)
+	b.work.keySchema = b.keyIf(b.readsKey)
+	return task, b.err
+}
+
+// processorBuilder visits a plan and builds its transform. Each kind calls inputSide, then routes or derivedRoutes.
+type processorBuilder struct {
+	builder
+	plan *revision.Processor
+	work *processor
+}
+
+// inputSide adds dependencies, inputs and the filter. It returns what programs over the input can read.
+func (b *processorBuilder) inputSide() program.Schemas {
+	b.dependencies(b.plan.States)
+	b.inputs(b.plan.Inputs, b.plan.Detached, b.env.Clock)
+	b.work.filter = b.filter(b.plan.Filter, program.OperationFilterWhere)
+	return program.Schemas{Input: b.input, Left: b.left, Right: b.right, Branch: b.key, State: b.state}
+}
+
+// routes adds routes that run over the input rows.
+func (b *processorBuilder) routes(schemas program.Schemas, flushes clock.Clock) {
+	for i := range b.plan.Routes {
+		b.output(&b.plan.Routes[i], schemas, flushes)
+	}
+}
+
+// derivedRoutes adds routes that run over rows which the transform makes. It returns the branch schema if they
+// read the key, and nil otherwise. The input rows need no key columns for them.
+func (b *processorBuilder) derivedRoutes(schemas program.Schemas) *revision.Schema {
+	inputReadsKey := b.readsKey
+	b.readsKey = false
+	b.routes(schemas, b.env.Clock)
+	keySchema := b.keyIf(b.readsKey)
+	b.readsKey = inputReadsKey
+	return keySchema
+}
+
+// SideRelays returns the relays that an operation publishes to apart from its routes. A drain must cover them.
+func SideRelays(plan revision.ProcessorOperation) []uint32 {
+	return revision.VisitProcessorOperation[[]uint32](plan, sideRelays{})
+}
+
+// sideRelays is the visitor of SideRelays.
+type sideRelays struct{}
 
 func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	r := p.task.begin(b, state)
 	defer p.task.end()
-	if c, is := p.operation.(*correlator); is {
-		c.place(input, &r.frame)
-	}
+	p.place(input, &r.frame)
 	if p.keySchema != nil {
 		r.frame.Branch = branchColumns(p.keySchema, b.Keys, b.Rows)
 	}
 	if !p.task.restrict(p.task.inputs[input].where, r) || !p.task.restrict(p.filter, r) {
 		return
 	}
-	p.operation.process(ctx, r)
+	p.process(ctx, r)
 }
 
 // restrict applies a predicate and tells whether rows are left. A nil predicate keeps all.
@@ -74,6 +127,28 @@ func (t *Task) fanOut(ctx context.Context, r *rows) {
 	}
 }
 
+// Hold lets a processor that makes rows by itself publish what it has, and keeps it idle until Release.
+// Other tasks go on.
+func (t *Task) Hold(ctx context.Context) error {
+	// The request must not suspend: it may outlast its caller and the Release.
+	if !t.work.suspend(true) {
+		return nil
+	}
+	return t.Call(ctx, func(ctx context.Context) {
+		for out := range t.buffered() {
+			out.flushAll(ctx)
+		}
+		t.measure()
+	})
+}
+
+// Release ends a Hold.
+func (t *Task) Release() {
+	if t.work.suspend(false) {
+		t.wakeUp()
+	}
+}
+
 // Freeze tells a processor whether its timers stand still: no window closes and no correlation ends by time.
 // What a drain has emptied then stays empty. Whatever became due meanwhile happens afterwards.
 func (t *Task) Freeze(on bool) {
@@ -85,30 +160,12 @@ func (p *processor) deadline() (int64, bool) {
 	if p.task.frozen.Load() {
 		return 0, false
 	}
-	return p.operation.deadline()
-}
-
-func (p *processor) tick(ctx context.Context, now int64) { p.operation.tick(ctx, now) }
-func (p *processor) flush(context.Context)               {}
-
-func (p *processor) drop(keys []*branch.Key) {
-	for _, key := range keys {
-		p.operation.drop(key)
-	}
+	return p.transform.deadline()
 }
 
 func (p *processor) stop(err error) {
-	p.operation.stop(err)
+	p.transform.stop(err)
 	for out := range p.task.buffered() {
 		out.abandon(err)
 	}
 }
-
-// junction passes every row to the routes.
-type junction struct{ task *Task }
-
-func (j *junction) process(ctx context.Context, r *rows) { j.task.fanOut(ctx, r) }
-func (j *junction) deadline() (int64, bool)              { return 0, false }
-func (j *junction) tick(context.Context, int64)          {}
-func (j *junction) drop(*branch.Key)                     {}
-func (j *junction) stop(error)                           {}

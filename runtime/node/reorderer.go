@@ -5,19 +5,42 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/generated/revision"
 	"nervix/runtime/batch"
-	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/flush"
 	"nervix/runtime/program"
 )
 
 // reorderer gives every row the tuple that it is sorted by. The rows wait in the buffers of the
-// routes, which sort what they release (runtime semantics, section 8.3).
+// routes, which sort what they release.
 type reorderer struct {
+	noHooks
 	task *Task
+	plan *revision.Reorderer
 	by   *program.Values
 }
+
+func (b *processorBuilder) VisitReorderer(plan *revision.Reorderer) transform {
+	schemas := b.inputSide()
+	o := &reorderer{task: b.task, plan: plan, by: b.values(&plan.By, schemas, program.OperationReorder)}
+	b.routes(schemas, b.env.Clock)
+	for _, out := range b.task.outputs {
+		out.reorder(plan.MaxTime)
+	}
+	return o
+}
+
+func (restorers) VisitReorderer(*revision.Reorderer) Restoring { return nil }
+func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32 { return nil }
+
+func (o *reorderer) sameAs(next transform) bool {
+	other, same := next.(*reorderer)
+	return same && o.plan.By.Equal(&other.plan.By)
+}
+
+// adopt has nothing to take: MAX TIME is part of the flush policy of the routes.
+func (o *reorderer) adopt(transform) {}
 
 func (o *reorderer) process(ctx context.Context, r *rows) {
 	result, err := o.by.Run(&o.task.machine, &r.frame)
@@ -33,11 +56,6 @@ func (o *reorderer) process(ctx context.Context, r *rows) {
 	r.order = result.Columns
 	o.task.fanOut(ctx, r)
 }
-
-func (o *reorderer) deadline() (int64, bool)     { return 0, false }
-func (o *reorderer) tick(context.Context, int64) {}
-func (o *reorderer) drop(*branch.Key)            {}
-func (o *reorderer) stop(error)                  {}
 
 // reorder makes a route sort what leaves its buffer. No row waits longer than maxTime, which runs
 // from the first arrival of its branch like the interval of the flush.

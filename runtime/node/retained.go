@@ -13,11 +13,19 @@ import (
 // Retained are the rows that waited in a node for state or for a partner when its domain was rebuilt, and that no
 // source delivers again. They carry no acknowledgements: those end with their execution.
 type Retained struct {
-	from     *Task
-	parked   []inherited
-	unpaired map[*branch.Key]*[2]*waiting
-	rows     int
-	bytes    int64
+	from    *Task
+	parked  []inherited
+	waiting waitingRows // nil when the kind has none
+	rows    int
+	bytes   int64
+}
+
+// waitingRows are retained rows in the form that one kind of processor keeps them in.
+type waitingRows interface {
+	size() (rows int, bytes int64)
+	// passTo moves the rows to a task with equal inputs, unless they would mean something else to it.
+	// It returns the number of rows moved.
+	passTo(t *Task) int
 }
 
 // TakeRetained takes the rows out of a task between Halt and Stop; nil when there are none. Rows that a source
@@ -33,15 +41,9 @@ func (t *Task) TakeRetained() *Retained {
 			}
 		}
 	}
-	if c, is := t.operation().(*correlator); is {
-		r.unpaired, c.branches = c.branches, nil
-		for _, sides := range r.unpaired {
-			for _, w := range sides {
-				c.due.disarm(w)
-				w.endAwaited(t)
-				r.rows, r.bytes = r.rows+w.live, r.bytes+w.size()
-			}
-		}
+	if r.waiting = t.work.takeWaiting(); r.waiting != nil {
+		rows, bytes := r.waiting.size()
+		r.rows, r.bytes = r.rows+rows, r.bytes+bytes
 	}
 	if r.rows == 0 {
 		return nil
@@ -74,17 +76,6 @@ func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
 	return b.Take(kept)
 }
 
-// endAwaited detaches the rows that wait and ends those that do not stay.
-func (w *waiting) endAwaited(task *Task) {
-	for _, row := range w.alive(nil) {
-		if !task.detach(w.rows[row].share) {
-			w.end(row)
-		}
-		w.rows[row].share = ack.Share{}
-	}
-	w.compact()
-}
-
 // Bytes is what the rows hold.
 func (r *Retained) Bytes() int64 { return r.bytes }
 
@@ -93,7 +84,9 @@ func (r *Retained) Bytes() int64 { return r.bytes }
 func (r *Retained) PassTo(t *Task) {
 	if t != nil && t.env.Revision.StartVersion == r.from.env.Revision.StartVersion {
 		r.passParked(t)
-		r.passUnpaired(t)
+		if r.waiting != nil && slices.EqualFunc(r.from.inputShapes(), t.inputShapes(), inputShape.equal) {
+			r.rows -= r.waiting.passTo(t)
+		}
 	}
 	r.from.lost = 0 // Stop has reported these
 	r.from.lose(r.rows, ack.ErrStopped)
@@ -107,23 +100,6 @@ func (r *Retained) passParked(t *Task) {
 			t.inherited = append(t.inherited, inherited{input, p.batch})
 			t.pending.Add(int64(p.batch.Rows))
 			r.rows -= p.batch.Rows
-		}
-	}
-}
-
-func (r *Retained) passUnpaired(t *Task) {
-	before, was := r.from.operation().(*correlator)
-	c, is := t.operation().(*correlator)
-	if !was || !is || c.plan.Right != before.plan.Right || !c.plan.Where.Equal(&before.plan.Where) ||
-		!slices.EqualFunc(r.from.inputShapes(), t.inputShapes(), inputShape.equal) {
-		return
-	}
-	c.branches = r.unpaired
-	for _, sides := range c.branches {
-		for _, w := range sides {
-			w.bytes = 0 // this correlator has not counted them yet
-			c.arm(w)
-			r.rows -= w.live
 		}
 	}
 }

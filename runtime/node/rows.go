@@ -1,6 +1,8 @@
 package node
 
 import (
+	"context"
+
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
@@ -192,5 +194,26 @@ func appendSigned(builder array.Builder, v int64) {
 		b.Append(v)
 	case *array.TimestampBuilder:
 		b.Append(arrow.Timestamp(v))
+	}
+}
+
+// restrictRoutes narrows the rows to those whose node operation succeeded. A failed row fails on
+// every route, each with its own policy.
+func (r *rows) restrictRoutes(ctx context.Context, task *Task, result *program.Result) {
+	if len(result.Errors) == 0 && result.Selected == nil {
+		return
+	}
+	failed := failedRows(r, result)
+	for i := range failed {
+		failed[i].share.Fork(len(task.outputs) - 1)
+	}
+	if len(failed) > 0 {
+		for _, out := range task.outputs {
+			out.failed.apply(ctx, r, failed, nil)
+		}
+	}
+	if result.Selected != nil {
+		r.dropOthers(result.Selected)
+		r.frame.Selection = result.Selected
 	}
 }

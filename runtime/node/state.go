@@ -1,90 +1,52 @@
 package node
 
 import (
-	"bytes"
-
-	"github.com/apache/arrow-go/v18/arrow"
-
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
+	"nervix/runtime/nodestate"
 )
 
-// State is what a node hands to its successor when it is stopped. It belongs to whoever holds it.
-type State struct {
-	recent  *recentKeys
-	windows map[*branch.Key]*window
+// State is what a stopped processor leaves to its successor. It belongs to whoever holds it.
+type State interface {
+	// PassTo lets a task that has not started continue from the state. It returns false, and changes
+	// nothing, when the state would mean something else to that task.
+	PassTo(t *Task) bool
+	// Bytes returns the size of the state.
+	Bytes() int64
+	// OpenWindows counts the windows and rows that are lost if the state is discarded.
+	OpenWindows() (windows, rows int)
 }
 
-// SameState tells whether what a node with one operation holds means the same to another.
-func SameState(previous, next revision.ProcessorOperation) bool {
-	switch p := previous.(type) {
-	case *revision.Deduplicator:
-		n, same := next.(*revision.Deduplicator)
-		return same && p.Keys.Equal(&n.Keys)
-	case *revision.WindowProcessor:
-		n, same := next.(*revision.WindowProcessor)
-		return same && bytes.Equal(p.StateFingerprint, n.StateFingerprint)
-	case *revision.Reorderer:
-		n, same := next.(*revision.Reorderer)
-		return same && p.By.Equal(&n.By)
-	}
-	return false
+// TakeState returns the state of a stopped task; nil when its kind has none.
+func (t *Task) TakeState() State { return t.work.takeState() }
+
+// Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
+func (t *Task) Saved() nodestate.Part { return t.work.savedPart() }
+
+// Restoring collects the saved state of one processor.
+type Restoring interface {
+	// Shape returns the columns in which the state is saved.
+	Shape() nodestate.Shape
+	// Add applies one section.
+	Add(from nodestate.Section)
+	// State returns what was restored; live holds the living branches by incarnation.
+	State(live map[uint64]*branch.Key) State
 }
 
-// TakeState gives the state of a stopped processor; nil when its kind has none. Window rows whose
-// source awaits them are left out: they were acknowledged negatively and come again.
-func (t *Task) TakeState() *State {
-	switch operation := t.operation().(type) {
-	case *deduplicator:
-		return &State{recent: operation.recent}
-	case *windowProcessor:
-		windows := map[*branch.Key]*window{}
-		for key, state := range operation.windows {
-			kept := state.copy()
-			if (len(kept.times) > 0 || kept.departed != nil) && !key.Evicted() {
-				windows[key] = kept.window(key)
-			}
-		}
-		return &State{windows: windows}
-	}
-	return nil
+// NewRestoring begins a restore. It returns nil for a kind that saves nothing.
+func NewRestoring(plan revision.ProcessorOperation) Restoring {
+	return revision.VisitProcessorOperation[Restoring](plan, restorers{})
 }
 
-// Rewind dates what the state has from after the domain time now at now: the clock has started again
-// from an earlier time. Rows of windows carry the times of their events and keep them.
-func (s *State) Rewind(now int64) {
-	if s.recent != nil {
-		s.recent.rewind(now)
-	}
-}
+// restorers is the visitor of NewRestoring.
+type restorers struct{}
 
-// GiveState lets a task that has not started continue from a predecessor's state.
-func (t *Task) GiveState(state *State) {
-	switch operation := t.operation().(type) {
-	case *deduplicator:
-		if state.recent != nil {
-			operation.recent = state.recent
-		}
-	case *windowProcessor:
-		for key, kept := range state.windows {
-			if key.Evicted() {
-				continue
-			}
-			operation.bytes += kept.bytes
-			operation.windows[key] = kept
-			operation.arm(kept)
-		}
+// transformOf returns the transform of a task if it is a processor of kind T.
+func transformOf[T transform](t *Task) (found T, is bool) {
+	if p, isProcessor := t.work.(*processor); isProcessor {
+		found, is = p.transform.(T)
 	}
-}
-
-// forgetEnded drops the given state of branches that ended before the domain could tell the task of evictions.
-func (t *Task) forgetEnded() {
-	switch operation := t.operation().(type) {
-	case *windowProcessor:
-		dropEnded(operation.windows, operation.drop)
-	case *correlator:
-		dropEnded(operation.branches, operation.drop)
-	}
+	return found, is
 }
 
 func dropEnded[State any](states map[*branch.Key]State, drop func(*branch.Key)) {
@@ -94,34 +56,3 @@ func dropEnded[State any](states map[*branch.Key]State, drop func(*branch.Key)) 
 		}
 	}
 }
-
-// operation is that of a processor; nil for other nodes.
-func (t *Task) operation() transform {
-	if work, isProcessor := t.work.(*processor); isProcessor {
-		return work.operation
-	}
-	return nil
-}
-
-// OpenWindows counts the windows that hold rows, and their rows.
-func (s *State) OpenWindows() (windows, rows int) {
-	for _, kept := range s.windows {
-		windows, rows = windows+min(kept.rows(), 1), rows+kept.rows()
-	}
-	return windows, rows
-}
-
-// Bytes is what the state holds.
-func (s *State) Bytes() int64 {
-	bytes := int64(0)
-	if s.recent != nil {
-		bytes = s.recent.size()
-	}
-	for _, kept := range s.windows {
-		bytes += kept.bytes
-	}
-	return bytes
-}
-
-// ArrowSchema gives the Arrow form of a shape.
-func ArrowSchema(schema *revision.Schema) *arrow.Schema { return schemaOf(schema) }

@@ -7,8 +7,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/apache/arrow-go/v18/arrow"
-
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
@@ -58,23 +56,6 @@ type Task struct {
 	lost    int // rows that ended with the task for good
 }
 
-// operation is what distinguishes the kinds of nodes.
-type operation interface {
-	// consume processes one batch from the numbered input; state are the columns of the
-	// materialized states that it is bound to.
-	consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array)
-	// deadline gives the next time, on the task's clock, at which tick has work.
-	deadline() (int64, bool)
-	// tick does the work that is due at the time now.
-	tick(ctx context.Context, now int64)
-	// drop forgets the state of evicted branches and settles what it held.
-	drop(keys []*branch.Key)
-	// flush publishes what may be published early; retained state stays.
-	flush(ctx context.Context)
-	// stop settles what is still held; the node does not run any more.
-	stop(err error)
-}
-
 // input is one consumed relay.
 type input struct {
 	relay    *relay.Relay
@@ -120,9 +101,7 @@ func (t *Task) Start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	t.cancel = cancel
-	if g := t.generator(); g != nil {
-		g.leave = t.env.Budget.Enlist(g)
-	}
+	t.work.start()
 	go t.run(ctx)
 }
 
@@ -234,7 +213,7 @@ func (t *Task) drop(keys []*branch.Key) {
 
 // Idle tells whether nothing is decoded, queued, processed or buffered. It looks in the order in which rows move.
 func (t *Task) Idle() bool {
-	if n, isIngestor := t.work.(*ingestor); isIngestor && (n.entering.Load() > 0 || n.held() > 0) {
+	if t.work.decoding() || t.unpolled() > 0 {
 		return false
 	}
 	for _, in := range t.inputs {
@@ -262,18 +241,18 @@ func (t *Task) Queued() int {
 }
 
 // backlog bounds the steps that the work which waits now needs.
-func (t *Task) backlog() int {
-	if n, isIngestor := t.work.(*ingestor); isIngestor {
-		return n.held()
-	}
-	return t.Queued()
+func (t *Task) backlog() int { return t.unpolled() + t.Queued() }
+
+func (t *Task) unpolled() int {
+	rows, _ := t.work.unpolled()
+	return rows
 }
 
 func (t *Task) run(ctx context.Context) {
 	defer close(t.ended)
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
-	t.forgetEnded()
+	t.work.forgetEnded()
 	t.processInherited(ctx)
 	for ctx.Err() == nil {
 		t.serve(ctx)
@@ -330,23 +309,13 @@ func (t *Task) step(ctx context.Context) bool {
 		t.adoptOffered(ctx) // after Take: the batch may be younger than the change
 		t.take(ctx, i, b)
 	}
-	if !worked && t.poll(ctx) {
+	if !worked && t.work.poll(ctx) {
 		worked = true
 		t.moves.Add(1)
 	}
 	t.measure()
 	t.working.Store(false)
 	return worked
-}
-
-// poller is an operation that also takes work from elsewhere than relays.
-type poller interface {
-	poll(ctx context.Context) bool
-}
-
-func (t *Task) poll(ctx context.Context) bool {
-	source, polls := t.work.(poller)
-	return polls && source.poll(ctx)
 }
 
 // forgetEvicted drops what rows of an ended branch may have created again.
@@ -395,15 +364,12 @@ func (t *Task) sleep() time.Duration {
 
 // measure publishes the count of collected and buffered rows for drains and metrics.
 func (t *Task) measure() {
-	pending := 0
+	pending := t.work.held()
 	for _, in := range t.inputs {
 		pending += in.collect.rows()
 	}
 	for out := range t.buffered() {
 		pending += out.pending()
-	}
-	if holder, holds := t.work.(interface{ held() int }); holds {
-		pending += holder.held()
 	}
 	t.pending.Store(int64(pending))
 	t.account()

@@ -17,9 +17,9 @@ import (
 	"nervix/runtime/program"
 )
 
-// windowProcessor aggregates the rows of each concrete branch over windows (runtime semantics,
-// section 8.4). Emissions of all branches that one input batch or tick causes leave together.
+// windowProcessor aggregates the rows of each concrete branch over windows. Emissions of all branches that one input batch or tick causes leave together.
 type windowProcessor struct {
+	noHooks
 	task      *Task
 	plan      *revision.WindowProcessor
 	arguments *program.Values
@@ -309,8 +309,7 @@ func (w *windowProcessor) arm(state *window) {
 	w.due.arm(state, clock.Add(state.first(), w.plan.Width.Duration))
 }
 
-// remembered implements rememberer.
-func (w *windowProcessor) remembered() int64 { return w.bytes }
+func (w *windowProcessor) remembered() (int64, bool) { return w.bytes, true }
 
 func (w *windowProcessor) deadline() (int64, bool) { return w.due.next() }
 
@@ -331,7 +330,13 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	w.emit(ctx, now, nil)
 }
 
-func (w *windowProcessor) drop(key *branch.Key) {
+func (w *windowProcessor) drop(keys []*branch.Key) {
+	for _, key := range keys {
+		w.dropBranch(key)
+	}
+}
+
+func (w *windowProcessor) dropBranch(key *branch.Key) {
 	if state := w.windows[key]; state != nil {
 		w.due.disarm(state)
 		state.release(ack.ErrEvicted)

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -13,6 +14,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/nodestate"
+	"nervix/runtime/relay"
 )
 
 // savedWindows is what a window processor knows of its saved form: for every branch incarnation the
@@ -242,13 +244,54 @@ func (s *series) appendAll(to array.Builder) {
 	}
 }
 
+func (w *windowProcessor) savedPart() nodestate.Part { return taskWindows{w.task, w} }
+
+// taskWindows saves the windows of a task.
+type taskWindows struct {
+	task    *Task
+	windows *windowProcessor
+}
+
+// Urgent never delivers: rows that somebody awaits are not saved.
+func (s taskWindows) Urgent() <-chan struct{} { return nil }
+
+// Kept has nothing to begin: the first capture is complete.
+func (s taskWindows) Kept() {}
+
+// Released has nothing to end: the windows end with their task.
+func (s taskWindows) Released() {}
+
+// Capture runs between two batches of the task, or after its end.
+func (s taskWindows) Capture(ctx context.Context, whole bool) (nodestate.Changes, error) {
+	captured := new(nodestate.Changes)
+	done := false
+	err := s.task.Call(ctx, func(context.Context) { *captured, done = s.windows.capture(whole), true })
+	if err != relay.ErrClosed {
+		if err != nil {
+			return nodestate.Changes{}, err
+		}
+		return *captured, nil
+	}
+	// The task has ended, perhaps right after it had answered.
+	if !done {
+		*captured = s.windows.capture(whole)
+	}
+	return *captured, nil
+}
+
 // restoredWindows collects saved windows by incarnation.
 type restoredWindows struct {
 	plan *revision.WindowProcessor
 	list map[uint64]*window
 }
 
-func (r *restoredWindows) add(from nodestate.Section) {
+func (restorers) VisitWindowProcessor(plan *revision.WindowProcessor) Restoring {
+	return &restoredWindows{plan: plan, list: map[uint64]*window{}}
+}
+
+func (r *restoredWindows) Shape() nodestate.Shape { return windowShape(r.plan) }
+
+func (r *restoredWindows) Add(from nodestate.Section) {
 	for _, incarnation := range from.Gone {
 		delete(r.list, incarnation)
 	}
@@ -288,8 +331,8 @@ func (r *restoredWindows) window(incarnation uint64) *window {
 	return w
 }
 
-// windows gives those of branches that are still alive.
-func (r *restoredWindows) windows(live map[uint64]*branch.Key) map[*branch.Key]*window {
+// State returns the windows of branches that are still alive.
+func (r *restoredWindows) State(live map[uint64]*branch.Key) State {
 	windows := map[*branch.Key]*window{}
 	for incarnation, w := range r.list {
 		if key, alive := live[incarnation]; alive {
@@ -297,5 +340,5 @@ func (r *restoredWindows) windows(live map[uint64]*branch.Key) map[*branch.Key]*
 			windows[key] = w
 		}
 	}
-	return windows
+	return keptWindows{r.plan, windows}
 }

@@ -70,13 +70,13 @@ func TestBranchThatEndsDuringAnExchangeLeavesNoWindow(t *testing.T) {
 	b.Acks = ack.Set{}
 	d.task.take(t.Context(), 0, b)
 	next := d.prepare(plan)
-	next.GiveState(d.task.TakeState())
-	require.Positive(t, next.remembers().remembered())
+	require.True(t, d.task.TakeState().PassTo(next))
+	require.Positive(t, stateBytes(next))
 	d.evict("a")
 	next.Attach()
 	next.Start()
 	next.Stop(ack.ErrStopped)
-	require.Zero(t, next.remembers().remembered())
+	require.Zero(t, stateBytes(next))
 }
 
 // A step of more rows than there are empties the window.
@@ -86,7 +86,7 @@ func TestStepBeyondTheLargestInt(t *testing.T) {
 	}})
 	d.feed(0, order{"a", 1})
 	d.at(100)
-	require.Zero(t, d.task.remembers().remembered())
+	require.Zero(t, stateBytes(d.task))
 }
 
 // A batch may mix rows of sources with and without acknowledgement. The successor gets those that do not come again.
@@ -100,7 +100,7 @@ func TestWindowKeepsTheUnawaitedRowsOfAMixedBatch(t *testing.T) {
 	}
 	b := mixed()
 	d.task.take(t.Context(), 0, b)
-	kept := d.task.TakeState().windows
+	kept := d.task.TakeState().(keptWindows).windows
 	require.Len(t, kept, 1)
 	require.Equal(t, 2, kept[b.Keys.Key(0)].rows())
 	d.task.giveUp(mixed(), ack.ErrStopped)

@@ -70,7 +70,7 @@ func (g *graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 		return nil, g.refusal
 	}
 	g.pieces++
-	g.largest = max(g.largest, size(payloads))
+	g.largest = max(g.largest, payloads.Size())
 	for _, record := range payloads.Records {
 		g.records = append(g.records, string(record))
 	}

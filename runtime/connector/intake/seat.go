@@ -132,7 +132,7 @@ func (r *request) bring(i int, payloads connector.Payloads, mayReject bool) erro
 			return errRejected
 		}
 		r.standAside()
-		size := int64(size(payloads))
+		size := int64(payloads.Size())
 		s.buffered.Add(size)
 		err = s.await(r.ctx, held)
 		s.buffered.Add(-size)

@@ -131,11 +131,3 @@ func (s *Source) await(ctx context.Context, held *connector.Held) error {
 		return context.Cause(ctx)
 	}
 }
-
-func size(payloads connector.Payloads) int {
-	total := len(payloads.Lines)
-	for _, record := range payloads.Records {
-		total += len(record)
-	}
-	return total
-}

@@ -11,7 +11,9 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/generated/failure"
+	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/branch"
 	"nervix/runtime/nodestate"
 )
 
@@ -182,14 +184,19 @@ func (c *capturedKeys) table() (rows, none nodestate.Table, err error) {
 }
 
 // restoredKeys collects saved keys.
-type restoredKeys struct{ list []restoredKey }
+type restoredKeys struct {
+	plan *revision.Deduplicator
+	list []restoredKey
+}
 
 type restoredKey struct {
 	seen int64
 	key  []byte
 }
 
-func (r *restoredKeys) add(from nodestate.Section) {
+func (r *restoredKeys) Shape() nodestate.Shape { return nodestate.Shape{Rows: savedKeys} }
+
+func (r *restoredKeys) Add(from nodestate.Section) {
 	rows := from.Rows.Rows()
 	if rows == 0 {
 		return
@@ -202,8 +209,8 @@ func (r *restoredKeys) add(from nodestate.Section) {
 	}
 }
 
-// keys gives the memory of the saved keys. A key that was saved twice has expired in between.
-func (r *restoredKeys) keys() *recentKeys {
+// State returns all saved keys, which outlive their branches. A key that was saved twice has expired in between.
+func (r *restoredKeys) State(map[uint64]*branch.Key) State {
 	slices.SortStableFunc(r.list, func(a, b restoredKey) int { return cmp.Compare(a.seen, b.seen) })
 	k := newRecentKeys()
 	last := make(map[string]int, len(r.list))
@@ -215,5 +222,5 @@ func (r *restoredKeys) keys() *recentKeys {
 			k.insert(saved.key, saved.seen)
 		}
 	}
-	return k
+	return keptKeys{r.plan, k}
 }

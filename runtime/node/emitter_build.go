@@ -1,0 +1,79 @@
+package node
+
+import (
+	"context"
+
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/codec/format"
+	"nervix/runtime/columnar"
+	"nervix/runtime/flush"
+	"nervix/runtime/program"
+)
+
+// Emitter is a running sink with its task.
+type Emitter struct {
+	*Task
+	work *emitter
+}
+
+// soleRelay names the relay of an only input: what an emitter sends is told apart by it.
+func soleRelay(env *Environment, inputs []revision.Input) string {
+	if len(inputs) != 1 {
+		return metric.None
+	}
+	return env.Relays[inputs[0].Relay].Name
+}
+
+// NewEmitter prepares an emitter and opens its sink.
+func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, plan *revision.Emitter) (*Emitter, error) {
+	task := newTask(env, planned.Identity)
+	external := &env.Revision.Codecs[plan.Codec]
+	output := env.Schema(external.Schema)
+	builder := &builder{env: env, task: task, planned: planned, input: env.Schema(plan.Schema)}
+	work := &emitter{
+		task: task, plan: plan, width: len(output.Fields), buffer: flush.New(plan.Flush),
+		sent: newEdge(env, planned.Identity, soleRelay(env, plan.Inputs), true), schema: columnar.ArrowSchema(output),
+		link: newConnection(env, planned.Identity),
+	}
+	task.work, task.clock = work, env.Wall
+	builder.dependencies(plan.States)
+	builder.inputs(plan.Inputs, plan.Detached, task.clock)
+	schemas := program.Schemas{Input: builder.input, State: builder.state}
+	work.construct = builder.construction(&plan.Construction, schemas, program.Output(output))
+	work.failed = builder.errorRoute(&plan.OnError, metric.None, schemas, output, &plan.Flush)
+	work.keepsInput, work.inputs = work.failed.send != nil, len(builder.input.Fields)
+	encoder, err := format.Encoder(external, output, env.files())
+	if err != nil {
+		builder.fault(err)
+	}
+	work.encoder, work.format = encoder, format.Name(external)
+	if builder.err != nil {
+		return nil, builder.err
+	}
+	sink, fault, err := openSink(ctx, env, planned.Identity.Name, plan)
+	if err != nil {
+		return nil, openingFailure(planned.Identity, err)
+	}
+	if work.sink = sink; fault != nil {
+		work.unready(fault, 0, 0)
+	}
+	return &Emitter{Task: task, work: work}, nil
+}
+
+// Readiness gives the state of the connection; nil before the first publication.
+func (e *Emitter) Readiness() *Readiness { return e.work.status.Load() }
+
+// AdoptFlush applies a new flush policy; pending rows stay. Like Adopt it does not wait.
+func (e *Emitter) AdoptFlush(plan *revision.Emitter) {
+	e.offer(func(context.Context) {
+		e.work.plan = plan
+		e.work.buffer.SetPolicy(plan.Flush)
+		if send := e.work.failed.send; send != nil {
+			send.buffer.SetPolicy(plan.Flush) // error records follow the flush of their route
+		}
+	})
+}
+
+// CloseSink releases the connection after the task has stopped.
+func (e *Emitter) CloseSink(ctx context.Context) error { return e.work.sink.Close(ctx) }

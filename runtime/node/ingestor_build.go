@@ -1,0 +1,90 @@
+package node
+
+import (
+	"context"
+
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/codec/format"
+	"nervix/runtime/connector"
+	"nervix/runtime/program"
+)
+
+// Ingestor is a running source with its task.
+type Ingestor struct {
+	*Task
+	work *ingestor
+}
+
+// NewIngestor prepares an ingestor and its source, which does not run yet.
+func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, plan *revision.Ingestor) (*Ingestor, error) {
+	task := newTask(env, planned.Identity)
+	external := &env.Revision.Codecs[plan.Codec]
+	builder := &builder{env: env, task: task, planned: planned, input: env.Schema(external.Schema)}
+	paced, _ := env.Clock.(*clock.Paced)
+	work := &ingestor{
+		task: task, plan: plan, paced: paced, codec: external,
+		received: newEdge(env, planned.Identity, metric.None, false), failures: newIngestFailures(env, planned.Identity),
+	}
+	if _, local := plan.Source.(*revision.EndpointSource); !local {
+		work.link = newConnection(env, planned.Identity)
+	}
+	task.work = work
+	builder.headers = true
+	if len(plan.Metadata) > 0 {
+		builder.metadata = &revision.Schema{Fields: plan.Metadata}
+	}
+	work.filter = builder.filter(plan.Filter, program.OperationFilterWhere)
+	for i := range plan.Routes {
+		builder.output(&plan.Routes[i], program.Schemas{Input: builder.input, Metadata: builder.metadata}, env.Wall)
+	}
+	if err := work.compileDecoder(builder.input); err != nil {
+		builder.fault(err)
+	}
+	work.positions, work.headers = builder.readsMetadata, builder.readsHeaders
+	if builder.err != nil {
+		return nil, builder.err
+	}
+	source, err := openSource(ctx, env, planned.Identity, plan, work.headers)
+	if err != nil {
+		return nil, openingFailure(planned.Identity, err)
+	}
+	work.source = source
+	return &Ingestor{Task: task, work: work}, nil
+}
+
+// compileDecoder compiles the codec and keeps the decoder.
+func (n *ingestor) compileDecoder(schema *revision.Schema) error {
+	decoder, err := format.Decoder(n.codec, schema, n.task.env.files())
+	if err == nil {
+		n.first, n.spare = decoder, append(n.spare, decoder)
+	}
+	return err
+}
+
+// Assignment tells which consumer of the source takes which partitions; nil for other sources.
+func (n *Ingestor) Assignment() *connector.Assignment {
+	if source, is := n.work.source.(connector.Partitioned); is {
+		return source.Assignment()
+	}
+	return nil
+}
+
+// AwaitStartup waits until the opened source has reached its startup boundary, or has ended.
+func (n *Ingestor) AwaitStartup(ctx context.Context) error {
+	select {
+	case <-n.work.source.Ready():
+		return nil
+	case <-n.work.ended:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+// CloseIntake ends the source and waits for it; what was admitted goes on.
+func (n *Ingestor) CloseIntake() { n.work.closeIntake() }
+
+// Readiness gives the state of the connection; nil before the first report.
+func (n *Ingestor) Readiness() *Readiness { return n.work.status.Load() }

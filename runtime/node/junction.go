@@ -1,0 +1,31 @@
+package node
+
+import (
+	"context"
+
+	"nervix/generated/revision"
+)
+
+// junction passes every row to the routes.
+type junction struct {
+	noHooks
+	task *Task
+}
+
+func (b *processorBuilder) VisitJunction(*revision.Junction) transform {
+	b.routes(b.inputSide(), b.env.Clock)
+	return &junction{task: b.task}
+}
+
+func (restorers) VisitJunction(*revision.Junction) Restoring { return nil }
+func (sideRelays) VisitJunction(*revision.Junction) []uint32 { return nil }
+
+func (j *junction) process(ctx context.Context, r *rows) { j.task.fanOut(ctx, r) }
+
+func (j *junction) sameAs(next transform) bool {
+	_, same := next.(*junction)
+	return same
+}
+
+// adopt has nothing to take: all values of a junction are in its routes.
+func (j *junction) adopt(transform) {}

@@ -1,0 +1,88 @@
+package node
+
+import (
+	"context"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
+	"nervix/runtime/nodestate"
+	"nervix/runtime/program"
+)
+
+// operation is the work of an ingestor, a processor or an emitter.
+type operation interface {
+	hooks
+	// consume processes one batch from the numbered input; state are the columns of the
+	// materialized states that it is bound to.
+	consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array)
+}
+
+// hooks are the optional parts of a node. Every kind embeds noHooks and overrides what it needs.
+// A hook runs on the goroutine of the task, or while that does not run, unless its comment says otherwise.
+type hooks interface {
+	// start runs just before the task does.
+	start()
+	// stop settles what is still held; the node does not run any more.
+	stop(err error)
+	// suspend stops or resumes a node that makes rows by itself, and reports whether the node is one.
+	// It is safe for concurrent use.
+	suspend(on bool) bool
+
+	// place moves the columns of an input to where the programs of a processor read them.
+	place(input int, frame *program.Frame)
+	// poll processes one batch that came from a source, and reports whether there was any.
+	poll(ctx context.Context) bool
+	// unpolled returns the rows that wait for poll, and false without a source. It is safe for concurrent use.
+	unpolled() (int, bool)
+	// decoding reports whether admitted records are not yet counted by unpolled. It is safe for concurrent use.
+	decoding() bool
+
+	// deadline returns the next time, on the task's clock, at which tick has work.
+	deadline() (int64, bool)
+	// tick does the work that is due at the time now.
+	tick(ctx context.Context, now int64)
+	// flush publishes what may be published early; retained state stays.
+	flush(ctx context.Context)
+	// drop forgets the state of evicted branches and settles what it held.
+	drop(keys []*branch.Key)
+
+	// held returns the rows outside of the routes that a drain waits for.
+	held() int
+	// unpublished returns the bytes that wait for a sink.
+	unpublished() int64
+	// remembered returns the bytes of the state, and false for a kind without state.
+	remembered() (int64, bool)
+
+	// takeState returns the state of a stopped node, or nil.
+	takeState() State
+	// savedPart returns the state that outlives the process, or nil.
+	savedPart() nodestate.Part
+	// takeWaiting removes the rows that wait in a halted node and that no source delivers again. It may return nil.
+	takeWaiting() waitingRows
+	// forgetEnded drops inherited state of branches that were evicted before the task could be told.
+	forgetEnded()
+}
+
+// noHooks implements hooks for a node without source, timers or state.
+type noHooks struct{}
+
+func (noHooks) start()                      {}
+func (noHooks) stop(error)                  {}
+func (noHooks) suspend(bool) bool           { return false }
+func (noHooks) place(int, *program.Frame)   {}
+func (noHooks) poll(context.Context) bool   { return false }
+func (noHooks) unpolled() (int, bool)       { return 0, false }
+func (noHooks) decoding() bool              { return false }
+func (noHooks) deadline() (int64, bool)     { return 0, false }
+func (noHooks) tick(context.Context, int64) {}
+func (noHooks) flush(context.Context)       {}
+func (noHooks) drop([]*branch.Key)          {}
+func (noHooks) held() int                   { return 0 }
+func (noHooks) unpublished() int64          { return 0 }
+func (noHooks) remembered() (int64, bool)   { return 0, false }
+func (noHooks) takeState() State            { return nil }
+func (noHooks) savedPart() nodestate.Part   { return nil }
+func (noHooks) takeWaiting() waitingRows    { return nil }
+func (noHooks) forgetEnded()                {}
