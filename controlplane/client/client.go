@@ -2,14 +2,11 @@ package client
 
 import (
 	"context"
-	"errors"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/google/uuid"
 
-	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
 
@@ -18,16 +15,21 @@ import (
 type Client struct {
 	config Config
 
-	// connecting serialises reconnection.
-	connecting sync.Mutex
+	// connecting holds a token while a caller checks or replaces the connection. It is a channel so
+	// that the others can stop waiting when their contexts end.
+	connecting chan struct{}
+	// life ends with Close, and with it any reconnection.
+	life context.Context
+	end  context.CancelFunc
 
-	mu         sync.Mutex
+	mu sync.Mutex
+	// connection changes under both mu and the token of connecting; either is enough to read it.
 	connection *connection
 	address    string
 	domain     string
-	// transaction is the id of the session's transaction, or empty.
-	transaction string
-	closed      bool
+	// transaction is the session's transaction, or the zero value. It is cleared only by an answer
+	// that a caller receives, so that no statement runs outside of it unnoticed.
+	transaction wire.TransactionStatus
 }
 
 // Command is one request to run NSPL text.
@@ -47,12 +49,13 @@ type Command struct {
 // failure.ConnectFailed. Neither is tried again.
 func Dial(ctx context.Context, config Config) (*Client, error) {
 	config.complete()
-	c := &Client{config: config, address: config.Address, domain: config.Domain}
+	c := &Client{config: config, address: config.Address, domain: config.Domain, connecting: make(chan struct{}, 1)}
 	connection, err := connect(ctx, &c.config, c.address)
 	if err != nil {
 		return nil, err
 	}
 	c.connection = connection
+	c.life, c.end = context.WithCancel(context.Background())
 	return c, nil
 }
 
@@ -70,11 +73,18 @@ func (c *Client) Domain() string {
 	return c.domain
 }
 
-// Transaction is the id of the session's transaction, or empty.
+// Transaction is the id of the session's transaction; empty for none, or one that is known to have ended.
 func (c *Client) Transaction() string {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.transaction
+	if !live(&c.transaction) {
+		return ""
+	}
+	return c.transaction.ID
+}
+
+func live(t *wire.TransactionStatus) bool {
+	return t.State == wire.TransactionStateOpen || t.State == wire.TransactionStateCommitting
 }
 
 // Execute runs NSPL text; see Run.
@@ -85,72 +95,37 @@ func (c *Client) Execute(ctx context.Context, text string) (*Result, error) {
 // Run runs a command under one reference, which it repeats while the outcome is uncertain, within
 // the bounds of Retry. The error tells only that there is no result: the command may then still
 // apply, and its reference, in the error's fields, recovers it. How the command ended is in the
-// result; see Result.Err.
+// result; see Result.Err. Every try names the domain that was selected at the call.
+//
+// When another session has taken the transaction over, the result reports it, nothing is appended,
+// and the client leaves the transaction (CP-052).
 func (c *Client) Run(ctx context.Context, command Command) (*Result, error) {
-	if command.Reference == "" {
+	repeat := command.Reference != ""
+	if !repeat {
 		reference, err := uuid.NewV7()
 		if err != nil {
 			return nil, err
 		}
 		command.Reference = reference.String()
 	}
-	return c.persist(ctx, command.Reference, func() (*Result, error) { return c.try(ctx, command) })
-}
-
-// persist tries a command under its reference until its outcome is certain, within the bounds of
-// Retry.
-func (c *Client) persist(ctx context.Context, reference string, try func() (*Result, error)) (*Result, error) {
-	for attempt := 0; ; attempt++ {
-		result, err := try()
-		if err == nil && !c.uncertain(result) {
-			return result, nil
-		}
-		last := attempt+1 >= c.config.Retry.Attempts
-		switch {
-		case err != nil && ctx.Err() != nil:
-			return nil, (&failure.StillApplying{Reference: reference}).WithCause(ctx.Err())
-		case err != nil && !errors.Is(err, failure.ClassUnavailable):
-			return nil, err
-		case err != nil && last:
-			return nil, (&failure.TransportLost{Reference: reference}).WithCause(err)
-		case last:
-			return result, nil
-		}
-		if c.config.Retry.pause(ctx, attempt) != nil {
-			return nil, (&failure.StillApplying{Reference: reference}).WithCause(ctx.Err())
-		}
-	}
-}
-
-// try sends the command once.
-func (c *Client) try(ctx context.Context, command Command) (*Result, error) {
-	connection, err := c.connected(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return c.execute(ctx, connection, command)
-}
-
-func (c *Client) execute(ctx context.Context, connection *connection, command Command) (*Result, error) {
-	return c.command(ctx, connection, &wire.Execute{
+	request := &wire.Execute{
 		Reference: command.Reference, Text: command.Text, Domain: c.Domain(),
 		ExpectedPreview: command.ExpectedPreview, ExpectedPosition: command.ExpectedPosition,
 		WaitMillis: millis(command.Wait),
-	})
+	}
+	return c.persist(ctx, command.Reference, repeat, func(over *connection) (*Result, error) { return c.command(ctx, over, request) })
 }
 
 // command sends one command and takes over what its result says of the session.
-func (c *Client) command(ctx context.Context, connection *connection, action wire.Action) (*Result, error) {
-	report, subscriptions, err := connection.ask(ctx, connection.commands, action)
-	if err != nil {
-		return nil, err
+func (c *Client) command(ctx context.Context, over *connection, action wire.Action) (*Result, error) {
+	result, err := over.command(ctx, action)
+	if err != nil || result.detached() {
+		// A missed answer may have ended the binding.
+		over.attached.Store(false)
+	} else if result.Disposition != wire.DispositionRedirect {
+		c.adopt(result)
 	}
-	result, ok := report.(*wire.Result)
-	if !ok {
-		return nil, &failure.UnexpectedFrame{Frame: "answer of a command"}
-	}
-	c.adopt(result, true)
-	return &Result{Result: *result, Subscriptions: subscriptions}, nil
+	return result, err
 }
 
 // millis rounds up, so that a bound never becomes none.
@@ -161,108 +136,39 @@ func millis(wait time.Duration) uint64 {
 	return uint64((wait + time.Millisecond - 1) / time.Millisecond)
 }
 
-// adopt takes over what a result says of the session.
-func (c *Client) adopt(result *wire.Result, command bool) {
+// adopt takes over what the result of a command says of the session.
+func (c *Client) adopt(result *Result) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if result.Selection != nil {
 		c.domain = result.Selection.Domain
 	}
-	switch {
-	case !command, result.Disposition == wire.DispositionTransactionDetached, result.Disposition == wire.DispositionRedirect:
-	case result.Transaction == nil:
-		c.transaction = ""
-	default:
-		c.transaction = result.Transaction.ID
+	c.transaction = wire.TransactionStatus{}
+	if result.Transaction != nil {
+		c.transaction = *result.Transaction
 	}
 }
 
-// uncertain tells whether a command should be repeated under its reference, and prepares the next
-// connection for it.
-func (c *Client) uncertain(result *Result) bool {
-	switch result.Disposition {
-	case wire.DispositionOutcomeUnknown:
-		return result.UnknownCause != wire.UnknownCauseWaitDeadline
-	case wire.DispositionRedirect:
-		c.move(result.Redirect)
-		return true
-	case wire.DispositionTransactionDetached:
-		c.drop()
-		return true
-	case wire.DispositionCompleted, wire.DispositionFailed, wire.DispositionPreviewRefused,
-		wire.DispositionExecutionReferenceExpired, wire.DispositionExecutionReferenceConflict,
-		wire.DispositionExecutionHistoryFull, wire.DispositionInvalidExecutionReference, wire.DispositionBusy:
-	}
-	return false
-}
-
-// move makes the next connection go to the leader, when its address is known.
-func (c *Client) move(to *wire.Redirection) {
-	if to == nil || to.Endpoint == "" {
-		return
-	}
+// Close ends the session cleanly, waits for the server's Bye as long as the context allows, and
+// for every goroutine of the client. Requests in flight end as lost. Closing again does nothing.
+func (c *Client) Close(ctx context.Context) {
 	c.mu.Lock()
-	c.address = to.Endpoint
-	c.mu.Unlock()
-	c.drop()
-}
-
-// drop ends the present connection; the next request opens another.
-func (c *Client) drop() {
-	c.mu.Lock()
-	connection := c.connection
-	c.mu.Unlock()
-	connection.shut()
-}
-
-// connected gives a live connection and opens one when there is none. A new connection attaches
-// the session's transaction first, so that no command runs outside of it by accident.
-func (c *Client) connected(ctx context.Context) (*connection, error) {
-	c.connecting.Lock()
-	defer c.connecting.Unlock()
-	c.mu.Lock()
-	present, address, transaction, closed := c.connection, c.address, c.transaction, c.closed
+	closed := c.life.Err() != nil
+	c.end()
 	c.mu.Unlock()
 	if closed {
-		return nil, &failure.SessionClosed{}
+		return
 	}
-	select {
-	case <-present.done:
-	default:
-		return present, nil
+	// A reconnection ends with c.life, so the token is free at once.
+	c.connecting <- struct{}{}
+	defer func() { <-c.connecting }()
+	ctx, cancel := context.WithTimeout(ctx, farewell)
+	defer cancel()
+	if c.connection.send(&wire.Request{Action: &wire.Close{}}) == nil {
+		select {
+		case <-c.connection.done:
+		case <-ctx.Done():
+		}
 	}
-	present.shut()
-	fresh, err := connect(ctx, &c.config, address)
-	if err != nil {
-		c.mu.Lock()
-		// A redirect target that does not answer is forgotten.
-		c.address = c.config.Address
-		c.mu.Unlock()
-		return nil, err
-	}
-	if err := c.attach(ctx, fresh, transaction); err != nil {
-		fresh.shut()
-		return nil, err
-	}
-	c.mu.Lock()
-	c.connection = fresh
-	c.mu.Unlock()
-	return fresh, nil
-}
-
-// attach binds a transaction to a new connection.
-func (c *Client) attach(ctx context.Context, connection *connection, transaction string) error {
-	if transaction == "" {
-		return nil
-	}
-	reference, err := uuid.NewV7()
-	if err != nil {
-		return err
-	}
-	text := "ATTACH TRANSACTION '" + strings.ReplaceAll(transaction, "'", "") + "';"
-	result, err := c.execute(ctx, connection, Command{Text: text, Reference: reference.String()})
-	if err != nil {
-		return err
-	}
-	return result.Err()
+	c.connection.shut()
 }

@@ -34,12 +34,18 @@ type connection struct {
 	noticesDropped atomic.Uint64
 	running        sync.WaitGroup
 
-	sending sync.Mutex
+	// attached tells that the server's session has the transaction that the client knows of.
+	attached atomic.Bool
+	// queued wakes the sender.
+	queued chan struct{}
 
 	mu            sync.Mutex
 	last          uint64
 	calls         map[uint64]*call
 	subscriptions map[uint64]*Subscription
+	// outgoing holds the frames that the stream has not taken yet. The lanes and the windows of the
+	// subscriptions bound it.
+	outgoing [][]byte
 	// err is why the connection ended; done is closed with it.
 	err  error
 	done chan struct{}
@@ -73,11 +79,12 @@ func connect(ctx context.Context, config *Config, address string) (*connection, 
 		address: address, conn: conn, cancel: cancel,
 		limits: wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
 		calls:  map[uint64]*call{}, subscriptions: map[uint64]*Subscription{},
-		notices: make(chan wire.Notice, noticeQueue), done: make(chan struct{}),
+		notices: make(chan wire.Notice, noticeQueue), done: make(chan struct{}), queued: make(chan struct{}, 1),
 	}
 	c.sends = c.limits
 	if err := c.open(ctx, lifetime, config); err != nil {
 		cancel()
+		c.running.Wait()
 		return nil, errors.Join(err, conn.Close())
 	}
 	c.running.Go(c.receive)
@@ -103,6 +110,7 @@ func (c *connection) open(ctx, lifetime context.Context, config *Config) error {
 		return c.unreachable(ctx, err)
 	}
 	c.stream = stream
+	c.running.Go(func() { c.transmit(lifetime) })
 	err = c.send(&wire.Request{Action: &wire.Authenticate{
 		Fingerprint: wire.Fingerprint[:], User: config.User, Password: config.Password, Client: config.Name,
 	}})
@@ -135,15 +143,41 @@ func (c *connection) unreachable(ctx context.Context, err error) error {
 	return (&failure.ConnectFailed{Address: c.address}).WithCause(err)
 }
 
-// send writes one request. A stream that cannot take it is reported by the receiver.
+// send queues one request. It never waits, because a full stream must not hold a caller beyond its
+// context. It fails only for a request that cannot be encoded.
 func (c *connection) send(request *wire.Request) error {
 	frame, err := wire.Encode(&wire.Frame{Body: request}, c.sends)
 	if err != nil {
 		return (&failure.MalformedFrame{Reason: "request"}).WithCause(err)
 	}
-	c.sending.Lock()
-	defer c.sending.Unlock()
-	return c.stream.SendMsg(&frames.Frame{Bytes: frame})
+	c.mu.Lock()
+	c.outgoing = append(c.outgoing, frame)
+	c.mu.Unlock()
+	select {
+	case c.queued <- struct{}{}:
+	default:
+	}
+	return nil
+}
+
+// transmit writes the queued frames in order. A failed write ends the stream, which the receiver reports.
+func (c *connection) transmit(lifetime context.Context) {
+	for {
+		select {
+		case <-c.queued:
+		case <-lifetime.Done():
+			return
+		}
+		c.mu.Lock()
+		taken := c.outgoing
+		c.outgoing = nil
+		c.mu.Unlock()
+		for _, frame := range taken {
+			if c.stream.SendMsg(&frames.Frame{Bytes: frame}) != nil {
+				return
+			}
+		}
+	}
 }
 
 // next reads one event.
@@ -179,12 +213,8 @@ func (c *connection) ask(ctx context.Context, lane chan struct{}, action wire.Ac
 		return nil, nil, err
 	}
 	if err := c.send(&wire.Request{ID: id, Action: action}); err != nil {
-		var malformed *failure.MalformedFrame
-		if errors.As(err, &malformed) {
-			c.unregister(id)
-			return nil, nil, err
-		}
-		return nil, nil, c.lost()
+		c.unregister(id)
+		return nil, nil, err
 	}
 	select {
 	case report := <-waiting.answer:
@@ -198,10 +228,23 @@ func (c *connection) ask(ctx context.Context, lane chan struct{}, action wire.Ac
 		}
 	case <-ctx.Done():
 		c.abandon(waiting)
-		// A stream that breaks now has also ended the request.
+		// A Cancel can always be encoded.
 		_ = c.send(&wire.Request{Action: &wire.Cancel{Request: id}})
 		return nil, nil, ctx.Err()
 	}
+}
+
+// command asks on the lane of commands.
+func (c *connection) command(ctx context.Context, action wire.Action) (*Result, error) {
+	report, subscriptions, err := c.ask(ctx, c.commands, action)
+	if err != nil {
+		return nil, err
+	}
+	result, ok := report.(*wire.Result)
+	if !ok {
+		return nil, &failure.UnexpectedFrame{Frame: "answer of a command"}
+	}
+	return &Result{Result: *result, Subscriptions: subscriptions}, nil
 }
 
 func (c *connection) register(lane chan struct{}) (uint64, *call, error) {

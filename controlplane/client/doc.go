@@ -7,8 +7,8 @@
 // It never decides the outcome of a command (CC-040), never mints a second reference for one
 // command (CC-148, CC-149) and never runs an expired one again.
 //
-// A client has one receiver and one notifier goroutine per connection. Close ends and waits for
-// them.
+// A client has one sender, one receiver and one notifier goroutine per connection. Close ends and
+// waits for them.
 //
 // Main types: Client, Config, Command, Result, Subscription, Rows, Renderer.
 package client

@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"errors"
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
@@ -13,15 +12,19 @@ import (
 func (c *Client) SelectDomain(ctx context.Context, domain string) (*Result, error) {
 	report, err := c.inspect(ctx, &wire.SelectDomain{Domain: domain})
 	if err != nil {
-		return nil, err
+		return nil, c.report(err)
 	}
 	result, ok := report.(*wire.Result)
 	if !ok {
 		return nil, &failure.UnexpectedFrame{Frame: "answer of SelectDomain"}
 	}
-	c.adopt(result, false)
-	if result.Disposition == wire.DispositionCompleted && result.Selection == nil {
-		c.adopt(&wire.Result{Selection: &wire.DomainSelection{Domain: domain}}, false)
+	if result.Selection != nil {
+		domain = result.Selection.Domain
+	}
+	if result.Disposition == wire.DispositionCompleted {
+		c.mu.Lock()
+		c.domain = domain
+		c.mu.Unlock()
 	}
 	return &Result{Result: *result}, nil
 }
@@ -30,12 +33,12 @@ func (c *Client) SelectDomain(ctx context.Context, domain string) (*Result, erro
 func (c *Client) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 	report, err := c.inspect(ctx, &wire.ListDomains{})
 	if err != nil {
-		return nil, err
+		return nil, c.report(err)
 	}
 	if domains, ok := report.(*wire.Domains); ok {
 		return domains.Domains, nil
 	}
-	return nil, refusal(report, "answer of ListDomains")
+	return nil, c.report(refusal(report, "answer of ListDomains"))
 }
 
 // Complete asks what may follow at a byte offset of NSPL text. A failed request is a
@@ -65,7 +68,7 @@ func refusal(report wire.Report, frame string) error {
 func (c *Client) inspect(ctx context.Context, action wire.Action) (wire.Report, error) {
 	for attempt := 0; ; attempt++ {
 		report, err := c.inspectOnce(ctx, action)
-		if err == nil || ctx.Err() != nil || !errors.Is(err, failure.ClassUnavailable) || attempt+1 >= c.config.Retry.Attempts {
+		if err == nil || ctx.Err() != nil || !passing(err) || c.last(attempt) {
 			return report, err
 		}
 		if err := c.config.Retry.pause(ctx, attempt); err != nil {
@@ -81,30 +84,4 @@ func (c *Client) inspectOnce(ctx context.Context, action wire.Action) (wire.Repo
 	}
 	report, _, err := connection.ask(ctx, connection.inspections, action)
 	return report, err
-}
-
-// Close ends the session cleanly, waits for the server's Bye as long as the context allows, and
-// for every goroutine of the client. Requests in flight end as lost. Closing again does nothing.
-func (c *Client) Close(ctx context.Context) {
-	c.mu.Lock()
-	closed := c.closed
-	c.closed = true
-	c.mu.Unlock()
-	if closed {
-		return
-	}
-	c.connecting.Lock()
-	defer c.connecting.Unlock()
-	c.mu.Lock()
-	connection := c.connection
-	c.mu.Unlock()
-	ctx, cancel := context.WithTimeout(ctx, farewell)
-	defer cancel()
-	if connection.send(&wire.Request{Action: &wire.Close{}}) == nil {
-		select {
-		case <-connection.done:
-		case <-ctx.Done():
-		}
-	}
-	connection.shut()
 }

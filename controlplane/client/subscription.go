@@ -83,7 +83,7 @@ func (s *Subscription) repay() {
 	if int(s.owed)*4 < cap(s.arrived) {
 		return
 	}
-	// A stream that breaks now ends the subscription as well.
+	// A Credit can always be encoded.
 	_ = s.connection.send(&wire.Request{Action: &wire.Credit{Subscription: s.id, Batches: s.owed}})
 	s.owed = 0
 }

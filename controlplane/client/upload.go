@@ -26,6 +26,7 @@ var errRefused = errors.New("a part was refused")
 // bounds of Retry, so that one call makes one version. Errors and results are those of Run, and
 // failure.ReadFailed or failure.UploadRefused for a directory that cannot be uploaded.
 func (c *Client) Upload(ctx context.Context, name, directory string) (*Result, error) {
+	domain := c.Domain()
 	from, err := resource.Scan(directory, resource.Limits{Files: uploadFiles, Bytes: math.MaxInt64})
 	if err != nil {
 		return nil, err
@@ -35,21 +36,16 @@ func (c *Client) Upload(ctx context.Context, name, directory string) (*Result, e
 	if err != nil {
 		return nil, err
 	}
-	begin := &wire.BeginUpload{Reference: reference.String(), Resource: name}
+	begin := &wire.BeginUpload{Reference: reference.String(), Domain: domain, Resource: name}
 	for i := range from.Manifest.Files {
 		file := &from.Manifest.Files[i]
 		begin.Files = append(begin.Files, wire.UploadFile{Path: file.Path, Size: file.Size, Sha256: file.SHA256})
 	}
-	return c.persist(ctx, begin.Reference, func() (*Result, error) { return c.upload(ctx, begin, from) })
+	return c.persist(ctx, begin.Reference, false, func(over *connection) (*Result, error) { return c.upload(ctx, over, begin, from) })
 }
 
 // upload sends the directory once. Everything goes over one connection, which holds the upload.
-func (c *Client) upload(ctx context.Context, begin *wire.BeginUpload, from *resource.Directory) (*Result, error) {
-	connection, err := c.connected(ctx)
-	if err != nil {
-		return nil, err
-	}
-	begin.Domain = c.Domain()
+func (c *Client) upload(ctx context.Context, connection *connection, begin *wire.BeginUpload, from *resource.Directory) (*Result, error) {
 	begun, err := c.command(ctx, connection, begin)
 	if err != nil || !begun.WantsContent {
 		return begun, err

@@ -50,7 +50,7 @@ func (c *conversation) listing(domain string) (*listing.Listing, error) {
 		return nil, err
 	}
 	list.Resources = view.Resources(domain)
-	if bound := c.server.Commands.Attachment(c.peer.Session); bound != nil && bound.Domain == domain {
+	if bound := c.working(); bound != nil && bound.Domain == domain {
 		return list, list.Queue(queued(view, bound.ID))
 	}
 	return list, nil

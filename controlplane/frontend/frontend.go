@@ -175,6 +175,14 @@ func (c *conversation) binding() *wire.TransactionStatus {
 	return &wire.TransactionStatus{ID: b.ID, Domain: b.Domain, State: states[b.State], Pending: b.Pending, Preview: previewOut(b.Preview)}
 }
 
+// working returns the session's transaction unless it has ended or was taken over.
+func (c *conversation) working() *command.Attachment {
+	if a := c.server.Commands.Attachment(c.peer.Session); a != nil && !a.State.Terminal() && !a.Displaced {
+		return a
+	}
+	return nil
+}
+
 // single runs a statement that stands alone in its request.
 func (c *conversation) single(ctx context.Context, request session.Request, parsed grammar.Parsed) (wire.Result, error) {
 	if attach, attaches := parsed.Statement.(*statement.AttachTransaction); attaches {
@@ -205,7 +213,7 @@ func (c *conversation) attach(ctx context.Context, attach *statement.AttachTrans
 // SelectDomain implements session.Conversation.
 func (c *conversation) SelectDomain(ctx context.Context, domain string) (wire.Result, error) {
 	result := wire.Result{Transaction: c.binding()}
-	if b := result.Transaction; b != nil && b.Domain != domain {
+	if b := c.working(); b != nil && b.Domain != domain {
 		return result, &failure.TransactionWrongDomain{Domain: b.Domain}
 	}
 	view, err := c.server.read(ctx)

@@ -67,7 +67,7 @@ func TestAttachSelectsTheDomain(t *testing.T) {
 	require.Equal(t, "d", second.Domain())
 	must(t, second, "CREATE SCHEMA s (a I64);")
 	must(t, second, "COMMIT;")
-	must(t, first, "SHOW CREATE SCHEMA s;")
+	must(t, second, "SHOW CREATE SCHEMA s;")
 
 	third := w.connect(t, server)
 	_, err = third.SelectDomain(t.Context(), "e")

@@ -52,8 +52,8 @@ func newResultDocument(r *client.Result) resultDocument {
 	if r.Selection != nil {
 		d.Domain = r.Selection.Domain
 	}
-	if r.Transaction != nil {
-		d.Transaction = r.Transaction.ID
+	if t := r.Transaction; t != nil && (t.State == wire.TransactionStateOpen || t.State == wire.TransactionStateCommitting) {
+		d.Transaction = t.ID
 	}
 	if r.Table == nil {
 		return d

@@ -1,0 +1,222 @@
+package client_test
+
+import (
+	"context"
+	"net"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/client"
+	"nervix/controlplane/session"
+	"nervix/controlplane/session/sessiontest"
+	"nervix/generated/failure"
+	wire "nervix/generated/session"
+)
+
+// exchange is a request that a scripted server expects, and its answer.
+type exchange struct {
+	text string
+	// bound makes the answer name the transaction.
+	bound bool
+	err   error
+	// cut breaks the connection in place of an answer; silent answers only once the client gave up.
+	cut, silent bool
+}
+
+const attach = "ATTACH TRANSACTION 'tx';"
+
+var begin = exchange{text: "BEGIN;", bound: true}
+
+// scripted runs a test in fake time against a server that expects exactly the given requests.
+func scripted(t *testing.T, script []exchange, test func(*testing.T, *client.Client, *wires)) {
+	synctest.Test(t, func(t *testing.T) {
+		var w wires
+		var count atomic.Int64
+		handler := &sessiontest.Handler{OnExecute: func(ctx context.Context, _ *session.Sink, request session.Request) (result wire.Result, _ error) {
+			i := int(count.Add(1)) - 1
+			if i >= len(script) || script[i].text != request.Text {
+				t.Errorf("request %d is unexpected: %s", i, request.Text)
+				return result, nil
+			}
+			if script[i].cut {
+				w.cut()
+			}
+			if script[i].cut || script[i].silent {
+				<-ctx.Done()
+			}
+			if script[i].bound {
+				result.Transaction = &wire.TransactionStatus{ID: "tx"}
+			}
+			return result, script[i].err
+		}}
+		config := configure(sessiontest.StartInMemory(t, session.DefaultConfig(), handler))
+		config.Retry.Attempts = 3
+		w.tap(&config)
+		test(t, dial(t, config), &w)
+		require.EqualValues(t, len(script), count.Load())
+	})
+}
+
+// outcome runs a command and returns its error or that of its result.
+func outcome(t *testing.T, c *client.Client, text string) error {
+	result, err := c.Execute(background(t), text)
+	if err != nil {
+		return err
+	}
+	return result.Err()
+}
+
+func TestAFailedAttachKeepsTheTransaction(t *testing.T) {
+	scripted(t, []exchange{
+		begin,
+		{text: "one", cut: true},
+		{text: attach, err: &failure.ProposalOutcomeUnknown{}},
+		{text: attach, err: &failure.LeaderUnknown{}},
+		{text: attach, bound: true},
+		{text: "two", bound: true},
+	}, func(t *testing.T, c *client.Client, _ *wires) {
+		require.NoError(t, outcome(t, c, "BEGIN;"))
+		require.Equal(t, failure.ClassOutcomeUnknown, failure.ClassOf(outcome(t, c, "one")))
+		require.Equal(t, "tx", c.Transaction())
+		require.NoError(t, outcome(t, c, "two"))
+	})
+}
+
+// Nobody reads the error of a completion, so the next statement must still hear of the loss.
+func TestAForgottenTransactionIsReportedToAStatement(t *testing.T) {
+	gone := exchange{text: attach, err: &failure.UnknownTransaction{Transaction: "tx"}}
+	scripted(t, []exchange{begin, gone, gone, {text: "two"}}, func(t *testing.T, c *client.Client, w *wires) {
+		require.NoError(t, outcome(t, c, "BEGIN;"))
+		w.cut()
+		synctest.Wait()
+		_, err := c.Complete(background(t), "", 0)
+		require.ErrorIs(t, err, failure.CodeUnknownTransaction)
+		require.ErrorIs(t, outcome(t, c, "one"), failure.CodeUnknownTransaction)
+		require.NoError(t, outcome(t, c, "two"))
+	})
+}
+
+// The server reports the end of a transaction once, perhaps in an answer that nobody waited for.
+func TestAnAbandonedAnswerDoesNotEndTheTransaction(t *testing.T) {
+	ended := &failure.TransactionTerminal{Transaction: "tx", Outcome: "EXPIRED"}
+	scripted(t, []exchange{
+		begin, {text: "one", silent: true, err: ended}, {text: attach, bound: true, err: ended}, {text: "two", err: ended},
+	}, func(t *testing.T, c *client.Client, _ *wires) {
+		require.NoError(t, outcome(t, c, "BEGIN;"))
+		require.ErrorIs(t, outcome(t, c, "one"), context.DeadlineExceeded)
+		require.ErrorIs(t, outcome(t, c, "two"), failure.CodeTransactionTerminal)
+		require.Empty(t, c.Transaction())
+	})
+}
+
+// A node that cannot take a repeat says nothing about the first try, which may be in its log.
+func TestARefusedRepeatIsNoFailure(t *testing.T) {
+	for _, refusal := range []error{&failure.ConsensusStopped{}, &failure.ConsensusFaulted{}, &failure.ConsensusOverloaded{}, &failure.CommandCancelled{}} {
+		refused := exchange{text: "work", err: refusal}
+		scripted(t, []exchange{refused, {text: "work", cut: true}, refused, refused}, func(t *testing.T, c *client.Client, _ *wires) {
+			require.ErrorIs(t, outcome(t, c, "work"), failure.ClassOf(refusal), "a first try fails")
+			require.Equal(t, failure.ClassOutcomeUnknown, failure.ClassOf(outcome(t, c, "work")))
+		})
+	}
+}
+
+// keepsDeadlines checks that a request and Close return when their contexts end.
+func keepsDeadlines(t *testing.T, c *client.Client) {
+	const deadline = 50 * time.Millisecond
+	for _, call := range []func(context.Context){
+		func(ctx context.Context) { _, _ = c.Execute(ctx, "quick") },
+		func(ctx context.Context) { _, _ = c.ListDomains(ctx) },
+		c.Close,
+	} {
+		ctx, cancel := context.WithTimeout(t.Context(), deadline)
+		began := time.Now()
+		call(ctx)
+		cancel()
+		require.LessOrEqual(t, time.Since(began), deadline)
+	}
+}
+
+func TestDeadlinesHoldWhileAnotherCallerReconnects(t *testing.T) {
+	scripted(t, []exchange{begin, {text: "slow", cut: true}, {text: attach, silent: true}}, func(t *testing.T, c *client.Client, _ *wires) {
+		require.NoError(t, outcome(t, c, "BEGIN;"))
+		slow := make(chan error, 1)
+		go func() { slow <- outcome(t, c, "slow") }()
+		time.Sleep(time.Second)
+		keepsDeadlines(t, c)
+		require.ErrorIs(t, <-slow, failure.CodeTransportLost)
+	})
+}
+
+// mute discards what is written once it is told to, like a network that drops everything.
+type mute struct {
+	net.Conn
+	muted *atomic.Bool
+}
+
+func (m mute) Write(data []byte) (int, error) {
+	if m.muted.Load() {
+		return len(data), nil
+	}
+	return m.Conn.Write(data)
+}
+
+func TestDeadlinesHoldWhileTheStreamIsFull(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		server := sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{})
+		config, muted := configure(server), &atomic.Bool{}
+		config.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+			conn, err := server.Dial(ctx, address)
+			return mute{conn, muted}, err
+		}
+		c := dial(t, config)
+		muted.Store(true)
+		began := time.Now()
+		require.ErrorIs(t, outcome(t, c, strings.Repeat("x", 1<<19)), context.DeadlineExceeded)
+		require.Equal(t, patience, time.Since(began))
+		keepsDeadlines(t, c)
+	})
+}
+
+func TestRepeatsKeepTheirDomain(t *testing.T) {
+	directory := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(directory, "file"), []byte("content"), 0o600))
+	for name, ask := range map[string]func(*client.Client) (*client.Result, error){
+		"command": func(c *client.Client) (*client.Result, error) { return c.Execute(background(t), "work") },
+		"upload":  func(c *client.Client) (*client.Result, error) { return c.Upload(background(t), "files", directory) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			domains, answers := make(chan string, 2), make(chan error, 2)
+			answer := func(domain string) (wire.Result, error) {
+				domains <- domain
+				return wire.Result{}, <-answers
+			}
+			config := configure(sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{
+				OnExecute: func(_ context.Context, _ *session.Sink, r session.Request) (wire.Result, error) {
+					return answer(r.Domain)
+				},
+				OnBeginUpload: func(begin wire.BeginUpload) (wire.Result, error) { return answer(begin.Domain) },
+			}))
+			defer close(answers)
+			config.Domain = "a"
+			c, done := dial(t, config), make(chan error, 1)
+			go func() {
+				_, err := ask(c)
+				done <- err
+			}()
+			require.Equal(t, "a", receive(t, domains))
+			_, err := c.SelectDomain(background(t), "b")
+			require.NoError(t, err)
+			answers <- &failure.StillApplying{}
+			answers <- nil
+			require.NoError(t, receive(t, done))
+			require.Equal(t, "a", receive(t, domains))
+		})
+	}
+}
