@@ -9,13 +9,18 @@
 //
 // # The life of a command
 //
-// Execute checks the reference (C2), admits the command durably, and waits for the goroutine that
-// owns its execution. That goroutine plans against one view, pauses what the change asks for,
-// records effect and progress in one replicated command that holds only if the domain is unchanged
-// (else it plans again under the same reference), applies the committed state, and stores the
-// terminal result. A waiter may leave at any time. After a restart Recover takes up every execution
-// and every COMMITTING transaction where its records say it is; nothing recorded is done twice. What a
-// step of a transaction pauses is recorded around the pause, so that its history survives whatever fails.
+// Execute checks the reference, admits the command durably, and waits for the goroutine that owns its
+// execution. A waiter may leave at any time.
+//
+// Every change of a domain is a frozen plan that one engine runs (engine.go). COMMIT freezes the steps of
+// its transaction (commit.go); an ordinary command freezes one step (ordinary.go). For each step the
+// engine pauses, records the effect, installs it, releases the pause and records the end. It records each
+// attempt to pause before making it (engage.go). The plan of a COMMIT fences its domain. That of an
+// ordinary command does not, so that commands of different domains never refuse each other; it is frozen
+// again under the same reference when its inputs have changed. After a restart Recover runs the same loop
+// from the same records, and nothing recorded is done twice.
+//
+// A command that no node has to install, such as BEGIN, is one write (decide.go).
 //
 // Main types: Service, Config, Runtime, Request, Item, Result.
 package command

@@ -1,12 +1,12 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
+	"time"
 
-	"nervix/controlplane/lifecycle"
-	"nervix/controlplane/quiesce"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -15,24 +15,18 @@ import (
 	"nervix/generated/record"
 )
 
-// history records what a step of a transaction pauses (CP-130, CP-131). Every attempt is recorded before
-// it is made, so that whoever takes the step up knows that something may have paused.
-type history struct {
-	service *Service
-	id      string
-	step    *record.Step
-}
+// The history of a step lists what it pauses (CP-130, CP-131). Every attempt is recorded before it is made,
+// so that the next leader knows that something may have paused.
 
-// request records an attempt with what has become of it already, and gives its number. An attempt that was
-// interrupted is repeated by whoever takes the step up, however often that is: the history has the first
-// of those that ask for the same, and the last one with their number.
-func (h *history) request(ctx context.Context, e record.Engagement, events ...machine.EngagementEvent) (uint64, error) {
-	past := h.service.View().Engagements(h.id, h.step.Number)
-	e.Transaction, e.Step, e.Number, e.Attempts = h.id, h.step.Number, uint64(len(past))+1, 1
+// request records an attempt and its events so far, and returns its number. Equal retries are stored as two
+// entries, so that the history is bounded: the first, and the latest with a count.
+func (r *stepRun) request(ctx context.Context, e record.Engagement, events ...machine.EngagementEvent) (uint64, error) {
+	past := r.service.View().Engagements(r.step.Transaction, r.step.Number)
+	e.Transaction, e.Step, e.Number, e.Attempts = r.step.Transaction, r.step.Number, uint64(len(past))+1, 1
 	if n := len(past); n > 1 && alike(past[n-2], &e) && alike(past[n-1], &e) {
 		e.Number, e.Attempts = past[n-1].Number, past[n-1].Attempts+1
 	}
-	return e.Number, h.propose(ctx, e, events)
+	return e.Number, r.propose(ctx, e, events)
 }
 
 // alike tells whether two attempts ask for the same.
@@ -43,32 +37,25 @@ func alike(a, b *record.Engagement) bool {
 }
 
 // became records what became of an attempt.
-func (h *history) became(ctx context.Context, number uint64, event machine.EngagementEvent) error {
-	return h.propose(ctx, record.Engagement{Transaction: h.id, Step: h.step.Number, Number: number}, []machine.EngagementEvent{event})
+func (r *stepRun) became(ctx context.Context, number uint64, event machine.EngagementEvent) error {
+	return r.propose(ctx, record.Engagement{Transaction: r.step.Transaction, Step: r.step.Number, Number: number}, []machine.EngagementEvent{event})
 }
 
-func (h *history) propose(ctx context.Context, e record.Engagement, events []machine.EngagementEvent) error {
+func (r *stepRun) propose(ctx context.Context, e record.Engagement, events []machine.EngagementEvent) error {
 	c := &record.RecordEngagement{Engagement: e}
 	for _, event := range events {
 		c.Events = append(c.Events, uint8(event))
 	}
-	answer, err := h.service.propose(ctx, c)
-	if err == nil {
-		err = answer.Refusal
-	}
-	if err != nil {
-		return interrupted{err}
-	}
-	return nil
+	return r.service.progress(ctx, c)
 }
 
 // settle records an event for the attempts in some states.
-func (h *history) settle(ctx context.Context, event machine.EngagementEvent, in ...machine.EngagementState) error {
-	for _, e := range h.service.View().Engagements(h.id, h.step.Number) {
+func (r *stepRun) settle(ctx context.Context, event machine.EngagementEvent, in ...machine.EngagementState) error {
+	for _, e := range r.service.View().Engagements(r.step.Transaction, r.step.Number) {
 		if !slices.Contains(in, state.EngagementState(e)) {
 			continue
 		}
-		if err := h.became(ctx, e.Number, event); err != nil {
+		if err := r.became(ctx, e.Number, event); err != nil {
 			return err
 		}
 	}
@@ -77,76 +64,66 @@ func (h *history) settle(ctx context.Context, event machine.EngagementEvent, in 
 
 // abandoned makes attempts uncertain that were interrupted before their outcome was recorded: nobody
 // knows what they have paused (CP-132).
-func (h *history) abandoned(ctx context.Context) error {
-	return h.settle(ctx, machine.EngagementEventTimedOut, machine.EngagementStateRequested)
+func (r *stepRun) abandoned(ctx context.Context) error {
+	return r.settle(ctx, machine.EngagementEventTimedOut, machine.EngagementStateRequested)
 }
 
 // released records that whatever had paused goes on.
-func (h *history) released(ctx context.Context) error {
-	return h.settle(ctx, machine.EngagementEventReleased, machine.EngagementStateConfirmed, machine.EngagementStateUncertain)
+func (r *stepRun) released(ctx context.Context) error {
+	return r.settle(ctx, machine.EngagementEventReleased, machine.EngagementStateConfirmed, machine.EngagementStateUncertain)
 }
 
-// planned gives the attempt that the frozen plan asks for.
-func (h *history) planned() record.Engagement {
-	impact := &h.step.Impact
-	return record.Engagement{Level: h.step.Level, Gates: impact.Gates, Ingestors: impact.Ingestors, Nodes: impact.Paused}
-}
-
-// pause engages what a step asks for and records the attempt. The returned function ends the pause once.
-func (h *history) pause(ctx context.Context, lock *lifecycle.Lock, domain string, change *quiesce.Result) (func(), error) {
-	if change == nil || h.step.Level == model.LevelDynamic {
+// pause engages what the step asks for and records the attempt. The returned function ends the pause.
+func (r *stepRun) pause(ctx context.Context, d *state.Domain) (func(), error) {
+	level, impact := r.step.Level, &r.step.Impact
+	if level == model.LevelDynamic {
 		return func() {}, nil
 	}
-	number, err := h.request(ctx, h.planned())
+	change, err := transaction.Change(d, r.step.Effect)
 	if err != nil {
 		return nil, err
 	}
-	resume, err := h.service.pause(ctx, lock, domain, h.step.Level, change)
+	number, err := r.request(ctx, record.Engagement{Level: level, Gates: impact.Gates, Ingestors: impact.Ingestors, Nodes: impact.Paused})
+	if err != nil || r.stops() {
+		return func() {}, err
+	}
+	r.lock.Pause(level == model.LevelDomainPause)
+	began := time.Now()
+	end, err := r.service.config.Runtime.Pause(ctx, r.domain, change)
+	r.service.measures.drained(level, time.Since(began))
 	if err != nil {
-		if ctx.Err() != nil {
-			return nil, err
-		}
+		r.lock.Pause(false)
 		// Behind a deadline that has passed there may be closed gates; any other failure closed none.
 		event := machine.EngagementEventRefused
-		if errors.Is(err, failure.ClassTimeout) {
+		if errors.Is(err, failure.ClassTimeout) || undecided(ctx, err) {
 			event = machine.EngagementEventTimedOut
 		}
-		if recording := h.became(ctx, number, event); recording != nil {
-			return nil, recording
-		}
-		return nil, err
+		return nil, cmp.Or(r.became(ctx, number, event), err)
 	}
-	if err := h.became(ctx, number, machine.EngagementEventConfirmed); err != nil {
+	resume := func() { end(); r.lock.Pause(false) }
+	if err := r.became(ctx, number, machine.EngagementEventConfirmed); err != nil {
 		resume()
 		return nil, err
 	}
 	return resume, nil
 }
 
-// stop records the attempt of STOP, which pauses by being applied.
-func (h *history) stop(ctx context.Context) error {
-	if !h.stops() {
-		return nil
-	}
-	_, err := h.request(ctx, h.planned())
-	return err
-}
-
 // stopped records what became of STOP.
-func (h *history) stopped(ctx context.Context, event machine.EngagementEvent) error {
-	if !h.stops() {
+func (r *stepRun) stopped(ctx context.Context, event machine.EngagementEvent) error {
+	if !r.stops() {
 		return nil
 	}
-	return h.settle(ctx, event, machine.EngagementStateRequested, machine.EngagementStateUncertain)
+	return r.settle(ctx, event, machine.EngagementStateRequested, machine.EngagementStateUncertain)
 }
 
-func (h *history) stops() bool {
-	return h.step.Impact.Kind == record.StepKindLifecycle && h.step.Level == model.LevelDomainPause
+// stops reports whether the step is STOP, which pauses by being installed.
+func (r *stepRun) stops() bool {
+	return r.step.Impact.Kind == record.StepKindLifecycle && r.step.Level == model.LevelDomainPause
 }
 
 // widened records that a change which could not be applied in place has rebuilt the domain (CP-134).
-func (h *history) widened(ctx context.Context, before *state.Domain) error {
-	after, err := h.service.View().Domain(before.Record.Name)
+func (r *stepRun) widened(ctx context.Context, before *state.Domain) error {
+	after, err := r.service.View().Domain(before.Record.Name)
 	if err != nil {
 		return interrupted{err}
 	}
@@ -154,6 +131,6 @@ func (h *history) widened(ctx context.Context, before *state.Domain) error {
 	if err != nil {
 		return interrupted{err}
 	}
-	_, err = h.request(ctx, *e, machine.EngagementEventConfirmed)
+	_, err = r.request(ctx, *e, machine.EngagementEventConfirmed)
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -46,22 +47,12 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 }
 
 // importVersion makes the content of an upload the next version of its resource.
-func (s *Service) importVersion(ctx context.Context, e *record.Execution) error {
-	upload, _ := e.Statement.(*statement.UploadResource)
-	if e.Upload == nil {
-		return &failure.NotExecutable{Form: upload.Form()}
+func importVersion(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+	found, err := v.Resource(e.Domain, e.Statement.(*statement.UploadResource).Name)
+	if err != nil {
+		return nil, record.Outcome{}, err
 	}
-	for range attempts {
-		found, err := s.View().Resource(e.Domain, upload.Name)
-		if err != nil {
-			return err
-		}
-		number := uint64(len(found.Versions)) + 1
-		outcome := &record.Outcome{Lines: []string{fmt.Sprintf("uploaded resource version %d", number)}}
-		stale, err := s.record(ctx, e, &record.ResourceImport{Domain: e.Domain, Name: upload.Name, Number: number, Version: *e.Upload}, outcome, true)
-		if err != nil || !stale {
-			return err
-		}
-	}
-	return &failure.InputsChanging{Attempts: attempts}
+	number := uint64(len(found.Versions)) + 1
+	return &record.ResourceImport{Domain: e.Domain, Name: found.Name, Number: number, Version: *e.Upload},
+		record.Outcome{Lines: []string{fmt.Sprintf("uploaded resource version %d", number)}}, nil
 }

@@ -9,6 +9,7 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/generated/record"
 )
 
 // Graph is the set of the models of one domain. It is immutable and safe for concurrent use; its
@@ -47,6 +48,21 @@ func NewGraph(domain string, models []model.Model) (*Graph, error) {
 		dependents[target] = slices.Compact(keys)
 	}
 	return &Graph{domain: domain, models: tableOf(set), references: tableOf(references), dependents: tableOf(dependents)}, nil
+}
+
+// Changed returns the models that a change leads to. Both lists are in key order, and the given one
+// stays as it is. Planning, pausing and storing all use it, so that what pauses is what is stored.
+func Changed(models []model.Model, c *record.ModelChange) []model.Model {
+	gone := make(map[model.Key]bool, len(c.Drop)+len(c.Put))
+	for _, key := range c.Drop {
+		gone[key] = true
+	}
+	for _, m := range c.Put {
+		gone[m.ModelKey()] = true
+	}
+	next := append(slices.DeleteFunc(slices.Clone(models), func(m model.Model) bool { return gone[m.ModelKey()] }), c.Put...)
+	slices.SortFunc(next, func(a, b model.Model) int { return CompareKeys(a.ModelKey(), b.ModelKey()) })
+	return next
 }
 
 // with gives the graph of other models that differ from those of g in the changed keys only.

@@ -97,6 +97,9 @@ func (c commands) VisitAdmitCommit(command *record.AdmitCommit) result {
 	return of(c.w.admitCommit(command))
 }
 
+// VisitFreeze freezes the step of an ordinary command.
+func (c commands) VisitFreeze(command *record.Freeze) result { return of(c.w.freezeCommand(command)) }
+
 // VisitRecordEngagement records an attempt to pause.
 func (c commands) VisitRecordEngagement(command *record.RecordEngagement) result {
 	return of(c.w.recordEngagement(command))

@@ -9,7 +9,7 @@ import (
 	"nervix/generated/record"
 )
 
-// Engagements lists the attempts to pause for a step of a transaction, in order.
+// Engagements lists the attempts to pause for a step of a plan, in order.
 func (v *View) Engagements(id string, step uint64) []*record.Engagement {
 	return children(v.engagements, childKey(id, step))
 }
@@ -35,7 +35,7 @@ func (w *work) putEngagement(e *record.Engagement) error {
 // recordEngagement adds an attempt to the history of a step, or what became of one (S3). What may have
 // paused counts in the executed levels of the step and of its transaction (CP-132, CP-136).
 func (w *work) recordEngagement(c *record.RecordEngagement) (Answer, error) {
-	t, s, err := w.committing(c.Engagement.Transaction, c.Engagement.Step)
+	t, s, err := w.frozen(c.Engagement.Transaction, c.Engagement.Step)
 	if err != nil {
 		return Answer{}, err
 	}
@@ -51,7 +51,7 @@ func (w *work) recordEngagement(c *record.RecordEngagement) (Answer, error) {
 	if err := w.putEngagement(e); err != nil {
 		return Answer{}, err
 	}
-	return Answer{Transaction: t}, w.executed(t, s, e)
+	return Answer{Transaction: t}, w.engaged(t, s, e)
 }
 
 // engagement gives the attempt of a command: the next one, one that is known, or a known one that begins
@@ -89,8 +89,8 @@ func moveEngagement(e *record.Engagement, event machine.EngagementEvent) error {
 	return &failure.InvalidTransition{Subject: "engagement", State: current.String(), Event: event.String()}
 }
 
-// executed raises the executed levels to what an attempt has paused or may have paused.
-func (w *work) executed(t *record.Transaction, s *record.Step, e *record.Engagement) error {
+// engaged raises the executed levels to what an attempt has paused or may have paused.
+func (w *work) engaged(t *record.Transaction, s *record.Step, e *record.Engagement) error {
 	level := e.Level
 	switch EngagementState(e) {
 	case machine.EngagementStateRequested:
@@ -99,11 +99,16 @@ func (w *work) executed(t *record.Transaction, s *record.Step, e *record.Engagem
 		level = model.LevelDynamic
 	case machine.EngagementStateConfirmed, machine.EngagementStateUncertain, machine.EngagementStateReleased:
 	}
+	return w.executed(t, s, level)
+}
+
+// executed stores a step, and its transaction if it has one, with at least that executed level.
+func (w *work) executed(t *record.Transaction, s *record.Step, level model.Level) error {
 	raise(&s.Actual, level)
-	raise(&t.Level, level)
-	if err := w.putStep(s); err != nil {
+	if err := w.putStep(s); err != nil || t == nil {
 		return err
 	}
+	raise(&t.Level, level)
 	return w.putTransaction(t)
 }
 

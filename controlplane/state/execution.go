@@ -105,6 +105,7 @@ func (w *work) conclude(e *record.Execution, outcome *record.Outcome) (Answer, e
 			return Answer{}, err
 		}
 	}
+	w.dropPlan(commandPlan + e.Reference)
 	e.Outcome, e.Finished = outcome.Clone(), w.at
 	e.Statement, e.Secret, e.Upload, e.Planned, e.Expected, e.Replaced = nil, nil, nil, nil, nil, nil
 	return Answer{Execution: e}, w.putExecution(e)
@@ -209,17 +210,7 @@ func (w *work) retire(t *record.Transaction) error {
 			}
 		}
 	}
-	for _, s := range w.Steps(t.ID) {
-		child := childKey(t.ID, s.Number)
-		for _, e := range w.Engagements(t.ID, s.Number) {
-			w.engagements.Delete(engagementKey(e))
-			w.remove(key(kindEngagement, engagementKey(e)))
-		}
-		w.unshare(s.Before)
-		w.unshare(s.After)
-		w.steps.Delete(child)
-		w.remove(key(kindStep, child))
-	}
+	w.dropPlan(t.ID)
 	w.transactions.Delete(t.ID)
 	w.remove(key(kindTransaction, t.ID))
 	return nil

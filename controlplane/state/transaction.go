@@ -3,7 +3,6 @@ package state
 import (
 	"nervix/generated/failure"
 	"nervix/generated/machine"
-	"nervix/generated/model"
 	"nervix/generated/record"
 )
 
@@ -173,108 +172,4 @@ func (w *work) freeze(e *record.Execution, t *record.Transaction, d *Domain, c *
 		return Answer{}, err
 	}
 	return Answer{Execution: e, Transaction: t}, w.renew(t, machine.TransactionEventCommitAdmitted)
-}
-
-// committing finds the step of a COMMITTING transaction.
-func (w *work) committing(id string, number uint64) (*record.Transaction, *record.Step, error) {
-	t, err := w.Transaction(id)
-	if err != nil {
-		return nil, nil, err
-	}
-	s, ok := w.steps.Get(childKey(id, number))
-	if state := machine.TransactionState(t.State); !ok || state != machine.TransactionStateCommitting {
-		return nil, nil, &failure.TransactionTerminal{Transaction: id, Outcome: state.String()}
-	}
-	return t.Clone(), s.Clone(), nil
-}
-
-// recordStep makes the frozen effect of the next step durable; a recorded one stays.
-func (w *work) recordStep(c *record.RecordStep) (Answer, error) {
-	t, s, err := w.committing(c.Transaction, c.Number)
-	if err != nil {
-		return Answer{}, err
-	}
-	if machine.StepState(s.State) != machine.StepStateUnattempted {
-		return Answer{Transaction: t}, nil
-	}
-	if c.Number != t.Applied+1 {
-		return Answer{}, &failure.InvalidTransition{
-			Subject: "step", State: machine.StepState(s.State).String(), Event: machine.StepEventEffectRecorded.String(),
-		}
-	}
-	// A run of changes that cancel each other has no effect.
-	if s.Effect != nil {
-		if s.Replaced, err = w.replacing(s.Effect, t.ID); err != nil {
-			return Answer{}, err
-		}
-	}
-	if err := moveStep(&s.State, machine.StepEventEffectRecorded); err != nil {
-		return Answer{}, err
-	}
-	// What paused is told by its engagements, never by the plan (CP-136).
-	raise(&s.Actual, model.LevelDynamic)
-	raise(&t.Level, model.LevelDynamic)
-	if err := w.moveTransaction(t, machine.TransactionEventStepEffect); err != nil {
-		return Answer{}, err
-	}
-	if err := w.putTransaction(t); err != nil {
-		return Answer{}, err
-	}
-	return Answer{Transaction: t}, w.putStep(s)
-}
-
-// finishStep ends a step. The last one commits the transaction, a failed one fails it; both end
-// the execution of the COMMIT in the same write.
-func (w *work) finishStep(c *record.FinishStep) (Answer, error) {
-	t, s, err := w.committing(c.Transaction, c.Number)
-	if err != nil {
-		return Answer{}, err
-	}
-	if machine.StepState(s.State) == machine.StepStateApplied {
-		return Answer{Transaction: t}, nil
-	}
-	if len(c.Outcome.Faults) > 0 {
-		if err := moveStep(&s.State, machine.StepEventFailed); err != nil {
-			return Answer{}, err
-		}
-		if c.Restore {
-			if err := w.restore(s.Replaced); err != nil {
-				return Answer{}, err
-			}
-		}
-		return w.settle(t, s, &c.Outcome, machine.TransactionEventStepFailed)
-	}
-	if err := moveStep(&s.State, machine.StepEventCompleted); err != nil {
-		return Answer{}, err
-	}
-	s.Replaced = nil
-	t.Applied++
-	if t.Applied == t.Steps {
-		return w.settle(t, s, &c.Outcome, machine.TransactionEventFinished)
-	}
-	if err := w.moveTransaction(t, machine.TransactionEventStepApplied); err != nil {
-		return Answer{}, err
-	}
-	if err := w.putStep(s); err != nil {
-		return Answer{}, err
-	}
-	return Answer{Transaction: t}, w.putTransaction(t)
-}
-
-// settle ends a COMMITTING transaction together with the execution of its COMMIT.
-func (w *work) settle(t *record.Transaction, s *record.Step, outcome *record.Outcome, event machine.TransactionEvent) (Answer, error) {
-	if err := w.putStep(s); err != nil {
-		return Answer{}, err
-	}
-	t.Outcome = outcome.Clone()
-	if err := w.endTransaction(t, event); err != nil {
-		return Answer{}, err
-	}
-	e, err := w.unfinished(t.Commit)
-	if err != nil {
-		return Answer{}, err
-	}
-	answer, err := w.conclude(e, outcome)
-	answer.Transaction = t
-	return answer, err
 }

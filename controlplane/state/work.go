@@ -110,9 +110,6 @@ func (w *work) unfinished(reference string) (*record.Execution, error) {
 
 // applyModels replaces the models of a domain by what a change leads to.
 func (w *work) applyModels(d *record.Domain, old []model.Model, c *record.ModelChange) error {
-	models := slices.DeleteFunc(slices.Clone(old), func(m model.Model) bool {
-		return slices.Contains(c.Drop, m.ModelKey())
-	})
 	for _, k := range c.Drop {
 		w.remove(modelKey(c.Domain, k))
 	}
@@ -122,17 +119,9 @@ func (w *work) applyModels(d *record.Domain, old []model.Model, c *record.ModelC
 			return err
 		}
 		w.writes = append(w.writes, write{modelKey(c.Domain, m.ModelKey()), value})
-		at, found := slices.BinarySearchFunc(models, m.ModelKey(), func(m model.Model, k model.Key) int {
-			return registry.CompareKeys(m.ModelKey(), k)
-		})
-		if found {
-			models[at] = m
-		} else {
-			models = slices.Insert(models, at, m)
-		}
 	}
 	d.Nodes = c.Nodes
-	return w.putDomain(d, models)
+	return w.putDomain(d, registry.Changed(old, c))
 }
 
 // servesIntake tells whether a change touches what hosts and paths are made of.

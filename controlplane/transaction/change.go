@@ -5,36 +5,23 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
-	"nervix/generated/model"
 	"nervix/generated/record"
 )
 
-// Change classifies the frozen effect of a step against the domain that it is applied to; it gives
-// nil for anything but a model change.
+// Change classifies the frozen effect of a step against the domain that it is applied to. It returns
+// nil for an effect that changes neither models nor owners.
 func Change(d *state.Domain, effect record.Effect) (*quiesce.Result, error) {
 	c, ok := effect.(*record.ModelChange)
-	if !ok {
+	if moves, is := effect.(*record.DomainAlteration); is {
+		c = &record.ModelChange{Nodes: moves.Nodes}
+	} else if !ok {
 		return nil, nil
 	}
 	base, err := d.Graph()
 	if err != nil {
 		return nil, err
 	}
-	next := map[model.Key]model.Model{}
-	for _, m := range d.Schedule.Models {
-		next[m.ModelKey()] = m
-	}
-	for _, k := range c.Drop {
-		delete(next, k)
-	}
-	for _, m := range c.Put {
-		next[m.ModelKey()] = m
-	}
-	models := make([]model.Model, 0, len(next))
-	for _, m := range next {
-		models = append(models, m)
-	}
-	candidate, err := registry.NewGraph(c.Domain, models)
+	candidate, err := registry.NewGraph(d.Record.Name, registry.Changed(d.Schedule.Models, c))
 	if err != nil {
 		return nil, err
 	}

@@ -40,7 +40,7 @@ func (s *simulation) alterDomain(at int, m *statement.AlterDomain) error {
 	s.add(step, text())
 	next := s.domain.Clone()
 	next.Placement, next.Nodes = m.Placement, placed.Nodes
-	s.advance(next, s.graph)
+	s.advance(next, s.schedule.Models)
 	return nil
 }
 

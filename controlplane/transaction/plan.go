@@ -74,13 +74,16 @@ type Step struct {
 
 // Complete adds to the result of the last statement of a step what its change pauses.
 func (s *Step) Complete(outcome *record.Outcome) {
-	if s.Change == nil {
-		return
+	if s.Change != nil {
+		AddLevel(outcome, s.Kind, s.Level, len(s.Moved))
 	}
-	level := s.Level
+}
+
+// AddLevel adds to the result of a statement what its step pauses, and how many owners move.
+func AddLevel(outcome *record.Outcome, kind record.StepKind, level model.Level, moved int) {
 	outcome.Level = &level
-	if s.Kind == record.StepKindModels && !outcome.AlreadyExisted {
-		outcome.Lines[0] += fmt.Sprintf("; quiesce level: %s; planned relocations: %d", level, len(s.Moved))
+	if kind == record.StepKindModels && !outcome.AlreadyExisted {
+		outcome.Lines[0] += fmt.Sprintf("; quiesce level: %s; planned relocations: %d", level, moved)
 	}
 }
 
@@ -227,7 +230,7 @@ func (s *simulation) lifecycle(at int, to record.Lifecycle, point *statement.Sta
 	s.found(&step, s.graph, topology.Operation{Number: uint32(at + 1)})
 	s.plan.Steps = append(s.plan.Steps, step)
 	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: []string{lifecycle.Text(s.domain.Name, to)}})
-	s.advance(next, s.graph)
+	s.advance(next, s.schedule.Models)
 	return nil
 }
 
@@ -269,11 +272,13 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 		s.plan.Steps = append(s.plan.Steps, step)
 		return nil
 	}
-	step.Effect = s.change(step.Change, candidate.Graph, placed)
+	change := s.change(step.Change, candidate.Graph, placed)
+	step.Effect = change
 	s.plan.Steps = append(s.plan.Steps, step)
 	next := s.domain.Clone()
 	next.Nodes = placed.Nodes
-	s.advance(next, candidate.Graph)
+	s.graph = candidate.Graph
+	s.advance(next, registry.Changed(s.schedule.Models, change))
 	return nil
 }
 
@@ -309,9 +314,9 @@ func (s *simulation) change(r *quiesce.Result, graph *registry.Graph, placed *re
 	return c
 }
 
-func (s *simulation) advance(next *record.Domain, graph *registry.Graph) {
-	s.domain, s.graph = next, graph
+func (s *simulation) advance(next *record.Domain, models []model.Model) {
+	s.domain = next
 	s.schedule = &record.DomainSchedule{
-		Domain: next.Name, Status: next.Status, StartVersion: next.StartVersion, Models: graph.Models(), Nodes: next.Nodes,
+		Domain: next.Name, Status: next.Status, StartVersion: next.StartVersion, Models: models, Nodes: next.Nodes,
 	}
 }

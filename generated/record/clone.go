@@ -652,6 +652,17 @@ func (v *Envelope) Clone() *Envelope {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Freeze) Clone() *Freeze {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Step = *v.Step.Clone()
+	c.Outcome = *v.Outcome.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -756,6 +767,8 @@ func CloneCommand(value Command) Command {
 	case *FinishStep:
 		return v.Clone()
 	case *Sweep:
+		return v.Clone()
+	case *Freeze:
 		return v.Clone()
 	}
 	return nil

@@ -939,6 +939,25 @@ func (v *Envelope) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Freeze) Encode() ([]byte, error) {
+	return canonical.Encode("Freeze", recordwire.NewRootFreeze, v.ToWire)
+}
+
+// DecodeFreeze reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeFreeze(data []byte) (*Freeze, error) {
+	v := new(Freeze)
+	if err := canonical.Decode("Freeze", data, recordwire.ReadRootFreeze, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Freeze) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DomainClock) Encode() ([]byte, error) {
 	return canonical.Encode("DomainClock", recordwire.NewRootDomainClock, v.ToWire)
 }

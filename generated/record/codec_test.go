@@ -451,6 +451,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Envelope).Equal,
 		})
 	})
+	t.Run("Freeze", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Freeze]{
+			Clone:  (*record.Freeze).Clone,
+			Decode: record.DecodeFreeze,
+			Draw:   recordtest.Freeze(),
+			Encode: (*record.Freeze).Encode,
+			Equal:  (*record.Freeze).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,

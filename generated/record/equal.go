@@ -659,6 +659,16 @@ func (a *Envelope) Equal(b *Envelope) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Freeze) Equal(b *Freeze) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Reference == b.Reference &&
+		a.Step.Equal(&b.Step) &&
+		a.Outcome.Equal(&b.Outcome)
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -783,6 +793,9 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *Sweep:
 		y, same := b.(*Sweep)
+		return same && x.Equal(y)
+	case *Freeze:
+		y, same := b.(*Freeze)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -301,6 +301,26 @@ func (v Envelope) LogValue() slog.Value {
 }
 
 // String gives the record without its sensitive values.
+func (v Freeze) String() string {
+	return fmt.Sprintf("Freeze{Reference:%+v Step:%+v Outcome:%+v}", v.Reference, v.Step, v.Outcome)
+}
+
+// GoString gives the same text as String.
+func (v Freeze) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v Freeze) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v Freeze) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
 func (v DomainSchedule) String() string {
 	return fmt.Sprintf("DomainSchedule{Domain:%+v Status:%+v StartVersion:%+v Clock:%+v Origin:%+v Models:%+v Nodes:%+v}", v.Domain, v.Status, v.StartVersion, v.Clock, v.Origin, v.Models, v.Nodes)
 }

@@ -218,9 +218,10 @@ type Execution struct {
 	Expected *Preview
 	// Attempt: Planning attempts so far, 1 for the first.
 	Attempt uint32
-	// Step: Value of machine.StepState of its own effect.
+	// Step: Value of machine.StepState of an effect that Record stored.
 	Step uint8
-	// Planned: Result once the recorded effect is applied.
+	// Planned: Result once its frozen step or recorded effect is applied; absent while it has
+	// neither.
 	Planned *Outcome
 	// Replaced: What the recorded effect replaced; absent once terminal and for all but changes of
 	// virtual hosts.
@@ -293,10 +294,10 @@ type Operation struct {
 	Preview Preview
 }
 
-// Step: One step of a transaction (S2). It is part of the report of its latest preview until
-// COMMIT freezes it.
+// Step: One step of a frozen plan, or of the report of a transaction that ended without COMMIT.
 type Step struct {
-	// Transaction: The transaction.
+	// Transaction: The plan: a transaction, or `x` and the reference of an ordinary command. Records
+	// about steps name it likewise.
 	Transaction string
 	// Number: Counted from 1.
 	Number uint64
@@ -583,7 +584,8 @@ type Admit struct {
 	Execution Execution
 }
 
-// Record: Records the effect of an admitted command.
+// Record: Records an effect that no node has to install. Logs of release 1 hold it for every
+// ordinary command.
 type Record struct {
 	// Reference: The execution.
 	Reference string
@@ -601,7 +603,7 @@ type Finish struct {
 	Reference string
 	// Outcome: The result.
 	Outcome Outcome
-	// Restore: Puts back what the recorded effect replaced.
+	// Restore: Puts back what the recorded effect replaced; only in logs of release 1.
 	Restore bool
 }
 
@@ -697,6 +699,17 @@ type Envelope struct {
 	At int64
 	// Command: What to apply.
 	Command Command
+}
+
+// Freeze: Freezes the one step of an ordinary command. It takes no fence; a step whose inputs
+// change is frozen again (CC-030).
+type Freeze struct {
+	// Reference: The execution.
+	Reference string
+	// Step: The plan.
+	Step Step
+	// Outcome: Result once the step is applied; the executed level is added then.
+	Outcome Outcome
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

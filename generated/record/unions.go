@@ -78,6 +78,7 @@ func (*RecordEngagement) isCommand() {}
 func (*RecordStep) isCommand()       {}
 func (*FinishStep) isCommand()       {}
 func (*Sweep) isCommand()            {}
+func (*Freeze) isCommand()           {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -95,6 +96,7 @@ type CommandVisitor[R any] interface {
 	VisitRecordStep(*RecordStep) R
 	VisitFinishStep(*FinishStep) R
 	VisitSweep(*Sweep) R
+	VisitFreeze(*Freeze) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -126,6 +128,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitFinishStep(v)
 	case *Sweep:
 		return visitor.VisitSweep(v)
+	case *Freeze:
+		return visitor.VisitFreeze(v)
 	}
 	panic("record: nil Command")
 }

@@ -1013,6 +1013,20 @@ func (v *Envelope) FromWire(w recordwire.Envelope, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Freeze) ToWire(w recordwire.Freeze, e *canonical.Encoder) {
+	e.Text("reference", v.Reference, w.SetReference)
+	canonical.PutStruct(e, "step", w.NewStep, v.Step.ToWire)
+	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Freeze) FromWire(w recordwire.Freeze, d *canonical.Decoder) {
+	v.Reference = d.Text("reference", w.Reference)
+	canonical.Struct(d, "step", w.Step, v.Step.FromWire)
+	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1195,6 +1209,8 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewFinishStep, v.ToWire)
 	case *Sweep:
 		canonical.PutVariant(e, w.NewSweep, v.ToWire)
+	case *Freeze:
+		canonical.PutVariant(e, w.NewFreeze, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1254,6 +1270,10 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_sweep:
 		v := new(Sweep)
 		canonical.Variant(d, w.Sweep, v.FromWire)
+		return v
+	case recordwire.Command_Which_freeze:
+		v := new(Freeze)
+		canonical.Variant(d, w.Freeze, v.FromWire)
 		return v
 	}
 	d.Missing()

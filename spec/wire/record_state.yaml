@@ -144,8 +144,8 @@ structs:
       - {name: Transaction, type: string, doc: Transaction that the command acts on; empty for none.}
       - {name: Expected, type: "?Preview", doc: Preview that a COMMIT names.}
       - {name: Attempt, type: u32, doc: "Planning attempts so far, 1 for the first."}
-      - {name: Step, type: u8, doc: Value of machine.StepState of its own effect.}
-      - {name: Planned, type: "?Outcome", doc: Result once the recorded effect is applied.}
+      - {name: Step, type: u8, doc: Value of machine.StepState of an effect that Record stored.}
+      - {name: Planned, type: "?Outcome", doc: Result once its frozen step or recorded effect is applied; absent while it has neither.}
       - {name: Replaced, type: "?Replacement", doc: What the recorded effect replaced; absent once terminal and for all but changes of virtual hosts.}
       - {name: Outcome, type: "?Outcome", doc: Terminal result.}
       - {name: Finished, type: i64, doc: Instant of the terminal result.}
@@ -183,9 +183,9 @@ structs:
       - {name: Admitted, type: Outcome, doc: What the append answered.}
       - {name: Preview, type: Preview, doc: Identity of the prefix that ends with it.}
   - name: Step
-    doc: One step of a transaction (S2). It is part of the report of its latest preview until COMMIT freezes it.
+    doc: One step of a frozen plan, or of the report of a transaction that ended without COMMIT.
     fields:
-      - {name: Transaction, type: string, doc: The transaction.}
+      - {name: Transaction, type: string, doc: "The plan: a transaction, or `x` and the reference of an ordinary command. Records about steps name it likewise."}
       - {name: Number, type: u64, doc: Counted from 1.}
       - {name: First, type: u64, doc: First operation.}
       - {name: Last, type: u64, doc: Last operation.}
@@ -347,7 +347,7 @@ structs:
     fields:
       - {name: Execution, type: Execution, doc: The new execution.}
   - name: Record
-    doc: Records the effect of an admitted command.
+    doc: Records an effect that no node has to install. Logs of release 1 hold it for every ordinary command.
     fields:
       - {name: Reference, type: string, doc: The execution.}
       - {name: Effect, type: Effect, doc: What changes.}
@@ -358,7 +358,7 @@ structs:
     fields:
       - {name: Reference, type: string, doc: The execution.}
       - {name: Outcome, type: Outcome, doc: The result.}
-      - {name: Restore, type: bool, doc: Puts back what the recorded effect replaced.}
+      - {name: Restore, type: bool, doc: Puts back what the recorded effect replaced; only in logs of release 1.}
   - name: Append
     doc: Queues a statement.
     fields:
@@ -414,10 +414,16 @@ structs:
     fields:
       - {name: At, type: i64, doc: Clock of the leader.}
       - {name: Command, type: Command, doc: What to apply.}
+  - name: Freeze
+    doc: Freezes the one step of an ordinary command. It takes no fence; a step whose inputs change is frozen again (CC-030).
+    fields:
+      - {name: Reference, type: string, doc: The execution.}
+      - {name: Step, type: Step, doc: The plan.}
+      - {name: Outcome, type: Outcome, doc: Result once the step is applied; the executed level is added then.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
     variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze]

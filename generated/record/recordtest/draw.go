@@ -1018,6 +1018,22 @@ func DrawEnvelope(t *rapid.T, depth int) *record.Envelope {
 	}
 }
 
+// Freeze draws values of any shape.
+func Freeze() *rapid.Generator[*record.Freeze] {
+	return rapid.Custom(func(t *rapid.T) *record.Freeze {
+		return DrawFreeze(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFreeze draws a value that nests freely for depth levels.
+func DrawFreeze(t *rapid.T, depth int) *record.Freeze {
+	return &record.Freeze{
+		Reference: canonicaltest.Text().Draw(t, "Reference"),
+		Step:      *DrawStep(t, depth-1),
+		Outcome:   *DrawOutcome(t, depth-1),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1144,7 +1160,7 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 13
+	variants := 14
 	if depth <= 0 {
 		variants = 3
 	}
@@ -1173,7 +1189,9 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 		return DrawRecordEngagement(t, depth-1)
 	case 11:
 		return DrawFinishStep(t, depth-1)
-	default:
+	case 12:
 		return DrawAppend(t, depth-1)
+	default:
+		return DrawFreeze(t, depth-1)
 	}
 }

@@ -269,9 +269,9 @@ struct Execution {
   attempt @11 :UInt32;
   # Planning attempts so far, 1 for the first.
   step @12 :UInt8;
-  # Value of machine.StepState of its own effect.
+  # Value of machine.StepState of an effect that Record stored.
   planned @13 :Outcome;
-  # Result once the recorded effect is applied.
+  # Result once its frozen step or recorded effect is applied; absent while it has neither.
   replaced @14 :Replacement;
   # What the recorded effect replaced; absent once terminal and for all but changes of virtual
   # hosts.
@@ -346,10 +346,10 @@ struct Operation {
 }
 
 struct Step {
-  # One step of a transaction (S2). It is part of the report of its latest preview until COMMIT
-  # freezes it.
+  # One step of a frozen plan, or of the report of a transaction that ended without COMMIT.
   transaction @0 :Text;
-  # The transaction.
+  # The plan: a transaction, or `x` and the reference of an ordinary command. Records about steps
+  # name it likewise.
   number @1 :UInt64;
   # Counted from 1.
   first @2 :UInt64;
@@ -637,7 +637,8 @@ struct Admit {
 }
 
 struct Record {
-  # Records the effect of an admitted command.
+  # Records an effect that no node has to install. Logs of release 1 hold it for every ordinary
+  # command.
   reference @0 :Text;
   # The execution.
   effect @1 :Effect;
@@ -655,7 +656,7 @@ struct Finish {
   outcome @1 :Outcome;
   # The result.
   restore @2 :Bool;
-  # Puts back what the recorded effect replaced.
+  # Puts back what the recorded effect replaced; only in logs of release 1.
 }
 
 struct Append {
@@ -751,6 +752,17 @@ struct Envelope {
   # What to apply.
 }
 
+struct Freeze {
+  # Freezes the one step of an ordinary command. It takes no fence; a step whose inputs change is
+  # frozen again (CC-030).
+  reference @0 :Text;
+  # The execution.
+  step @1 :Step;
+  # The plan.
+  outcome @2 :Outcome;
+  # Result once the step is applied; the executed level is added then.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall (runtime semantics, section 10). All parts are nanoseconds.
@@ -842,5 +854,6 @@ struct Command {
     recordStep @11 :RecordStep;
     finishStep @12 :FinishStep;
     sweep @13 :Sweep;
+    freeze @14 :Freeze;
   }
 }

@@ -6670,6 +6670,123 @@ func NewEnvelope_List(s *capnp.Segment, sz int32) (Envelope_List, error) {
 	return capnp.StructList[Envelope](l), err
 }
 
+type Freeze capnp.Struct
+
+// Freeze_TypeID is the unique identifier for the type Freeze.
+const Freeze_TypeID = 0x98c9484228b485a8
+
+func NewFreeze(s *capnp.Segment) (Freeze, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Freeze(st), err
+}
+
+func NewRootFreeze(s *capnp.Segment) (Freeze, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Freeze(st), err
+}
+
+func ReadRootFreeze(msg *capnp.Message) (Freeze, error) {
+	root, err := msg.Root()
+	return Freeze(root.Struct()), err
+}
+
+func (s Freeze) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Freeze) DecodeFromPtr(p capnp.Ptr) Freeze {
+	return Freeze(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Freeze) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Freeze) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Freeze) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Freeze) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Freeze) Reference() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Freeze) HasReference() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Freeze) ReferenceBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Freeze) SetReference(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Freeze) Step() (Step, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Step(p.Struct()), err
+}
+
+func (s Freeze) HasStep() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Freeze) SetStep(v Step) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewStep sets the step field to a newly
+// allocated Step struct, preferring placement in s's segment.
+func (s Freeze) NewStep() (Step, error) {
+	ss, err := NewStep(capnp.Struct(s).Segment())
+	if err != nil {
+		return Step{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Freeze) Outcome() (Outcome, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Outcome(p.Struct()), err
+}
+
+func (s Freeze) HasOutcome() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Freeze) SetOutcome(v Outcome) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewOutcome sets the outcome field to a newly
+// allocated Outcome struct, preferring placement in s's segment.
+func (s Freeze) NewOutcome() (Outcome, error) {
+	ss, err := NewOutcome(capnp.Struct(s).Segment())
+	if err != nil {
+		return Outcome{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// Freeze_List is a list of Freeze.
+type Freeze_List = capnp.StructList[Freeze]
+
+// NewFreeze creates a new list of Freeze.
+func NewFreeze_List(s *capnp.Segment, sz int32) (Freeze_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[Freeze](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -7548,10 +7665,11 @@ const (
 	Command_Which_recordStep       Command_Which = 11
 	Command_Which_finishStep       Command_Which = 12
 	Command_Which_sweep            Command_Which = 13
+	Command_Which_freeze           Command_Which = 14
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweep"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreeze"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -7581,6 +7699,8 @@ func (w Command_Which) String() string {
 		return s[90:100]
 	case Command_Which_sweep:
 		return s[100:105]
+	case Command_Which_freeze:
+		return s[105:111]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -8046,6 +8166,38 @@ func (s Command) NewSweep() (Sweep, error) {
 	ss, err := NewSweep(capnp.Struct(s).Segment())
 	if err != nil {
 		return Sweep{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) Freeze() (Freeze, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		panic("Which() != freeze")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Freeze(p.Struct()), err
+}
+
+func (s Command) HasFreeze() bool {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetFreeze(v Freeze) error {
+	capnp.Struct(s).SetUint16(0, 14)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewFreeze sets the freeze field to a newly
+// allocated Freeze struct, preferring placement in s's segment.
+func (s Command) NewFreeze() (Freeze, error) {
+	capnp.Struct(s).SetUint16(0, 14)
+	ss, err := NewFreeze(capnp.Struct(s).Segment())
+	if err != nil {
+		return Freeze{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

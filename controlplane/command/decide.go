@@ -1,0 +1,73 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// A decision returns the effect and the result of a command that no node has to install. The effect is
+// nil when nothing changes.
+type decision func(*state.View, *record.Execution) (record.Effect, record.Outcome, error)
+
+// decide stores an effect and its result in one write. Nothing is left to pause, install or recover.
+func (s *Service) decide(ctx context.Context, e *record.Execution, d decision) error {
+	for range attempts {
+		effect, outcome, err := d(s.View(), e)
+		if err != nil {
+			return err
+		}
+		if effect == nil {
+			return s.finish(ctx, e, outcome)
+		}
+		stale, err := s.try(ctx, &record.Record{Reference: e.Reference, Effect: effect, Outcome: outcome, Final: true})
+		if !stale && !errors.Is(err, failure.ClassExists) {
+			return err
+		}
+	}
+	return &failure.InputsChanging{Attempts: attempts}
+}
+
+// creation decides about CREATE DOMAIN and CREATE USER.
+func creation(kind, name string, effect record.Effect, exists, accept bool, duplicate error) (record.Effect, record.Outcome, error) {
+	switch {
+	case !exists:
+		return effect, record.Outcome{Lines: []string{fmt.Sprintf("created %s '%s'", kind, name)}}, nil
+	case accept:
+		return nil, record.Outcome{Lines: []string{fmt.Sprintf("%s '%s' already exists", kind, name)}, AlreadyExisted: true}, nil
+	}
+	return nil, record.Outcome{}, duplicate
+}
+
+func createDomain(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+	c := e.Statement.(*statement.CreateDomain)
+	_, missing := v.Domain(c.Name)
+	effect := &record.DomainCreation{Name: c.Name, Pace: c.Pace, Placement: c.Placement}
+	return creation("domain", c.Name, effect, missing == nil, c.IfNotExists, &failure.DuplicateDomain{Domain: c.Name})
+}
+
+func createUser(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+	c := e.Statement.(*statement.CreateUser)
+	_, exists := v.User(c.Name)
+	return creation("user", c.Name, &record.UserCreation{Name: c.Name, Secret: e.Secret}, exists, c.IfNotExists, &failure.DuplicateUser{User: c.Name})
+}
+
+func begin(_ *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+	return &record.TransactionOpening{ID: e.Transaction, Owner: e.Owner, Domain: e.Domain},
+		record.Outcome{Lines: []string{"transaction started"}, Transaction: e.Transaction}, nil
+}
+
+func revert(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+	t, err := v.Owned(e.Transaction, e.Owner)
+	if err != nil {
+		return nil, record.Outcome{}, err
+	}
+	text := fmt.Sprintf("transaction reverted: dropped %d command(s)", t.Operations)
+	return &record.TransactionReversal{ID: t.ID, Owner: e.Owner, Operations: t.Operations},
+		record.Outcome{Lines: []string{text}, Transaction: t.ID}, nil
+}

@@ -1,0 +1,172 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"nervix/controlplane/lifecycle"
+	"nervix/generated/failure"
+	"nervix/generated/machine"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// An origin is where a frozen plan comes from: an ordinary command or a COMMIT. Origins differ in how
+// they plan and how they word a result. Everything between is the engine's.
+type origin interface {
+	// domain returns the domain that the execution changes.
+	domain(e *record.Execution) (string, error)
+	// freeze stores the plan of an execution, or its terminal result when there is nothing to run.
+	freeze(ctx context.Context, e *record.Execution, domain string) error
+	// outcome returns the result that the execution has if it ends with the step.
+	outcome(e *record.Execution, step *record.Step, cause error) record.Outcome
+}
+
+// runPlan is the one way in which a domain changes. Each round reads from the replicated state what is
+// next, so that recovery is no other path than the first run.
+func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, resumed bool) error {
+	domain, err := o.domain(e)
+	if err != nil {
+		return err
+	}
+	lock, err := s.lock(ctx, e, domain, resumed)
+	if err != nil {
+		return err
+	}
+	defer lock.Release()
+	for ; e != nil && err == nil; e = s.unfinished(e.Reference) {
+		if next := s.View().NextStep(e); next == nil {
+			err = o.freeze(ctx, e, domain)
+		} else {
+			err = (&stepRun{service: s, domain: domain, lock: lock, step: next}).run(ctx, e, o)
+		}
+	}
+	return err
+}
+
+// lock takes the alteration lock of a domain. Work that was taken up again waits for it.
+func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, resumed bool) (*lifecycle.Lock, error) {
+	switch e.Statement.(type) {
+	case *statement.CreateDomain:
+		// It alters nothing that exists, so that it must neither refuse an alteration nor be refused.
+		return new(lifecycle.Locks).Try(domain)
+	case *statement.StartDomain, *statement.StopDomain:
+		if !resumed {
+			return s.locks.TryLifecycle(domain)
+		}
+	}
+	if resumed || s.View().NextStep(e) != nil {
+		return s.locks.Wait(ctx, domain)
+	}
+	return s.locks.Try(domain)
+}
+
+// stepRun is one run of a frozen step, under the lock of its domain.
+type stepRun struct {
+	service *Service
+	domain  string
+	lock    *lifecycle.Lock
+	step    *record.Step
+}
+
+// run applies the step and records its end. A stale step has no end: its command is frozen again.
+func (r *stepRun) run(ctx context.Context, e *record.Execution, o origin) error {
+	if err := r.abandoned(ctx); err != nil {
+		return err
+	}
+	stale, cause := r.apply(ctx)
+	if undecided(ctx, cause) {
+		return interrupted{cause}
+	}
+	if err := r.released(ctx); err != nil || stale {
+		return err
+	}
+	return r.finish(ctx, e, o, cause)
+}
+
+// apply pauses, records the effect unless it is durable already, installs it and ends the pause.
+func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
+	before, _ := r.service.View().Domain(r.domain) // nil for CREATE DOMAIN, which pauses and rebuilds nothing
+	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
+		resume, err := r.pause(ctx, before)
+		if err != nil {
+			return false, err
+		}
+		defer resume()
+		stale, err := r.service.try(ctx, &record.RecordStep{Transaction: r.step.Transaction, Number: r.step.Number})
+		if undecided(ctx, err) {
+			return false, err
+		}
+		if stale || err != nil {
+			return stale, cmp.Or(r.stopped(ctx, machine.EngagementEventRefused), unpublished(ctx, r.domain, r.step, err))
+		}
+	}
+	widened, cause := r.service.install(ctx, r.domain)
+	if widened && before != nil {
+		if err := r.widened(ctx, before); err != nil {
+			return false, err
+		}
+	}
+	if cause != nil {
+		return false, cmp.Or(r.stopped(ctx, machine.EngagementEventTimedOut), cause)
+	}
+	return false, r.stopped(ctx, machine.EngagementEventConfirmed)
+}
+
+// finish records the end of the step. A change that paused nothing and whose certificates a listener
+// cannot present is the one that removes its own effect; its result waits until the former ones are
+// presented again (CC-131, CP-164, CP-165, CP-422).
+func (r *stepRun) finish(ctx context.Context, e *record.Execution, o origin, cause error) error {
+	s := r.service
+	step := s.View().NextStep(e)
+	restore := step.Replaced != nil && executed(step) == model.LevelDynamic && errors.Is(cause, failure.CodeCertificateInstallation)
+	c := &record.FinishStep{Transaction: step.Transaction, Number: step.Number, Outcome: o.outcome(e, step, cause), Restore: restore}
+	// A proposal that is repeated finds the plan gone.
+	if err := s.progress(ctx, c); err != nil && s.unfinished(e.Reference) != nil {
+		return err
+	}
+	if cause == nil && c.Outcome.Level != nil && step.Effect != nil {
+		s.measures.changed(executed(step))
+	}
+	if restore {
+		if _, err := s.install(ctx, r.domain); err != nil && ctx.Err() == nil {
+			s.config.Logger.Error("restored models cannot be installed", "domain", r.domain, "error", err)
+		}
+	}
+	return nil
+}
+
+// executed returns the level that a step has paused so far.
+func executed(step *record.Step) model.Level {
+	if step.Actual == nil {
+		return model.LevelDynamic
+	}
+	return *step.Actual
+}
+
+// unpublished tells that the schedule of a step was refused for good. Models and schedule are one
+// record, so that nothing of the step is left behind (CP-420). What is only Busy speaks for itself.
+func unpublished(ctx context.Context, domain string, step *record.Step, err error) error {
+	if err == nil || undecided(ctx, err) || step.Impact.Kind == record.StepKindResource || errors.Is(err, failure.ClassBusy) {
+		return err
+	}
+	return new(failure.PublicationFailed{Domain: domain}).WithCause(err)
+}
+
+// install applies the committed state of a domain: every node is prepared before any source starts.
+// Widened tells that a change in place was widened to a rebuild of the domain.
+func (s *Service) install(ctx context.Context, domain string) (widened bool, err error) {
+	if widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
+		return widened, new(failure.ActivationFailed{Domain: domain}).WithCause(err)
+	}
+	d, err := s.View().Domain(domain)
+	if err != nil || !d.Running() {
+		return widened, err
+	}
+	if err := s.config.Runtime.Activate(ctx, domain); err != nil {
+		return widened, new(failure.ActivationFailed{Domain: domain}).WithCause(err)
+	}
+	return widened, nil
+}
