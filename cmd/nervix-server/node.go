@@ -28,8 +28,6 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
-	"nervix/runtime/connector/kafka"
-	"nervix/runtime/connector/nats"
 	"nervix/runtime/database"
 	"nervix/runtime/execution"
 	"nervix/runtime/nodestate"
@@ -142,7 +140,7 @@ func (n *node) assemble(password string) {
 	content := &contentcheck.Content{View: n.state.View, Store: n.resources}
 	c.host.Endpoints = endpoints{table, n.certificates, content, n.log}
 	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, n.metrics, n.budget
-	c.host.Connectors = connector.Registry{intake.Name: intake.System(table), nats.Name: nats.System(), kafka.Name: kafka.System()}
+	c.host.Connectors = connector.NewRegistry(connectors{table})
 	c.host.Store = n.nodes
 	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content}
 	n.host = execution.NewHost(c.host)

@@ -38,52 +38,13 @@ func (s *Subject) Describe(what *statement.DescribeModel) ([]string, error) {
 	if relay, isRelay := found.(*model.Relay); isRelay && len(what.Bindings) > 0 {
 		return d.concrete(relay, what.Bindings)
 	}
-	d.model(found)
-	if len(d.lines) == 0 {
+	if !model.VisitModel[bool](found, describer{d}) {
 		return nil, &failure.NotDescribed{Kind: key.Kind.Text(), Place: failure.AtPath("key")}
 	}
 	if what.Format == statement.FormatJson {
 		return d.document(), nil
 	}
 	return d.lines, nil
-}
-
-// model writes the lines of a Model; none for kinds that SHOW CREATE alone shows.
-func (d *description) model(found model.Model) {
-	switch m := found.(type) {
-	case *model.Ingestor:
-		d.ingestor(m)
-	case *model.Reingestor:
-		d.reingestor(m)
-	case *model.Junction:
-		d.junction(m)
-	case *model.Deduplicator:
-		d.deduplicator(m)
-	case *model.Reorderer:
-		d.reorderer(m)
-	case *model.WindowProcessor:
-		d.window(m)
-	case *model.Correlator:
-		d.correlator(m)
-	case *model.WASMProcessor:
-		d.guest(m)
-	case *model.Emitter:
-		d.emitter(m)
-	case *model.Relay:
-		d.relay(m)
-	case *model.HashMap:
-		d.hashMap(m)
-	case *model.UDF:
-		d.function(m)
-	case *model.Placement:
-		d.rule(m)
-	case *model.Endpoint:
-		d.line("endpoint", m.Name)
-		d.line("kind", "ENDPOINT")
-		d.line("vhost", m.Vhost)
-		d.line("path", m.Path)
-		d.line("type", m.Type)
-	}
 }
 
 // description collects the lines of one Model.

@@ -79,7 +79,7 @@ func (n *need) add(engine string) {
 }
 
 func (n *need) kind(kind model.Kind) {
-	if _, runs := nodeKinds[kind]; !runs {
+	if _, runs := nodeKind(kind); !runs {
 		n.add("the engine of " + kind.Text() + "s")
 	}
 }
@@ -126,16 +126,10 @@ func (n *need) call(call *model.Call, window bool) {
 	}
 }
 
-// runningSources and runningSinks are the connectors that have an engine.
-var (
-	runningSources = []string{"ENDPOINT", "KAFKA", "NATS"}
-	runningSinks   = []string{"KAFKA", "NATS"}
-)
-
 // source looks at the connector of an ingestor and at how it is used.
 func (n *need) source(m model.Source) {
-	if name := connector.UseSource(m).Name; !slices.Contains(runningSources, name) {
-		n.add("the " + name + " source")
+	if use := connector.UseSource(m); !use.Runs {
+		n.add("the " + use.Name + " source")
 	}
 	if endpoint, ok := m.(*model.EndpointSource); ok {
 		n.endpoint(endpoint.Endpoint)
@@ -156,7 +150,7 @@ func (n *need) endpoint(name string) {
 
 // sink looks at the connector of an emitter.
 func (n *need) sink(m model.Sink) {
-	if name := connector.UseSink(m).Name; !slices.Contains(runningSinks, name) {
-		n.add("the " + name + " sink")
+	if use := connector.UseSink(m); !use.Runs {
+		n.add("the " + use.Name + " sink")
 	}
 }

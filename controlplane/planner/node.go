@@ -2,8 +2,7 @@ package planner
 
 import (
 	"nervix/controlplane/registry/contract"
-	"nervix/controlplane/registry/typing"
-	"nervix/generated/datatype"
+	"nervix/generated/connector"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 )
@@ -11,61 +10,66 @@ import (
 // node lowers one node against the tables. Placement and identities are left to the caller.
 func (t *tables) node(key model.Key, resolved contract.Contract) revision.Node {
 	lowered := revision.Node{Identity: Identity(key)}
-	switch resolved := resolved.(type) {
-	case *contract.Static:
-		t.relayNode(&lowered, key.Name)
-	case *contract.Ingestor:
-		lowered.Plan = t.ingestor(resolved)
-	case *contract.Processor:
-		if resolved.Branch != nil {
-			lowered.Branch = t.branching(resolved.Branch.Model.Name)
-		}
-		lowered.GateRelays = t.gates(resolved.Inputs)
-		lowered.Plan, lowered.State = t.processor(resolved)
-	case *contract.Correlator:
-		if resolved.Branch != nil {
-			lowered.Branch = t.branching(resolved.Branch.Model.Name)
-		}
-		lowered.GateRelays = append(t.gates(resolved.Left.Inputs), t.gates(resolved.Right.Inputs)...)
-		lowered.Plan = t.correlator(resolved)
-	case *contract.Generator:
-		if resolved.Branch != nil {
-			lowered.Branch = t.branching(resolved.Branch.Model.Name)
-		}
-		lowered.Plan = t.generator(resolved)
-	case *contract.Emitter:
-		lowered.GateRelays = t.gates(resolved.Inputs)
-		lowered.Plan = t.emitter(resolved)
-	}
+	contract.Visit(resolved, nodeLowering{t, &lowered})
 	return lowered
 }
 
 // Identity gives the identity of a node in revisions.
 func Identity(key model.Key) revision.Identity {
-	return revision.Identity{Kind: nodeKinds[key.Kind], Name: key.Name}
+	kind, _ := nodeKind(key.Kind)
+	return revision.Identity{Kind: kind, Name: key.Name}
 }
 
-// nodeKinds are the kinds of models that are nodes, or are measured like nodes.
-var nodeKinds = map[model.Kind]revision.NodeKind{
-	model.KindRelay:           revision.NodeKindRelay,
-	model.KindIngestor:        revision.NodeKindIngestor,
-	model.KindReingestor:      revision.NodeKindReingestor,
-	model.KindJunction:        revision.NodeKindJunction,
-	model.KindDeduplicator:    revision.NodeKindDeduplicator,
-	model.KindGenerator:       revision.NodeKindGenerator,
-	model.KindCorrelator:      revision.NodeKindCorrelator,
-	model.KindReorderer:       revision.NodeKindReorderer,
-	model.KindWindowProcessor: revision.NodeKindWindowProcessor,
-	model.KindEmitter:         revision.NodeKindEmitter,
-	model.KindHashMap:         revision.NodeKindLookup,
+// nodeKind returns the kind of the same name in revisions. A kind of node that revisions lack has no engine.
+func nodeKind(kind model.Kind) (_ revision.NodeKind, runs bool) {
+	if kind == model.KindHashMap {
+		return revision.NodeKindLookup, true // no node, but measured like one
+	}
+	return revision.ParseNodeKind(kind.String())
 }
 
-// relayNode plans a relay, which is paused at its own gate.
-func (t *tables) relayNode(node *revision.Node, name string) {
-	index := t.relay(name)
-	node.Branch = t.relays[index].Branch
-	node.GateRelays = []uint32{index}
-	node.Plan = &revision.RelayNode{Relay: index}
+// nodeLowering visits a contract and fills in the node.
+type nodeLowering struct {
+	*tables
+	lowered *revision.Node
+}
+
+// VisitStatic plans a relay, the only static node. It is paused at its own gate.
+func (l nodeLowering) VisitStatic(*contract.Static) {
+	index := l.relay(l.lowered.Identity.Name)
+	l.lowered.Branch = l.relays[index].Branch
+	l.lowered.GateRelays = []uint32{index}
+	l.lowered.Plan = &revision.RelayNode{Relay: index}
+}
+
+func (l nodeLowering) VisitIngestor(m *contract.Ingestor) { l.lowered.Plan = l.ingestor(m) }
+
+func (l nodeLowering) VisitProcessor(m *contract.Processor) {
+	l.within(m.Branch)
+	l.lowered.GateRelays = l.gates(m.Inputs)
+	l.lowered.Plan, l.lowered.State = l.processor(m)
+}
+
+func (l nodeLowering) VisitCorrelator(m *contract.Correlator) {
+	l.within(m.Branch)
+	l.lowered.GateRelays = append(l.gates(m.Left.Inputs), l.gates(m.Right.Inputs)...)
+	l.lowered.Plan = l.correlator(m)
+}
+
+func (l nodeLowering) VisitGenerator(m *contract.Generator) {
+	l.within(m.Branch)
+	l.lowered.Plan = l.generator(m)
+}
+
+func (l nodeLowering) VisitEmitter(m *contract.Emitter) {
+	l.lowered.GateRelays = l.gates(m.Inputs)
+	l.lowered.Plan = l.emitter(m)
+}
+
+func (l nodeLowering) within(branch *contract.Branch) {
+	if branch != nil {
+		l.lowered.Branch = l.branching(branch.Model.Name)
+	}
 }
 
 // gates lists the relays whose gates pause a node that consumes them.
@@ -110,7 +114,8 @@ func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 		Quiesce: quiesceMode(m.Model.Quiesce), Codec: t.codec(m.Codec.Model.Name), TimestampColumn: m.Timestamp,
 		Filter: t.filter(m.Filter), GeneralError: errorAction(m.Model.GeneralError),
 	}
-	lowered.Source, lowered.Delivery = t.source(m.Model.Source)
+	lowered.Source = connector.LowerSource(m.Model.Source, connectorLowering{t})
+	lowered.Delivery = sourceDelivery(connector.UseSource(m.Model.Source).Mode)
 	if m.Metadata != nil {
 		for _, field := range m.Metadata.Fields {
 			lowered.Metadata = append(lowered.Metadata, revision.Field{Name: field.Name, Type: *field.Type.Clone(), Nullable: field.Nullable})
@@ -120,22 +125,6 @@ func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
 	}
 	return lowered
-}
-
-func (t *tables) source(m model.Source) (revision.Source, revision.Delivery) {
-	switch m := m.(type) {
-	case *model.EndpointSource:
-		return &revision.EndpointSource{Endpoint: t.endpoint(m.Endpoint)}, sourceDelivery(nil)
-	case *model.NatsSource:
-		return &revision.NatsSource{
-			Client: t.client(m.Client), Subject: m.Subject, QueueGroup: m.QueueGroup, Instances: m.Instances,
-		}, sourceDelivery(nil)
-	case *model.KafkaSource:
-		return &revision.KafkaSource{
-			Client: t.client(m.Client), Topic: m.Topic, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances,
-		}, sourceDelivery(m.Mode)
-	}
-	return nil, revision.Delivery{}
 }
 
 func (t *tables) route(m *contract.Route, aggregates *accumulators) revision.Route {
@@ -162,95 +151,13 @@ func (t *tables) policy(m *contract.ErrorPolicy) revision.ErrorPolicy {
 	return revision.ErrorPolicy{Action: revision.ErrorActionIgnore}
 }
 
-// processor plans a relay-consuming processor. The accumulators of a window are known once its
-// routes are lowered.
-func (t *tables) processor(m *contract.Processor) (*revision.Processor, *revision.StateMeaning) {
-	lowered := &revision.Processor{
-		Detached: m.Detached, Inputs: t.inputs(m.Inputs, m.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema), Filter: t.filter(m.Filter),
-		States: t.states(m.States),
-	}
-	aggregates := newAccumulators()
-	for i := range m.Routes {
-		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], aggregates))
-	}
-	switch operation := m.Operation.(type) {
-	case *contract.Junction:
-		lowered.Operation = &revision.Junction{}
-	case *contract.Deduplicator:
-		lowered.Operation = &revision.Deduplicator{
-			Keys: t.values(operation.Keys), KeyTypes: types(operation.Keys), MaxTime: operation.MaxTime,
-		}
-	case *contract.Reingest:
-		lowered.Operation = &revision.Reingest{}
-	case *contract.Reorderer:
-		lowered.Operation = &revision.Reorderer{By: t.values(operation.By), ByTypes: types(operation.By), MaxTime: operation.MaxTime}
-	case *contract.Window:
-		lowered.Operation = aggregates.window(t, operation)
-	}
-	return lowered, t.stateOf(m, aggregates)
-}
-
-// correlator plans a pairing as a processor whose inputs are those of both sides.
-func (t *tables) correlator(m *contract.Correlator) *revision.Processor {
-	operation := &revision.Correlator{
-		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(m.Right.Inputs[0].Relay.Model.Schema), Where: *t.filter(m.Where),
-		MaxTime: m.MaxTime, LeftTimeout: t.timeout(&m.Left), RightTimeout: t.timeout(&m.Right),
-	}
-	if m.Match == model.MatchOrderLatest {
-		operation.Match = revision.MatchOrderLatest
-	}
-	lowered := &revision.Processor{
-		Detached: m.Detached, Schema: t.schema(m.Left.Inputs[0].Relay.Model.Schema), States: t.states(m.States), Operation: operation,
-		Inputs: append(t.inputs(m.Left.Inputs, m.Left.Collect), t.inputs(m.Right.Inputs, m.Right.Collect)...),
-	}
-	for i := range m.Routes {
-		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
-	}
-	return lowered
-}
-
-// timeout gives the relay of the rows without partner; nil when they are dropped.
-func (t *tables) timeout(side *contract.Side) *uint32 {
-	if side.Timeout == nil {
-		return nil
-	}
-	relay := t.relay(side.Timeout.Model.Name)
-	return &relay
-}
-
-// generator plans a source of rows from materialized state as a processor without inputs.
-func (t *tables) generator(m *contract.Generator) *revision.Processor {
-	lowered := &revision.Processor{
-		Schema: t.schema(m.State.Model.Schema), Operation: &revision.Generator{Interval: m.Interval},
-		States: []revision.StateDependency{{Relay: t.relay(m.State.Model.Name), Absent: revision.StateAbsenceSkip}},
-	}
-	for i := range m.Routes {
-		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
-	}
-	return lowered
-}
-
-func types(list []typing.Expression) []datatype.Type {
-	kinds := make([]datatype.Type, len(list))
-	for i, e := range list {
-		kinds[i] = *kindOf(e).Clone()
-	}
-	return kinds
-}
-
 func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 	lowered := &revision.Emitter{
 		Detached: m.Model.Detached, Inputs: t.inputs(m.Inputs, m.Model.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema),
 		States: t.states(m.States), Codec: t.codec(m.Codec.Model.Name), Construction: t.construction(&m.Construction, nil), Flush: *flush(m.Model.Flush),
 		OnError: t.policy(&m.OnError), GeneralError: errorAction(m.Model.GeneralError),
 	}
-	switch sink := m.Model.Sink.(type) {
-	case *model.KafkaSink:
-		lowered.Sink = &revision.KafkaSink{Client: t.client(sink.Client), Topic: sink.Topic}
-		lowered.Delivery = sinkDelivery(sink.Mode)
-	case *model.NatsSink:
-		lowered.Sink = &revision.NatsSink{Client: t.client(sink.Client), Subject: sink.Subject}
-		lowered.Delivery = sinkDelivery(sink.Mode)
-	}
+	lowered.Sink = connector.LowerSink(m.Model.Sink, connectorLowering{t})
+	lowered.Delivery = sinkDelivery(connector.UseSink(m.Model.Sink).Mode)
 	return lowered
 }

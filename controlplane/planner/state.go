@@ -56,17 +56,8 @@ func (t *tables) relayState(m *model.Relay) *revision.StateMeaning {
 }
 
 // stateOf names the state that a processor saves; nil for one that saves none.
-func (t *tables) stateOf(m *contract.Processor, aggregates *accumulators) *revision.StateMeaning {
-	var parts []string
-	switch operation := m.Operation.(type) {
-	case *contract.Deduplicator:
-		parts = []string{"DEDUPLICATOR"}
-		for _, key := range operation.Keys {
-			parts = append(parts, typing.TypeText(key.Facts().Type)+" "+structure(key))
-		}
-	case *contract.Window:
-		parts = append([]string{"WINDOW PROCESSOR WIDTH " + boundText(operation.Width) + " STEP " + boundText(operation.Step)}, aggregates.meaning...)
-	default:
+func (t *tables) stateOf(m *contract.Processor, parts []string) *revision.StateMeaning {
+	if parts == nil {
 		return nil
 	}
 	branch := ""
@@ -96,6 +87,7 @@ func releasedSchema(m *model.Schema) []byte {
 }
 
 // nameAsReleased adds the name of release 1 to the state of a node that has all its fingerprints.
+// That release saved two kinds, so the switch never grows.
 func (t *tables) nameAsReleased(node *revision.Node) {
 	if node.State == nil {
 		return

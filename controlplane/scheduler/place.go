@@ -66,15 +66,6 @@ func everywhere(m model.Model) bool {
 	return !connector.UseSource(ingestor.Source).Placed
 }
 
-// stateful tells whether nodes of a kind keep state that replicas copy.
-func stateful(kind model.Kind) bool {
-	switch kind {
-	case model.KindDeduplicator, model.KindReorderer, model.KindWindowProcessor, model.KindCorrelator, model.KindWasmProcessor:
-		return true
-	}
-	return false
-}
-
 func find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode {
 	if schedule == nil {
 		return nil
@@ -126,7 +117,7 @@ func (p *placement) choose(entry *record.ScheduledNode) bool {
 
 // replicate fills or cuts the replicas of a stateful node to the wanted number.
 func (p *placement) replicate(entry *record.ScheduledNode) {
-	if entry.EveryNode || !stateful(entry.Key.Kind) {
+	if entry.EveryNode || !entry.Key.Kind.IsStateful() {
 		entry.Replicas = nil
 		return
 	}

@@ -3,6 +3,7 @@ package connector
 import (
 	"bytes"
 	_ "embed"
+	"errors"
 	"go/format"
 	"path/filepath"
 	"strconv"
@@ -14,15 +15,30 @@ import (
 )
 
 //go:embed connector.tmpl
-var text string
+var connectorText string
 
-// Generate rewrites generated/connector and generated/reference/connectors.md below the root.
+//go:embed driver.tmpl
+var driverText string
+
+// Generate rewrites generated/connector, generated/driver and generated/reference/connectors.md below the root.
 func Generate(root string) error {
 	c, err := load(root)
 	if err != nil {
 		return err
 	}
-	templates, err := template.New("connector").Funcs(template.FuncMap{
+	if err := errors.Join(write(root, "connector", connectorText, c), write(root, "driver", driverText, c.Running())); err != nil {
+		return err
+	}
+	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}
+	if err := pages.Add("connectors.md", page(c)); err != nil {
+		return err
+	}
+	return pages.Write()
+}
+
+// write generates the named package from a template.
+func write(root, name, text string, c *catalog) error {
+	templates, err := template.New(name).Funcs(template.FuncMap{
 		"camel": emit.Camel, "quote": strconv.Quote, "path": snake, "header": func() string { return "// " + spec.Header },
 		"lower": emit.Lower, "sentence": emit.Sentence,
 	}).Parse(text)
@@ -37,18 +53,11 @@ func Generate(root string) error {
 	if err != nil {
 		return err
 	}
-	output := &spec.Output{Directory: filepath.Join(root, "generated", "connector")}
-	if err := output.Add("connector.go", content); err != nil {
+	output := &spec.Output{Directory: filepath.Join(root, "generated", name)}
+	if err := output.Add(name+".go", content); err != nil {
 		return err
 	}
-	if err := output.Write(".go"); err != nil {
-		return err
-	}
-	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}
-	if err := pages.Add("connectors.md", page(c)); err != nil {
-		return err
-	}
-	return pages.Write()
+	return output.Write(".go")
 }
 
 func page(c *catalog) []byte {
@@ -64,11 +73,11 @@ func page(c *catalog) []byte {
 			metadata = append(metadata, emit.Ticks(field.Name+" "+field.Type))
 		}
 		rows = append(rows, []string{
-			emit.Ticks(s.Name), s.Doc, ticks(s.clientTypes()), yes(s.Instances), ticks(s.Mode.Offered),
+			emit.Ticks(s.Name), s.Doc, yes(s.Runs), ticks(s.clientTypes()), yes(s.Instances), ticks(s.Mode.Offered),
 			strings.Join(forms, ", "), yes(s.Headers), strings.Join(metadata, ", "),
 		})
 	}
-	p.Table([]string{"Source", "What it is", "Client", "INSTANCES", "Modes", "ON QUIESCE", "Headers", "Metadata"}, rows)
+	p.Table([]string{"Source", "What it is", "Runs", "Client", "INSTANCES", "Modes", "ON QUIESCE", "Headers", "Metadata"}, rows)
 	p.Heading(2, "What ON QUIESCE does")
 	rows = nil
 	for _, form := range c.Forms {
@@ -79,11 +88,11 @@ func page(c *catalog) []byte {
 	rows = nil
 	for _, s := range c.Sinks {
 		rows = append(rows, []string{
-			emit.Ticks(s.Name), s.Doc, ticks(s.clientTypes()), ticks(s.Mode.Offered), strings.ToLower(s.Codec),
+			emit.Ticks(s.Name), s.Doc, yes(s.Runs), ticks(s.clientTypes()), ticks(s.Mode.Offered), strings.ToLower(s.Codec),
 			map[string]string{"FULL": "all clauses", "VALUES": "VALUES and WHERE"}[s.Construction], yes(s.Headers),
 		})
 	}
-	p.Table([]string{"Sink", "What it is", "Client", "Modes", "Codec", "Construction", "Headers"}, rows)
+	p.Table([]string{"Sink", "What it is", "Runs", "Client", "Modes", "Codec", "Construction", "Headers"}, rows)
 	p.Heading(2, "Settings of clients")
 	p.Text("CONFIG of a client. Names are compared without regard to case; a required setting is needed when the client is used. In every value, {{ name }} stands for the local directory of the resource version that the client mounts.")
 	rows = nil

@@ -89,6 +89,7 @@ type Common struct {
 	Names   []Name   `yaml:"names"`
 	Mode    Mode     `yaml:"mode"`
 	Headers bool     `yaml:"headers"`
+	Runs    bool     `yaml:"runs"`
 }
 
 // Source is one variant of model.Source.
@@ -101,6 +102,10 @@ type Source struct {
 	Metadata  []Field  `yaml:"metadata"`
 	Codec     bool     `yaml:"codec"`
 	Placed    bool     `yaml:"placed"` // runs on an owner, not on every node
+
+	Endpoint    string `yaml:"endpoint"` // the field that names an endpoint
+	Backlog     bool   `yaml:"backlog"`
+	OwnsOffsets string `yaml:"owns_offsets"` // a Go condition on the plan p
 }
 
 // Sink is one variant of model.Sink.
@@ -118,6 +123,26 @@ type catalog struct {
 	Sources []Source
 	Sinks   []Sink
 	Clients []System
+}
+
+// Running returns the sources and sinks that have a driver.
+func (c *catalog) Running() *catalog {
+	return &catalog{
+		Sources: slices.DeleteFunc(slices.Clone(c.Sources), func(s Source) bool { return !s.Runs }),
+		Sinks:   slices.DeleteFunc(slices.Clone(c.Sinks), func(s Sink) bool { return !s.Runs }),
+	}
+}
+
+// Names maps an identifier to the name of each system. A source and a sink of one system share an entry.
+func (c *catalog) Names() map[string]string {
+	names := map[string]string{}
+	for _, s := range c.Sources {
+		names[strings.TrimSuffix(s.Variant, "Source")] = s.Name
+	}
+	for _, s := range c.Sinks {
+		names[strings.TrimSuffix(s.Variant, "Sink")] = s.Name
+	}
+	return names
 }
 
 func load(root string) (*catalog, error) {

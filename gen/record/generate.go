@@ -214,6 +214,7 @@ func emitEnums(p *pkg) *jen.File {
 	file := p.newFile()
 	for _, def := range p.enums {
 		emitEnum(file, def)
+		emitTraits(file, def)
 	}
 	return file
 }

@@ -55,6 +55,14 @@ func TestFaults(t *testing.T) {
 	for name, test := range map[string]struct{ content, want string }{
 		"unknown key": {"package: shape\ncolour: red\n", `spec/model/shape.yaml:2:1: unknown field "colour"`},
 		"no package":  {"enums: []\n", "spec/model/shape.yaml:1:6: package is missing"},
+		"traits not listed": {
+			"package: shape\nenums: [{name: Color, doc: c, traits: [{name: Warm, doc: w}], values: [{name: RED}]}]\n",
+			"value RED of Color must list its traits",
+		},
+		"unknown trait": {
+			"package: shape\nenums: [{name: Color, doc: c, values: [{name: RED, is: [Warm]}]}]\n",
+			`value RED of Color: unknown trait "Warm"`,
+		},
 		"unknown type": {
 			head + "      - {name: X, type: Missing, doc: x}\n",
 			`spec/model/shape.yaml:8:16: type "Missing" is not declared`,

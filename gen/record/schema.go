@@ -35,6 +35,7 @@ type limitsSpec struct {
 type enumSpec struct {
 	Name   string      `yaml:"name"`
 	Doc    string      `yaml:"doc"`
+	Traits []traitSpec `yaml:"traits"`
 	Values []valueSpec `yaml:"values"`
 }
 
@@ -43,6 +44,8 @@ type valueSpec struct {
 	// Text is how people read the value; it defaults to Name.
 	Text string `yaml:"text"`
 	Doc  string `yaml:"doc"`
+	// Is lists the traits of the value.
+	Is *[]string `yaml:"is"`
 }
 
 type structSpec struct {
@@ -255,6 +258,7 @@ func (p *pkg) add(file spec.File[document]) (faults []error) {
 		at := file.At("$.enums[%d].name", i)
 		declare(item.Name, enumShape, at)
 		p.enums = append(p.enums, &enumDef{enumSpec: item, at: at})
+		faults = append(faults, item.traitFaults(at)...)
 		if len(item.Values) == 0 {
 			faults = append(faults, at.Errorf("enum %s has no values", item.Name))
 		}

@@ -65,6 +65,8 @@ const (
 type Source struct {
 	// Name is how FROM calls it.
 	Name string
+	// Runs tells that the server has a driver for it.
+	Runs bool
 	// Entities are the entity prefixes that fit.
 	Entities []statement.Entity
 	// Modes are the offered delivery modes; none when the source has none.
@@ -89,6 +91,8 @@ type Source struct {
 type Sink struct {
 	// Name is how TO calls it.
 	Name string
+	// Runs tells that the server has a driver for it.
+	Runs bool
 	// Modes are the offered publishing modes.
 	Modes []string
 	// Codec tells whether ENCODE USING may stand.
@@ -149,19 +153,19 @@ type SinkUse struct {
 
 var (
 	hTTPSource = Source{
-		Name: "HTTP", Headers: true, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "HTTP", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityHTTPPoll},
 		Modes:    []string{},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
 	}
 	prometheusSource = Source{
-		Name: "PROMETHEUS", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "PROMETHEUS", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPrometheusQuery},
 		Modes:    []string{},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
 	}
 	kafkaSource = Source{
-		Name: "KAFKA", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "KAFKA", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityKafkaTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -172,61 +176,61 @@ var (
 		},
 	}
 	pulsarSource = Source{
-		Name: "PULSAR", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "PULSAR", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPulsarTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	rabbitMQSource = Source{
-		Name: "RABBITMQ", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "RABBITMQ", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRabbitmqQueue},
 		Modes:    []string{"ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	sQSSource = Source{
-		Name: "SQS", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "SQS", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySqsQueue},
 		Modes:    []string{"ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	redisSource = Source{
-		Name: "REDIS PUBSUB", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "REDIS PUBSUB", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRedisChannel},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	natsSource = Source{
-		Name: "NATS", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "NATS", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityNatsSubject},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	mQTTSource = Source{
-		Name: "MQTT", Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "MQTT", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityMqttTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK SEQUENTIAL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
 	}
 	zeroMQSource = Source{
-		Name: "ZEROMQ", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "ZEROMQ", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityZeromqSocket},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
 	}
 	endpointSource = Source{
-		Name: "ENDPOINT", Headers: true, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
+		Name: "ENDPOINT", Runs: true, Headers: true, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityHTTPEndpoint, statement.EntityWebsocketsEndpoint},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceReject, QuiesceBuffer},
 	}
 	websocketsSource = Source{
-		Name: "WEBSOCKETS", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "WEBSOCKETS", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityWebsocketsConnection},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	syslogSource = Source{
-		Name: "SYSLOG", Headers: false, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
+		Name: "SYSLOG", Runs: false, Headers: false, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySyslogListener},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
@@ -235,77 +239,77 @@ var (
 		},
 	}
 	clientSource = Source{
-		Name: "CLIENT", Headers: false, Codec: false, Placed: true, Instanced: false, Ungrouped: true,
+		Name: "CLIENT", Runs: false, Headers: false, Codec: false, Placed: true, Instanced: false, Ungrouped: true,
 		Entities: []statement.Entity{statement.EntityClient},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	kafkaSink = Sink{
-		Name: "KAFKA", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "KAFKA", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	pulsarSink = Sink{
-		Name: "PULSAR", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "PULSAR", Runs: false, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	rabbitMQSink = Sink{
-		Name: "RABBITMQ", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "RABBITMQ", Runs: false, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	redisSink = Sink{
-		Name: "REDIS PUBSUB", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "REDIS PUBSUB", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	mQTTSink = Sink{
-		Name: "MQTT", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "MQTT", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"},
 	}
 	natsSink = Sink{
-		Name: "NATS", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "NATS", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "JETSTREAM ACK"},
 	}
 	zeroMQSink = Sink{
-		Name: "ZEROMQ", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "ZEROMQ", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	sQSSink = Sink{
-		Name: "SQS", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "SQS", Runs: false, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"SINGLE", "BATCH"},
 	}
 	sentrySink = Sink{
-		Name: "SENTRY", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "SENTRY", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	syslogSink = Sink{
-		Name: "SYSLOG", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "SYSLOG", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	clickhouseSink = Sink{
-		Name: "CLICKHOUSE", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "CLICKHOUSE", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	postgresSink = Sink{
-		Name: "POSTGRES", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "POSTGRES", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	mySQLSink = Sink{
-		Name: "MYSQL", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MYSQL", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	mongoDBSink = Sink{
-		Name: "MONGODB", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MONGODB", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	icebergSink = Sink{
-		Name: "ICEBERG", Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
+		Name: "ICEBERG", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	hTTPSink = Sink{
-		Name: "HTTP", Codec: CodecOptional, Values: false, Headers: true, Batched: false,
+		Name: "HTTP", Runs: false, Codec: CodecOptional, Values: false, Headers: true, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	clientSink = Sink{
-		Name: "CLIENT", Codec: CodecForbidden, Values: false, Headers: false, Batched: false,
+		Name: "CLIENT", Runs: false, Codec: CodecForbidden, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 )
@@ -338,6 +342,43 @@ func UseSink(m model.Sink) *SinkUse {
 		return nil
 	}
 	return model.VisitSink[*SinkUse](m, sinks{})
+}
+
+// SourceLowering turns the model of each running source into its plan.
+type SourceLowering interface {
+	KafkaSource(*model.KafkaSource) *revision.KafkaSource
+	NatsSource(*model.NatsSource) *revision.NatsSource
+	EndpointSource(*model.EndpointSource) *revision.EndpointSource
+}
+
+// LowerSource returns the plan of a source; nil for one that does not run.
+func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
+	switch m := m.(type) {
+	case *model.KafkaSource:
+		return lowering.KafkaSource(m)
+	case *model.NatsSource:
+		return lowering.NatsSource(m)
+	case *model.EndpointSource:
+		return lowering.EndpointSource(m)
+	}
+	return nil
+}
+
+// SinkLowering turns the model of each running sink into its plan.
+type SinkLowering interface {
+	KafkaSink(*model.KafkaSink) *revision.KafkaSink
+	NatsSink(*model.NatsSink) *revision.NatsSink
+}
+
+// LowerSink returns the plan of a sink; nil for one that does not run.
+func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
+	switch m := m.(type) {
+	case *model.KafkaSink:
+		return lowering.KafkaSink(m)
+	case *model.NatsSink:
+		return lowering.NatsSink(m)
+	}
+	return nil
 }
 
 // among gives the type that belongs to an enum value.

@@ -456,6 +456,40 @@ func ParseKind(name string) (Kind, bool) {
 	return 0, false
 }
 
+var kindIsNode = [kindTotal]bool{
+	KindRelay:           true,
+	KindIngestor:        true,
+	KindReingestor:      true,
+	KindGenerator:       true,
+	KindJunction:        true,
+	KindDeduplicator:    true,
+	KindReorderer:       true,
+	KindWindowProcessor: true,
+	KindCorrelator:      true,
+	KindInferencer:      true,
+	KindWasmProcessor:   true,
+	KindEmitter:         true,
+}
+
+// IsNode reports whether models of the kind are scheduled and execute. The others only configure
+// nodes.
+func (v Kind) IsNode() bool {
+	return v.Valid() && kindIsNode[v]
+}
+
+var kindIsStateful = [kindTotal]bool{
+	KindDeduplicator:    true,
+	KindReorderer:       true,
+	KindWindowProcessor: true,
+	KindCorrelator:      true,
+	KindWasmProcessor:   true,
+}
+
+// IsStateful reports whether nodes of the kind keep state that replicas copy.
+func (v Kind) IsStateful() bool {
+	return v.Valid() && kindIsStateful[v]
+}
+
 // ErrorAction: What a node-wide error policy does.
 type ErrorAction uint8
 

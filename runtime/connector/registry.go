@@ -3,20 +3,35 @@ package connector
 import (
 	"context"
 
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 )
 
+// SourceOpener checks a configuration and prepares a source. It does not wait for a connection.
+type SourceOpener = func(ctx context.Context, config SourceConfig) (Source, error)
+
+// SinkOpener checks a configuration and prepares a sink. It does not wait for a connection.
+type SinkOpener = func(ctx context.Context, config SinkConfig) (Sink, error)
+
 // System is one kind of external system. Either function may be nil.
 type System struct {
-	// OpenSource checks the configuration and prepares a source; it does not wait for a connection.
-	OpenSource func(ctx context.Context, config SourceConfig) (Source, error)
-	// OpenSink checks the configuration and prepares a sink; it does not wait for a connection.
-	OpenSink func(ctx context.Context, config SinkConfig) (Sink, error)
+	OpenSource SourceOpener
+	OpenSink   SinkOpener
 }
 
-// Registry binds system names (KAFKA, NATS, ENDPOINT) to connectors. It is filled before use and
+// Registry binds the names in spec/connector to connectors. It is filled before use and
 // read-only afterwards.
 type Registry map[string]System
+
+// NewRegistry returns a registry with every source and sink that runs.
+func NewRegistry(openers driver.Set[SourceOpener, SinkOpener]) Registry {
+	r := Registry{}
+	driver.Each(openers,
+		func(source *driver.Source, open SourceOpener) { r[source.Name] = System{open, r[source.Name].OpenSink} },
+		func(sink *driver.Sink, open SinkOpener) { r[sink.Name] = System{r[sink.Name].OpenSource, open} },
+	)
+	return r
+}
 
 // Source opens a source of the named system. It fails with failure.ConnectorMissing or what the
 // connector says.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"nervix/generated/driver"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -23,10 +24,8 @@ func backlogged(desired *revision.ExecutionRevision) (ingestors []revision.Ident
 		return nil
 	}
 	for i := range desired.Nodes {
-		if plan, is := desired.Nodes[i].Plan.(*revision.Ingestor); is {
-			if _, is := plan.Source.(*revision.NatsSource); is {
-				ingestors = append(ingestors, desired.Nodes[i].Identity)
-			}
+		if plan, is := desired.Nodes[i].Plan.(*revision.Ingestor); is && driver.UseSource(plan.Source).Backlog {
+			ingestors = append(ingestors, desired.Nodes[i].Identity)
 		}
 	}
 	return ingestors

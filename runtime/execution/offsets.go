@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"nervix/generated/checkpoint"
+	"nervix/generated/driver"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/nodestate"
@@ -56,9 +57,5 @@ func (k *keptState) offsetsOf(identity revision.Identity) connector.OffsetKeeper
 // ownsOffsets tells whether the domain keeps the positions of a node.
 func ownsOffsets(plan revision.Plan) bool {
 	ingestor, is := plan.(*revision.Ingestor)
-	if !is {
-		return false
-	}
-	source, is := ingestor.Source.(*revision.KafkaSource)
-	return is && source.ConsumerGroup == nil
+	return is && driver.UseSource(ingestor.Source).OwnsOffsets
 }

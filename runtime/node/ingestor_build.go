@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 
+	"nervix/generated/driver"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
@@ -27,7 +28,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 		task: task, plan: plan, paced: paced, codec: external,
 		received: newEdge(env, planned.Identity, metric.None, false), failures: newIngestFailures(env, planned.Identity),
 	}
-	if _, local := plan.Source.(*revision.EndpointSource); !local {
+	if driver.UseSource(plan.Source).Client != nil {
 		work.link = newConnection(env, planned.Identity)
 	}
 	task.work = work

@@ -6,14 +6,18 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
 
-// instantiate gives a client of the revision as it is used on this node.
-func (e *Environment) instantiate(client uint32) (*revision.Client, error) {
-	return connector.Instantiate(&e.Revision.Clients[client], e.files())
+// instantiate returns a client of the revision as it is used on this node; nil for none.
+func (e *Environment) instantiate(client *uint32) (*revision.Client, error) {
+	if client == nil {
+		return nil, nil
+	}
+	return connector.Instantiate(&e.Revision.Clients[*client], e.files())
 }
 
 // curable tells whether the fault of an opening lies in a client and what it names. Such a node runs
@@ -47,23 +51,18 @@ func makeSource(ctx context.Context, env *Environment, identity revision.Identit
 		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce,
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
 	}
+	use := driver.UseSource(plan.Source)
 	var err error
-	switch source := plan.Source.(type) {
-	case *revision.EndpointSource:
-		config.Endpoint = &env.Revision.Endpoints[source.Endpoint]
-		return env.Connectors.Source(ctx, "ENDPOINT", config)
-	case *revision.NatsSource:
-		config.Client, err = env.instantiate(source.Client)
-	case *revision.KafkaSource:
-		config.Client, err = env.instantiate(source.Client)
-		if source.ConsumerGroup == nil {
-			config.Offsets = env.Offsets(identity)
-		}
-	}
-	if err != nil {
+	if config.Client, err = env.instantiate(use.Client); err != nil {
 		return nil, err
 	}
-	return env.Connectors.Source(ctx, config.Client.System, config)
+	if use.Endpoint != nil {
+		config.Endpoint = &env.Revision.Endpoints[*use.Endpoint]
+	}
+	if use.OwnsOffsets {
+		config.Offsets = env.Offsets(identity)
+	}
+	return env.Connectors.Source(ctx, use.Name, config)
 }
 
 // unopenedSource is a source whose client could not be used. It says why and tries again.
@@ -130,17 +129,12 @@ func makeSink(ctx context.Context, env *Environment, name string, plan *revision
 		Domain: env.Revision.Domain, Emitter: name, Sink: plan.Sink, Delivery: plan.Delivery,
 		Holding: env.holding(revision.Identity{Kind: revision.NodeKindEmitter, Name: name}),
 	}
+	use := driver.UseSink(plan.Sink)
 	var err error
-	switch sink := plan.Sink.(type) {
-	case *revision.KafkaSink:
-		config.Client, err = env.instantiate(sink.Client)
-	case *revision.NatsSink:
-		config.Client, err = env.instantiate(sink.Client)
-	}
-	if err != nil {
+	if config.Client, err = env.instantiate(use.Client); err != nil {
 		return nil, err
 	}
-	return env.Connectors.Sink(ctx, config.Client.System, config)
+	return env.Connectors.Sink(ctx, use.Name, config)
 }
 
 // unopenedSink is a sink whose client could not be used when it was made.

@@ -1,8 +1,10 @@
 # What emitters may declare per sink (grammar reference, 3.17). One entry per variant of model.Sink.
 # codec is REQUIRED, OPTIONAL or FORBIDDEN; construction is FULL, or VALUES for columns with WHERE.
+# runs: the server has a driver, and revision.Sink has a variant of the same name.
 sinks:
   - variant: KafkaSink
     name: KAFKA
+    runs: true
     doc: A Kafka topic.
     clients: [{field: Client, type: KAFKA}]
     names: [{field: Topic, clause: TOPIC}]
@@ -46,6 +48,7 @@ sinks:
     construction: FULL
   - variant: NatsSink
     name: NATS
+    runs: true
     doc: A NATS subject; the confirming mode publishes through JetStream.
     clients: [{field: Client, type: NATS}]
     names: [{field: Subject, clause: SUBJECT}]

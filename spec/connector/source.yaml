@@ -1,4 +1,8 @@
 # What ingestors may declare per source (grammar reference, 3.9). One entry per variant of model.Source.
+#   runs          the server has a driver, and revision.Source has a variant of the same name
+#   endpoint      records arrive at the intake listener, through the endpoint in this field
+#   backlog       the system neither delivers again nor waits, so unadmitted records pass to the next source
+#   owns_offsets  a Go condition on the plan p under which the domain stores the positions
 quiesce:
   - {name: SUSPEND, form: SUSPEND, doc: The source stops reading; the system keeps what arrives.}
   - {name: REJECT, form: "REJECT RETRY AFTER <duration>", doc: Senders are refused and told when to come back.}
@@ -25,6 +29,8 @@ sources:
     placed: true
   - variant: KafkaSource
     name: KAFKA
+    runs: true
+    owns_offsets: "p.ConsumerGroup == nil"
     doc: A Kafka topic.
     clients: [{field: Client, type: KAFKA}]
     names: [{field: Topic, clause: TOPIC}, {field: ConsumerGroup, clause: CONSUMER GROUP, optional: true}]
@@ -84,6 +90,8 @@ sources:
     placed: true
   - variant: NatsSource
     name: NATS
+    runs: true
+    backlog: true
     doc: A NATS subject, shared by a queue group.
     clients: [{field: Client, type: NATS}]
     names: [{field: Subject, clause: SUBJECT}, {field: QueueGroup, clause: QUEUE GROUP}]
@@ -117,6 +125,8 @@ sources:
     placed: true
   - variant: EndpointSource
     name: ENDPOINT
+    runs: true
+    endpoint: Endpoint
     doc: Requests or frames of the intake listener.
     entities: [HTTP_ENDPOINT, WEBSOCKETS_ENDPOINT]
     mode: {offered: [NO_ACK SEQUENTIAL]}

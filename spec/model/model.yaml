@@ -6,33 +6,36 @@ enums:
     doc: |
       The kind of a Model. A Model's key is its domain, kind and name (grammar reference, 5.3).
       A RESOURCE is referred to like a Model but is none: it is content with versions.
+    traits:
+      - {name: Node, doc: models of the kind are scheduled and execute. The others only configure nodes.}
+      - {name: Stateful, doc: nodes of the kind keep state that replicas copy.}
     values:
-      - {name: RESOURCE, text: resource, doc: Uploaded content with numbered versions.}
-      - {name: SCHEMA, text: schema, doc: Fields of a record.}
-      - {name: WIRE_JSON_SCHEMA, text: wire json schema, doc: External JSON form of a record.}
-      - {name: WIRE_CBOR_SCHEMA, text: wire cbor schema, doc: External CBOR form of a record.}
-      - {name: WIRE_AVRO_SCHEMA, text: wire avro schema, doc: External AVRO form of a record.}
-      - {name: CODEC, text: codec, doc: Translation between a wire format and a schema.}
-      - {name: CLIENT, text: client, doc: Connection settings of an external system.}
-      - {name: VHOST, text: vhost, doc: Host names served by the intake listener.}
-      - {name: ENDPOINT, text: endpoint, doc: A path on a vhost.}
-      - {name: SIGNALING_PROTOCOL, text: signaling protocol, doc: Handshake of a WebSocket.}
-      - {name: BRANCH, text: branch, doc: A key space that isolates state.}
-      - {name: RELAY, text: relay, doc: A bounded fan-out of batches.}
-      - {name: HASH_MAP, text: hash map, doc: A lookup table from a resource.}
-      - {name: UDF, text: udf, doc: A user-defined function.}
-      - {name: INGESTOR, text: ingestor, doc: A source.}
-      - {name: REINGESTOR, text: reingestor, doc: A mover of rows between branches.}
-      - {name: GENERATOR, text: generator, doc: A source of rows from state by the clock.}
-      - {name: JUNCTION, text: junction, doc: Stateless transforming fan-out.}
-      - {name: DEDUPLICATOR, text: deduplicator, doc: Suppression of repeated keys.}
-      - {name: REORDERER, text: reorderer, doc: Ordering of rows within a time.}
-      - {name: WINDOW_PROCESSOR, text: window processor, doc: Aggregation over windows of rows.}
-      - {name: CORRELATOR, text: correlator, doc: Pairing of rows of two sides.}
-      - {name: INFERENCER, text: inferencer, doc: A model run over rows.}
-      - {name: WASM_PROCESSOR, text: wasm processor, doc: A guest module run over rows.}
-      - {name: EMITTER, text: emitter, doc: A sink.}
-      - {name: PLACEMENT, text: placement, doc: A rule about where nodes run.}
+      - {name: RESOURCE, text: resource, is: [], doc: Uploaded content with numbered versions.}
+      - {name: SCHEMA, text: schema, is: [], doc: Fields of a record.}
+      - {name: WIRE_JSON_SCHEMA, text: wire json schema, is: [], doc: External JSON form of a record.}
+      - {name: WIRE_CBOR_SCHEMA, text: wire cbor schema, is: [], doc: External CBOR form of a record.}
+      - {name: WIRE_AVRO_SCHEMA, text: wire avro schema, is: [], doc: External AVRO form of a record.}
+      - {name: CODEC, text: codec, is: [], doc: Translation between a wire format and a schema.}
+      - {name: CLIENT, text: client, is: [], doc: Connection settings of an external system.}
+      - {name: VHOST, text: vhost, is: [], doc: Host names served by the intake listener.}
+      - {name: ENDPOINT, text: endpoint, is: [], doc: A path on a vhost.}
+      - {name: SIGNALING_PROTOCOL, text: signaling protocol, is: [], doc: Handshake of a WebSocket.}
+      - {name: BRANCH, text: branch, is: [], doc: A key space that isolates state.}
+      - {name: RELAY, text: relay, is: [Node], doc: A bounded fan-out of batches.}
+      - {name: HASH_MAP, text: hash map, is: [], doc: A lookup table from a resource.}
+      - {name: UDF, text: udf, is: [], doc: A user-defined function.}
+      - {name: INGESTOR, text: ingestor, is: [Node], doc: A source.}
+      - {name: REINGESTOR, text: reingestor, is: [Node], doc: A mover of rows between branches.}
+      - {name: GENERATOR, text: generator, is: [Node], doc: A source of rows from state by the clock.}
+      - {name: JUNCTION, text: junction, is: [Node], doc: Stateless transforming fan-out.}
+      - {name: DEDUPLICATOR, text: deduplicator, is: [Node, Stateful], doc: Suppression of repeated keys.}
+      - {name: REORDERER, text: reorderer, is: [Node, Stateful], doc: Ordering of rows within a time.}
+      - {name: WINDOW_PROCESSOR, text: window processor, is: [Node, Stateful], doc: Aggregation over windows of rows.}
+      - {name: CORRELATOR, text: correlator, is: [Node, Stateful], doc: Pairing of rows of two sides.}
+      - {name: INFERENCER, text: inferencer, is: [Node], doc: A model run over rows.}
+      - {name: WASM_PROCESSOR, text: wasm processor, is: [Node, Stateful], doc: A guest module run over rows.}
+      - {name: EMITTER, text: emitter, is: [Node], doc: A sink.}
+      - {name: PLACEMENT, text: placement, is: [], doc: A rule about where nodes run.}
   - name: ErrorAction
     doc: What a node-wide error policy does.
     values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report and acknowledge negatively.}]

@@ -1,17 +1,19 @@
 package imports
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"io"
 	"os/exec"
+	"path"
 	"slices"
 	"strings"
 	"testing"
 )
 
 // allowed lists the layers that each layer may import. Anything within a layer may import its
-// own layer.
+// own layer, unless guarded says otherwise.
 var allowed = map[string][]string{
 	"generated":    {},
 	"grammar":      {"generated"},
@@ -26,6 +28,45 @@ var allowed = map[string][]string{
 // knows revisions, deltas, programs and batches.
 var models = []string{"nervix/generated/model", "nervix/generated/statement", "nervix/generated/record", "nervix/generated/nspl"}
 
+// guarded lists packages that only some others may import, even within a layer. The first matching entry decides.
+// Patterns are those of path.Match and include the packages below. Imports of tests are not restricted.
+var guarded = []struct {
+	pattern   string
+	importers []string
+}{
+	{"runtime/connector/clienttls", []string{"runtime/connector/*", "controlplane", "cmd", "tools"}},
+	{"runtime/connector/connectortest", nil},
+	// The engine reaches connectors through the registry, and no connector knows another.
+	{"runtime/connector/*", []string{"cmd", "tools"}},
+	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
+	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
+}
+
+// trespass returns why guarded forbids an import; empty when it does not.
+func trespass(importer, imported string) string {
+	for _, rule := range guarded {
+		root := match(rule.pattern, imported)
+		if root == "" {
+			continue
+		}
+		if match(rule.pattern, importer) == root || slices.ContainsFunc(rule.importers, func(p string) bool { return match(p, importer) != "" }) {
+			return ""
+		}
+		return "it is for " + strings.Join(append([]string{"tests"}, rule.importers...), ", ") + " only"
+	}
+	return ""
+}
+
+// match returns the package, or the one above it, that fits a pattern; empty when none does.
+func match(pattern, name string) string {
+	for ; name != "."; name = path.Dir(name) {
+		if fits, _ := path.Match("nervix/"+pattern, name); fits {
+			return name
+		}
+	}
+	return ""
+}
+
 type listed struct {
 	ImportPath   string
 	Imports      []string
@@ -38,7 +79,7 @@ func TestImportRules(t *testing.T) {
 	for _, p := range list(t) {
 		layer := layerOf(p.ImportPath)
 		for _, imported := range p.Imports {
-			if fault := breach(layer, imported); fault != "" {
+			if fault := cmp.Or(breach(layer, imported), trespass(p.ImportPath, imported)); fault != "" {
 				t.Errorf("%s imports %s: %s", p.ImportPath, imported, fault)
 			}
 		}
@@ -126,6 +167,24 @@ func TestTableRefusesUpwardEdges(t *testing.T) {
 	for _, edge := range [][2]string{{"controlplane", "nervix/grammar"}, {"runtime", "nervix/generated/revision"}, {"runtime", "nervix/runtime/ack"}, {"generated", "fmt"}} {
 		if fault := breach(edge[0], edge[1]); fault != "" {
 			t.Errorf("%s may not import %s: %s", edge[0], edge[1], fault)
+		}
+	}
+}
+
+func TestTableGuardsEdgesInsideALayer(t *testing.T) {
+	for edge, permitted := range map[[2]string]bool{
+		{"runtime/node", "runtime/connector/kafka"}:               false,
+		{"runtime/execution", "runtime/connector/future/wire"}:    false,
+		{"runtime/connector/nats", "runtime/connector/kafka"}:     false,
+		{"runtime/connector/nats", "runtime/node"}:                false,
+		{"cmd/nervix-server", "runtime/connector/connectortest"}:  false,
+		{"runtime/node", "runtime/connector"}:                     true,
+		{"runtime/connector/nats", "runtime/connector/clienttls"}: true,
+		{"runtime/connector/nats", "runtime/connector/nats/wire"}: true,
+		{"cmd/nervix-server", "runtime/connector/kafka"}:          true,
+	} {
+		if fault := trespass("nervix/"+edge[0], "nervix/"+edge[1]); (fault == "") != permitted {
+			t.Errorf("%s imports %s: permitted is %t, the fault is %q", edge[0], edge[1], permitted, fault)
 		}
 	}
 }

@@ -14,9 +14,8 @@ type Models interface {
 	Find(model.Key) (model.Model, bool)
 }
 
-// Contract is a resolved model. It is sealed; its variants are *Static, *Ingestor, *Processor,
-// *Generator, *Correlator and *Emitter.
-type Contract interface{ isContract() }
+// Contract is a resolved model. Visitor lists its variants.
+type Contract interface{ accept(Visitor) }
 
 // Static is the contract of a model that executes nothing of its own.
 type Static struct{}
@@ -53,9 +52,8 @@ type Processor struct {
 	Routes    []Route
 }
 
-// Operation is what a processor does; its variants are *Junction, *Reingest, *Deduplicator,
-// *Reorderer, *Window, *Inference and *Guest.
-type Operation interface{ isOperation() }
+// Operation is what a processor does. OperationVisitor lists its variants.
+type Operation interface{ accept(OperationVisitor) }
 
 // Junction passes every row.
 type Junction struct{}
@@ -219,21 +217,6 @@ type Branch struct {
 	Model *model.Branch
 	Shape *typing.Shape
 }
-
-func (*Static) isContract()     {}
-func (*Ingestor) isContract()   {}
-func (*Processor) isContract()  {}
-func (*Generator) isContract()  {}
-func (*Correlator) isContract() {}
-func (*Emitter) isContract()    {}
-
-func (*Junction) isOperation()     {}
-func (*Deduplicator) isOperation() {}
-func (*Window) isOperation()       {}
-func (*Reingest) isOperation()     {}
-func (*Reorderer) isOperation()    {}
-func (*Inference) isOperation()    {}
-func (*Guest) isOperation()        {}
 
 // Resolve checks every rule of one model that does not compare it with its siblings, records the
 // violations and gives the contract; it is nil when there are violations or when a referenced

@@ -12,11 +12,14 @@ import (
 // placed lists the kinds whose models a placement may name, in the order in which a name is looked
 // up (grammar reference, 5.4). Of relays only materialized ones are placed, of ingestors only
 // those that run on an owner.
-var placed = []model.Kind{
-	model.KindRelay, model.KindHashMap, model.KindIngestor, model.KindReingestor, model.KindGenerator,
-	model.KindJunction, model.KindDeduplicator, model.KindReorderer, model.KindWindowProcessor,
-	model.KindCorrelator, model.KindInferencer, model.KindWasmProcessor, model.KindEmitter,
-}
+var placed = func() (kinds []model.Kind) {
+	for kind := model.Kind(0); kind.Valid(); kind++ {
+		if kind.IsNode() || kind == model.KindHashMap {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}()
 
 // Candidates lists the keys that a placement could mean by a name.
 func Candidates(name string) []model.Key {

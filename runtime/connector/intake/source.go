@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -41,7 +42,7 @@ type Source struct {
 }
 
 // Name is the system under which the connector is registered.
-const Name = "ENDPOINT"
+const Name = driver.Endpoint
 
 // System offers the table as the connector ENDPOINT.
 func System(table *Table) connector.System {

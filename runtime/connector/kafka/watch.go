@@ -11,12 +11,13 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
 )
 
 // Name is the system under which the connector is registered.
-const Name = "KAFKA"
+const Name = driver.Kafka
 
 // probeTimeout bounds one request about a topic.
 const probeTimeout = 5 * time.Second

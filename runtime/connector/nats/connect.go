@@ -10,6 +10,7 @@ import (
 
 	"github.com/nats-io/nats.go"
 
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -17,7 +18,7 @@ import (
 )
 
 // Name is the system under which the connector is registered.
-const Name = "NATS"
+const Name = driver.Nats
 
 // dialTimeout bounds one connection attempt.
 const dialTimeout = 5 * time.Second

@@ -4,6 +4,9 @@ quiesce:
 sources:
   - variant: MQTTSource
     name: MQTT
+    runs: true
+    backlog: true
+    owns_offsets: "p.GroupName == nil"
     doc: A topic.
     clients: [{field: Client, type: MQTT}]
     names: [{field: Topic, clause: TOPIC}, {field: GroupName, clause: GROUP, optional: true}]
@@ -33,6 +36,7 @@ sinks:
     construction: VALUES
   - variant: RedisSink
     name: REDIS
+    runs: true
     doc: A channel.
     mode: {field: Mode, offered: [NO_ACK]}
     codec: REQUIRED

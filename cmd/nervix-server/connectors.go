@@ -1,0 +1,17 @@
+package main
+
+import (
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/intake"
+	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/nats"
+)
+
+// connectors binds every source and sink that spec/connector marks as running to its package.
+type connectors struct{ table *intake.Table }
+
+func (c connectors) EndpointSource() connector.SourceOpener { return intake.System(c.table).OpenSource }
+func (connectors) KafkaSource() connector.SourceOpener      { return kafka.System().OpenSource }
+func (connectors) KafkaSink() connector.SinkOpener          { return kafka.System().OpenSink }
+func (connectors) NatsSource() connector.SourceOpener       { return nats.System().OpenSource }
+func (connectors) NatsSink() connector.SinkOpener           { return nats.System().OpenSink }

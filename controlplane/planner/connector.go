@@ -1,0 +1,29 @@
+package planner
+
+import (
+	"nervix/generated/model"
+	"nervix/generated/revision"
+)
+
+// connectorLowering lowers the sources and sinks that spec/connector marks as running.
+type connectorLowering struct{ *tables }
+
+func (l connectorLowering) EndpointSource(m *model.EndpointSource) *revision.EndpointSource {
+	return &revision.EndpointSource{Endpoint: l.endpoint(m.Endpoint)}
+}
+
+func (l connectorLowering) KafkaSource(m *model.KafkaSource) *revision.KafkaSource {
+	return &revision.KafkaSource{Client: l.client(m.Client), Topic: m.Topic, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances}
+}
+
+func (l connectorLowering) KafkaSink(m *model.KafkaSink) *revision.KafkaSink {
+	return &revision.KafkaSink{Client: l.client(m.Client), Topic: m.Topic}
+}
+
+func (l connectorLowering) NatsSource(m *model.NatsSource) *revision.NatsSource {
+	return &revision.NatsSource{Client: l.client(m.Client), Subject: m.Subject, QueueGroup: m.QueueGroup, Instances: m.Instances}
+}
+
+func (l connectorLowering) NatsSink(m *model.NatsSink) *revision.NatsSink {
+	return &revision.NatsSink{Client: l.client(m.Client), Subject: m.Subject}
+}

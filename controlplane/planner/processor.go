@@ -1,0 +1,111 @@
+package planner
+
+import (
+	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/registry/typing"
+	"nervix/generated/datatype"
+	"nervix/generated/model"
+	"nervix/generated/revision"
+)
+
+// processor plans a relay-consuming processor. The accumulators of a window are known once its
+// routes are lowered.
+func (t *tables) processor(m *contract.Processor) (*revision.Processor, *revision.StateMeaning) {
+	lowered := &revision.Processor{
+		Detached: m.Detached, Inputs: t.inputs(m.Inputs, m.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema), Filter: t.filter(m.Filter),
+		States: t.states(m.States),
+	}
+	aggregates := newAccumulators()
+	for i := range m.Routes {
+		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], aggregates))
+	}
+	operation := &operationLowering{tables: t, aggregates: aggregates, lowered: lowered}
+	contract.VisitOperation(m.Operation, operation)
+	return lowered, t.stateOf(m, operation.saved)
+}
+
+// operationLowering visits an operation and fills in the processor.
+type operationLowering struct {
+	*tables
+	aggregates *accumulators
+	lowered    *revision.Processor
+	// saved describes the state that the kind saves; nil when it saves none. The words are stored and must not change.
+	saved []string
+}
+
+func (l *operationLowering) VisitJunction(*contract.Junction) {
+	l.lowered.Operation = &revision.Junction{}
+}
+
+func (l *operationLowering) VisitReingest(*contract.Reingest) {
+	l.lowered.Operation = &revision.Reingest{}
+}
+
+func (l *operationLowering) VisitDeduplicator(m *contract.Deduplicator) {
+	l.lowered.Operation = &revision.Deduplicator{Keys: l.values(m.Keys), KeyTypes: types(m.Keys), MaxTime: m.MaxTime}
+	l.saved = []string{"DEDUPLICATOR"}
+	for _, key := range m.Keys {
+		l.saved = append(l.saved, typing.TypeText(key.Facts().Type)+" "+structure(key))
+	}
+}
+
+func (l *operationLowering) VisitReorderer(m *contract.Reorderer) {
+	l.lowered.Operation = &revision.Reorderer{By: l.values(m.By), ByTypes: types(m.By), MaxTime: m.MaxTime}
+}
+
+func (l *operationLowering) VisitWindow(m *contract.Window) {
+	l.lowered.Operation = l.aggregates.window(l.tables, m)
+	l.saved = append([]string{"WINDOW PROCESSOR WIDTH " + boundText(m.Width) + " STEP " + boundText(m.Step)}, l.aggregates.meaning...)
+}
+
+// Inferencers and WASM processors have no engine. Missing reports them, and no revision holds them.
+func (*operationLowering) VisitInference(*contract.Inference) {}
+func (*operationLowering) VisitGuest(*contract.Guest)         {}
+
+// correlator plans a pairing as a processor whose inputs are those of both sides.
+func (t *tables) correlator(m *contract.Correlator) *revision.Processor {
+	operation := &revision.Correlator{
+		Right: uint32(len(m.Left.Inputs)), RightSchema: t.schema(m.Right.Inputs[0].Relay.Model.Schema), Where: *t.filter(m.Where),
+		MaxTime: m.MaxTime, LeftTimeout: t.timeout(&m.Left), RightTimeout: t.timeout(&m.Right),
+	}
+	if m.Match == model.MatchOrderLatest {
+		operation.Match = revision.MatchOrderLatest
+	}
+	lowered := &revision.Processor{
+		Detached: m.Detached, Schema: t.schema(m.Left.Inputs[0].Relay.Model.Schema), States: t.states(m.States), Operation: operation,
+		Inputs: append(t.inputs(m.Left.Inputs, m.Left.Collect), t.inputs(m.Right.Inputs, m.Right.Collect)...),
+	}
+	for i := range m.Routes {
+		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
+	}
+	return lowered
+}
+
+// timeout gives the relay of the rows without partner; nil when they are dropped.
+func (t *tables) timeout(side *contract.Side) *uint32 {
+	if side.Timeout == nil {
+		return nil
+	}
+	relay := t.relay(side.Timeout.Model.Name)
+	return &relay
+}
+
+// generator plans a source of rows from materialized state as a processor without inputs.
+func (t *tables) generator(m *contract.Generator) *revision.Processor {
+	lowered := &revision.Processor{
+		Schema: t.schema(m.State.Model.Schema), Operation: &revision.Generator{Interval: m.Interval},
+		States: []revision.StateDependency{{Relay: t.relay(m.State.Model.Name), Absent: revision.StateAbsenceSkip}},
+	}
+	for i := range m.Routes {
+		lowered.Routes = append(lowered.Routes, t.route(&m.Routes[i], nil))
+	}
+	return lowered
+}
+
+func types(list []typing.Expression) []datatype.Type {
+	kinds := make([]datatype.Type, len(list))
+	for i, e := range list {
+		kinds[i] = *kindOf(e).Clone()
+	}
+	return kinds
+}

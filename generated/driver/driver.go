@@ -1,0 +1,128 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+// Package driver tells the data plane about the sources and sinks that run.
+//
+// It owns their names, what they offer, and what the engine must lend to them. It reads plans and
+// never a Model. Main types: Source, Sink, Set.
+package driver
+
+import "nervix/generated/revision"
+
+// Names of the systems.
+const (
+	Endpoint = "ENDPOINT"
+	Kafka    = "KAFKA"
+	Nats     = "NATS"
+)
+
+// Source describes a source that runs.
+type Source struct {
+	Name string
+	// Modes and Quiesce are the offered delivery modes and forms of ON QUIESCE, as the spec names them.
+	Modes, Quiesce []string
+	// Headers tells whether records have headers.
+	Headers bool
+	// Instanced tells that INSTANCES consumers share the records.
+	Instanced bool
+	// Backlog tells that the system neither delivers again nor waits, so unadmitted records pass to the next source.
+	Backlog bool
+}
+
+// Sink describes a sink that runs.
+type Sink struct {
+	Name string
+	// Modes are the offered publishing modes, as the spec names them.
+	Modes []string
+	// Headers tells whether records have headers.
+	Headers bool
+}
+
+// SourceUse is a source as one plan uses it.
+type SourceUse struct {
+	*Source
+	// Client and Endpoint index the tables of the revision; nil when the source has none.
+	Client, Endpoint *uint32
+	// OwnsOffsets tells that the domain stores the positions.
+	OwnsOffsets bool
+}
+
+// SinkUse is a sink as one plan uses it.
+type SinkUse struct {
+	*Sink
+	// Client indexes the clients of the revision; nil when the sink has none.
+	Client *uint32
+}
+
+// Set has a value for every source and sink that runs. An implementation that lacks one does not compile.
+type Set[ForSource, ForSink any] interface {
+	KafkaSource() ForSource
+	NatsSource() ForSource
+	EndpointSource() ForSource
+	KafkaSink() ForSink
+	NatsSink() ForSink
+}
+
+// Each passes every value of a set on with its description, which is shared and must not be changed.
+func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Source, ForSource), sink func(*Sink, ForSink)) {
+	source(&kafkaSource, set.KafkaSource())
+	source(&natsSource, set.NatsSource())
+	source(&endpointSource, set.EndpointSource())
+	sink(&kafkaSink, set.KafkaSink())
+	sink(&natsSink, set.NatsSink())
+}
+
+// UseSource describes the plan of a source, which must not be nil.
+func UseSource(plan revision.Source) SourceUse { return revision.VisitSource[SourceUse](plan, uses{}) }
+
+// UseSink describes the plan of a sink, which must not be nil.
+func UseSink(plan revision.Sink) SinkUse { return revision.VisitSink[SinkUse](plan, uses{}) }
+
+// uses compiles only while the variants of revisions are exactly the connectors that run.
+type uses struct{}
+
+var kafkaSource = Source{
+	Name: "KAFKA", Headers: true, Instanced: true, Backlog: false,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitKafkaSource describes a source.
+func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
+	return SourceUse{Source: &kafkaSource, Client: &p.Client, OwnsOffsets: p.ConsumerGroup == nil}
+}
+
+var natsSource = Source{
+	Name: "NATS", Headers: true, Instanced: true, Backlog: true,
+	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Quiesce: []string{"OVERFLOW", "DROP"},
+}
+
+// VisitNatsSource describes a source.
+func (uses) VisitNatsSource(p *revision.NatsSource) SourceUse {
+	return SourceUse{Source: &natsSource, Client: &p.Client}
+}
+
+var endpointSource = Source{
+	Name: "ENDPOINT", Headers: true, Instanced: false, Backlog: false,
+	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Quiesce: []string{"REJECT", "BUFFER"},
+}
+
+// VisitEndpointSource describes a source.
+func (uses) VisitEndpointSource(p *revision.EndpointSource) SourceUse {
+	return SourceUse{Source: &endpointSource, Endpoint: &p.Endpoint}
+}
+
+var kafkaSink = Sink{Name: "KAFKA", Headers: true, Modes: []string{"NO_ACK", "ACK"}}
+
+// VisitKafkaSink describes a sink.
+func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
+	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
+}
+
+var natsSink = Sink{Name: "NATS", Headers: true, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}
+
+// VisitNatsSink describes a sink.
+func (uses) VisitNatsSink(p *revision.NatsSink) SinkUse {
+	return SinkUse{Sink: &natsSink, Client: &p.Client}
+}
