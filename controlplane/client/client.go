@@ -50,7 +50,7 @@ type Command struct {
 func Dial(ctx context.Context, config Config) (*Client, error) {
 	config.complete()
 	c := &Client{config: config, address: config.Address, domain: config.Domain, connecting: make(chan struct{}, 1)}
-	connection, err := connect(ctx, &c.config, c.address)
+	connection, err := connect(ctx, &c.config, c.address, "")
 	if err != nil {
 		return nil, err
 	}

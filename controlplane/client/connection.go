@@ -12,6 +12,7 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/keepalive"
+	"google.golang.org/grpc/metadata"
 
 	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
@@ -63,8 +64,8 @@ type call struct {
 	abandoned bool
 }
 
-// connect opens a stream and authenticates.
-func connect(ctx context.Context, config *Config, address string) (*connection, error) {
+// connect opens a stream and authenticates. Former is the session that it replaces, or empty.
+func connect(ctx context.Context, config *Config, address, former string) (*connection, error) {
 	conn, err := grpc.NewClient("passthrough:///"+address,
 		grpc.WithTransportCredentials(transportCredentials(config.TLS)),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return config.Dial(ctx, address) }),
@@ -74,7 +75,7 @@ func connect(ctx context.Context, config *Config, address string) (*connection, 
 	if err != nil {
 		return nil, (&failure.ConnectFailed{Address: address}).WithCause(err)
 	}
-	lifetime, cancel := context.WithCancel(context.Background())
+	lifetime, cancel := context.WithCancel(metadata.AppendToOutgoingContext(context.Background(), frames.Replaces, former))
 	c := &connection{
 		address: address, conn: conn, cancel: cancel,
 		limits: wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},

@@ -57,7 +57,7 @@ func (c *Client) reconnect(ctx context.Context) error {
 	c.mu.Lock()
 	address := c.address
 	c.mu.Unlock()
-	fresh, err := connect(ctx, &c.config, address)
+	fresh, err := connect(ctx, &c.config, address, c.connection.welcome.Session)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if err != nil {

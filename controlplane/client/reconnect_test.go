@@ -220,3 +220,39 @@ func TestRepeatsKeepTheirDomain(t *testing.T) {
 		})
 	}
 }
+
+// lingering is a connection whose end the server does not notice.
+type lingering struct{ net.Conn }
+
+func (l lingering) Close() error { return l.SetDeadline(time.Now()) }
+
+// The first copy of a request must not work on beside its repeat: it could take the transaction from
+// the new session, or commit what the caller was told had failed.
+func TestAReconnectionEndsTheFormerSession(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var w wires
+		var began, ended atomic.Bool
+		server := sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{
+			OnExecute: func(ctx context.Context, _ *session.Sink, _ session.Request) (wire.Result, error) {
+				if !began.Swap(true) {
+					synctest.Wait()
+					w.cut()
+					<-ctx.Done()
+					time.Sleep(time.Second)
+					ended.Store(true)
+				}
+				return wire.Result{AlreadyExisted: ended.Load()}, nil
+			},
+		})
+		config := configure(server)
+		config.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+			conn, err := server.Dial(ctx, address)
+			t.Cleanup(func() { require.NoError(t, conn.Close()) })
+			return lingering{conn}, err
+		}
+		w.tap(&config)
+		result, err := dial(t, config).Execute(background(t), "work")
+		require.NoError(t, err)
+		require.True(t, result.AlreadyExisted, "the first copy had ended")
+	})
+}

@@ -117,6 +117,9 @@ func (s *Server) serve(stream grpc.ServerStream) error {
 	receiving := make(chan func([]byte, error) bool, 1)
 	s.goroutines.Go(func() { receive(stream, first, receiving) })
 	who, err := s.authenticate(stream.Context(), first)
+	if err == nil {
+		err = s.succeed(stream.Context(), who)
+	}
 	if err != nil {
 		return s.refuse(stream, err)
 	}

@@ -37,6 +37,8 @@ type session struct {
 	requests map[uint64]*job
 	// end receives the reason why the session ends; the first one counts.
 	end chan ending
+	// ended is closed once no request runs and the conversation is closed.
+	ended chan struct{}
 }
 
 // ending is why and how a session ends.
@@ -51,7 +53,7 @@ func newSession(server *Server, stream grpc.ServerStream, peer Peer) *session {
 		server: server, stream: stream, peer: peer, ctx: ctx, cancel: cancel,
 		out:      newOutbound(&server.config, peer.limits(server.limits), server.rows),
 		commands: newLane(server.config.Commands), inspections: newLane(server.config.Inspections),
-		requests: map[uint64]*job{}, end: make(chan ending, 1),
+		requests: map[uint64]*job{}, end: make(chan ending, 1), ended: make(chan struct{}),
 	}
 }
 
@@ -79,6 +81,7 @@ func (s *session) run(welcome []byte, receiving chan<- func([]byte, error) bool)
 	s.out.end()
 	lanes.Wait()
 	s.conversation.Closed(how.clean)
+	close(s.ended)
 	s.out.finish(&how.bye)
 	defer s.out.discard()
 	farewell := time.NewTimer(s.server.config.Farewell)

@@ -25,6 +25,10 @@
 // arrive. Its inspections (Complete, SelectDomain, ListDomains) are answered while a command
 // waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
 // exactly one answering event.
+//
+// Reconnection. A client names the session that it lost in the gRPC metadata `nervix-replaces`. If
+// that session is still open and has the same user, the server ends it before it answers Welcome,
+// so that no request runs beside its repeat.
 package session
 
 import _ "embed"

@@ -15,6 +15,8 @@ const (
 	Method = "Open"
 	// Path is the full name of the method.
 	Path = "/" + Service + "/" + Method
+	// Replaces is the metadata key under which a client that reconnects names its former session.
+	Replaces = "nervix-replaces"
 )
 
 // StreamDesc describes the stream of Path. A server sets the Handler of its copy.
