@@ -76,13 +76,13 @@ func (s *Service) Attach(ctx context.Context, c Caller, id string) (*Result, err
 // Closed ends the binding of a session. A clean close reverts its OPEN transaction (CP-057).
 func (s *Service) Closed(ctx context.Context, session string, clean bool) error {
 	id := s.sessions.Release(session)
-	if id == "" || !clean {
+	if !clean || !s.live(id) {
 		return nil
 	}
 	for range attempts {
-		t, err := s.View().Transaction(id)
+		t, err := s.reported(ctx, id)
 		if err != nil || machine.TransactionState(t.State) != machine.TransactionStateOpen {
-			return nil
+			return err
 		}
 		answer, err := s.propose(ctx, &record.Discard{Reversal: record.TransactionReversal{ID: id, Owner: t.Owner, Operations: t.Operations}})
 		if err == nil && !answer.Stale {

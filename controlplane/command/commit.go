@@ -28,7 +28,7 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 	var current *record.Preview
 	for range attempts {
 		in := c.inputs(false)
-		plan, err := transaction.Compute(in, domain, queued(in.View, e.Transaction))
+		plan, err := transaction.Compute(in, domain, in.View.Statements(e.Transaction))
 		if err != nil {
 			return c.refuse(ctx, e, current, new(failure.PreviewIncomplete{}).WithCause(err))
 		}

@@ -13,12 +13,12 @@ import (
 
 // A decision returns the effect and the result of a command that no node has to install. The effect is
 // nil when nothing changes.
-type decision func(*state.View, *record.Execution) (record.Effect, record.Outcome, error)
+type decision func(context.Context, *record.Execution) (record.Effect, record.Outcome, error)
 
 // decide stores an effect and its result in one write. Nothing is left to pause, install or recover.
 func (s *Service) decide(ctx context.Context, e *record.Execution, d decision) error {
 	for range attempts {
-		effect, outcome, err := d(s.View(), e)
+		effect, outcome, err := d(ctx, e)
 		if err != nil {
 			return err
 		}
@@ -51,19 +51,19 @@ func createDomain(v *state.View, e *record.Execution) (record.Effect, record.Out
 	return creation("domain", c.Name, effect, missing == nil, c.IfNotExists, &failure.DuplicateDomain{Domain: c.Name})
 }
 
-func createUser(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+func (s *Service) createUser(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
 	c := e.Statement.(*statement.CreateUser)
-	_, exists := v.User(c.Name)
+	_, exists := s.View().User(c.Name)
 	return creation("user", c.Name, &record.UserCreation{Name: c.Name, Secret: e.Secret}, exists, c.IfNotExists, &failure.DuplicateUser{User: c.Name})
 }
 
-func begin(_ *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+func begin(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
 	return &record.TransactionOpening{ID: e.Transaction, Owner: e.Owner, Domain: e.Domain},
 		record.Outcome{Lines: []string{"transaction started"}, Transaction: e.Transaction}, nil
 }
 
-func revert(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
-	t, err := v.Owned(e.Transaction, e.Owner)
+func (s *Service) revert(ctx context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
+	t, err := s.reported(ctx, e.Transaction)
 	if err != nil {
 		return nil, record.Outcome{}, err
 	}

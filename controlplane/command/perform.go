@@ -9,7 +9,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/record"
-	"nervix/generated/statement"
 )
 
 // attempts bounds how often a command is planned again because its inputs changed.
@@ -41,20 +40,13 @@ func (s *Service) perform(ctx context.Context, reference string, resumed bool) e
 	if e == nil {
 		return nil
 	}
-	var err error
-	switch e.Statement.(type) {
-	case *statement.UploadResource:
-		err = s.decide(ctx, e, importVersion)
-	case *statement.CreateUser:
-		err = s.decide(ctx, e, createUser)
-	case *statement.Begin:
-		err = s.decide(ctx, e, begin)
-	case *statement.Revert:
-		err = s.decide(ctx, e, revert)
-	case *statement.Commit:
-		err = s.runPlan(ctx, e, commit{s}, resumed)
-	default:
-		err = s.runPlan(ctx, e, ordinary{s}, resumed)
+	way := s.route(e)
+	err := way.refusal
+	switch {
+	case way.origin != nil:
+		err = s.runPlan(ctx, e, way.origin, resumed)
+	case way.decision != nil:
+		err = s.decide(ctx, e, way.decision)
 	}
 	if err == nil || undecided(ctx, err) {
 		return err

@@ -34,18 +34,11 @@ func (s *Service) enqueue(ctx context.Context, r *Request, id string) (*Result, 
 		if err := view.Appendable(r.User, o); err != nil {
 			return nil, err
 		}
-		plan, err := preflight(in, r, o)
+		draft, err := s.preflight(in, r, o)
 		if err != nil {
 			return nil, new(failure.InvalidStatement{Statement: uint32(o.Position)}).WithCause(err)
 		}
-		report, err := plan.Report()
-		if err != nil {
-			return nil, err
-		}
-		steps := unreported(view, id, report)
-		answer, err := s.propose(ctx, &record.Append{
-			Owner: r.User, Base: plan.Base, Operation: *o, Steps: steps, Incomplete: plan.Incomplete, Topologies: report.Content(view, steps),
-		})
+		answer, err := s.propose(ctx, &record.Append{Owner: r.User, Base: draft.Base(), Operation: *o})
 		switch {
 		case err != nil:
 			return nil, leading(err)
@@ -54,6 +47,9 @@ func (s *Service) enqueue(ctx context.Context, r *Request, id string) (*Result, 
 		case answer.Refusal != nil:
 			return nil, answer.Refusal
 		case !answer.Stale:
+			if answer.Operation.Equal(o) {
+				s.drafts.Store(id, draft)
+			}
 			return admitted(r, answer.Operation, nil)
 		}
 	}
@@ -98,36 +94,25 @@ func appended(r *Request) (*record.Operation, error) {
 	return o, nil
 }
 
-// preflight plans the queue with a new statement and completes its admitted result.
-func preflight(in transaction.Inputs, r *Request, o *record.Operation) (*transaction.Plan, error) {
-	plan, err := transaction.Compute(in, r.Domain, append(queued(in.View, o.Transaction), r.Statement))
-	if err != nil {
-		return nil, err
-	}
-	o.Admitted = plan.Outcomes[len(plan.Outcomes)-1]
-	plan.Steps[len(plan.Steps)-1].Complete(&o.Admitted)
-	o.Preview = plan.Preview(o.Transaction, o.Position)
-	return plan, nil
-}
-
-// unreported gives the steps of a plan that differ from those which the transaction reports already:
-// the last one, unless what runs has changed.
-func unreported(v *state.View, id string, report *transaction.Report) []record.Step {
-	stored := v.Steps(id)
-	var steps []record.Step
-	for i, s := range report.Steps {
-		if s.Transaction = id; i >= len(stored) || !s.Equal(stored[i]) {
-			steps = append(steps, s)
+// preflight plans the queue with a new statement and completes its admitted result. The caller owns the
+// draft, and puts it back only when exactly this statement was appended.
+func (s *Service) preflight(in transaction.Inputs, r *Request, o *record.Operation) (draft *transaction.Draft, err error) {
+	kept, _ := s.drafts.LoadAndDelete(o.Transaction)
+	if draft, _ = kept.(*transaction.Draft); !draft.Holds(in, o.Position-1) {
+		if draft, err = transaction.NewDraft(in, r.Domain, in.View.Statements(o.Transaction)); err != nil {
+			return nil, err
 		}
 	}
-	return steps
+	o.Admitted, err = draft.Append(r.Statement)
+	o.Preview = draft.Preview(o.Transaction)
+	return draft, err
 }
 
-// queued lists the statements of a transaction.
-func queued(v *state.View, id string) []statement.Statement {
-	var statements []statement.Statement
-	for _, o := range v.Operations(id) {
-		statements = append(statements, o.Statement)
+// dropDrafts forgets the drafts of transactions that have ended.
+func (s *Service) dropDrafts() {
+	for id := range s.drafts.Range {
+		if !s.live(id.(string)) {
+			s.drafts.Delete(id)
+		}
 	}
-	return statements
 }

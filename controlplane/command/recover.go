@@ -108,6 +108,14 @@ func (s *Service) Maintain(ctx context.Context) error {
 		return nil
 	}
 	s.resume()
+	s.dropDrafts()
+	for _, t := range s.View().Live() {
+		if t.Deadline <= s.now() {
+			if _, err := s.reported(ctx, t.ID); err != nil {
+				return err
+			}
+		}
+	}
 	if !s.View().Due(s.now()) {
 		return nil
 	}

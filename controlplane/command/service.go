@@ -22,6 +22,7 @@ type Service struct {
 	hasher   *user.Hasher
 	locks    lifecycle.Locks
 	sessions transaction.Sessions
+	drafts   sync.Map // of *transaction.Draft, by transaction
 
 	measures measures
 
@@ -153,6 +154,7 @@ func (s *Service) dispatch(ctx context.Context, r *Request, e *record.Execution,
 		if err := s.View().Beginnable(r.User, r.Domain); err != nil {
 			return nil, err
 		}
+		s.dropDrafts()
 		e.Transaction = state.Derive(e.Reference, "transaction")
 		return s.admit(ctx, r, e)
 	case *statement.Commit, *statement.Revert:
@@ -168,18 +170,10 @@ func (s *Service) dispatch(ctx context.Context, r *Request, e *record.Execution,
 		}
 		return s.enqueue(ctx, r, bound)
 	}
-	if err := s.unserved(r); err != nil {
+	if err := s.route(e).refusal; err != nil {
 		return nil, err
 	}
-	switch r.Statement.Class() {
-	case statement.ClassModel, statement.ClassEffect, statement.ClassAdmin:
-		return s.admit(ctx, r, e)
-	case statement.ClassRead, statement.ClassReadTx, statement.ClassSession, statement.ClassClient, statement.ClassTx:
-	}
-	if r.Upload != nil {
-		return s.admit(ctx, r, e)
-	}
-	return nil, &failure.NotExecutable{Form: r.Statement.Form()}
+	return s.admit(ctx, r, e)
 }
 
 // admit makes a command durable and waits for its result.

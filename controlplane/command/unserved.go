@@ -8,27 +8,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// unserved refuses the statements whose machinery does not exist, after the checks that need none.
-// It gives nil for all others.
-func (s *Service) unserved(r *Request) error {
-	switch m := r.Statement.(type) {
-	case *statement.CordonNode:
-		return s.nodeUnserved(m, m.Node)
-	case *statement.UncordonNode:
-		return s.nodeUnserved(m, m.Node)
-	case *statement.DrainNode:
-		return s.nodeUnserved(m, m.Node)
-	case *statement.DropNode:
-		if slices.Contains(s.config.Members().Live, m.Node) {
-			return &failure.LiveNode{Node: m.Node, Place: failure.AtPath("node")}
-		}
-		return s.nodeUnserved(m, m.Node)
-	case *statement.Relocate:
-		return s.Relocation(r.Domain, m.Form(), &m.Relocation)
-	}
-	return nil
-}
-
+// nodeUnserved refuses a statement whose machinery does not exist, after the checks that need none.
 func (s *Service) nodeUnserved(m statement.Statement, node string) error {
 	if err := s.member(node, "node"); err != nil {
 		return err

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 
-	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -47,8 +46,8 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 }
 
 // importVersion makes the content of an upload the next version of its resource.
-func importVersion(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
-	found, err := v.Resource(e.Domain, e.Statement.(*statement.UploadResource).Name)
+func (s *Service) importVersion(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
+	found, err := s.View().Resource(e.Domain, e.Statement.(*statement.UploadResource).Name)
 	if err != nil {
 		return nil, record.Outcome{}, err
 	}

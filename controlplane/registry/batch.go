@@ -49,33 +49,26 @@ type prefixed struct {
 func (b *batch) apply(s statement.Statement) error {
 	b.last, b.statement = nil, s
 	b.position++
-	switch s := s.(type) {
-	case *statement.CreateModel:
-		b.create(s)
-	case *statement.AlterModel:
-		b.alter(s)
-	case *statement.DropModel:
-		b.drop(s)
-	case *statement.RebindResource:
-		b.rebind(s)
-	default:
+	m, mutates := s.(statement.ModelStatement)
+	if !mutates {
 		return &failure.NoModelMutation{}
 	}
+	b.outcomes = append(b.outcomes, statement.VisitModelStatement(m, b))
 	return nil
 }
 
-func (b *batch) create(s *statement.CreateModel) {
+// VisitCreateModel adds a model.
+func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 	key := s.Model.ModelKey()
 	if b.models.has(key) {
 		if !s.IfNotExists {
 			b.refused(key, b.duplicate(key, "name"))
 		}
-		b.outcomes = append(b.outcomes, Outcome{Key: key, AlreadyExisted: true})
-		return
+		return Outcome{Key: key, AlreadyExisted: true}
 	}
 	b.put(key, b.stored(s.Model))
 	b.prefix(key, s.Entity)
-	b.outcomes = append(b.outcomes, Outcome{Key: key})
+	return Outcome{Key: key}
 }
 
 // put stores a model that the batch made.
@@ -119,27 +112,24 @@ func (b *batch) bind(m model.Model) model.Model {
 	return bound
 }
 
-// alter replaces a model by what the operations make of it; what it leads to is judged like a
+// VisitAlterModel replaces a model by what the operations make of it; what it leads to is judged like a
 // created model.
-func (b *batch) alter(s *statement.AlterModel) {
+func (b *batch) VisitAlterModel(s *statement.AlterModel) Outcome {
 	before, exists := b.models.find(s.Key)
 	if !exists {
 		b.missing(s.Key, "key")
-		b.outcomes = append(b.outcomes, Outcome{Key: s.Key, Unchanged: true})
-		return
+		return Outcome{Key: s.Key, Unchanged: true}
 	}
 	b.prefix(s.Key, s.Entity)
 	after, err := alteration.Apply(before, s.Operations)
 	if err != nil {
-		b.refuse(s.Key, err)
-		return
+		return b.refuse(s.Key, err)
 	}
 	key := after.ModelKey()
 	outcome := Outcome{Key: key, Altered: true}
 	if key != s.Key {
 		if b.models.has(key) {
-			b.refuse(s.Key, b.duplicate(key, renaming(s.Operations)))
-			return
+			return b.refuse(s.Key, b.duplicate(key, renaming(s.Operations)))
 		}
 		b.models.remove(s.Key)
 		delete(b.touched, s.Key)
@@ -152,18 +142,18 @@ func (b *batch) alter(s *statement.AlterModel) {
 	} else {
 		b.put(key, b.stored(after))
 	}
-	b.outcomes = append(b.outcomes, outcome)
+	return outcome
 }
 
 // refuse records an ALTER that does not apply.
-func (b *batch) refuse(key model.Key, err error) {
+func (b *batch) refuse(key model.Key, err error) Outcome {
 	b.failed = append(b.failed, key)
-	b.outcomes = append(b.outcomes, Outcome{Key: key, Unchanged: true})
 	if fault, ok := err.(failure.Placed); ok {
 		b.refused(key, fault)
 	} else {
 		b.found = append(b.found, err)
 	}
+	return Outcome{Key: key, Unchanged: true}
 }
 
 // renaming gives the place of the name that the last RENAME gives.
@@ -176,12 +166,13 @@ func renaming(operations []statement.Operation) string {
 	return "key"
 }
 
-func (b *batch) drop(s *statement.DropModel) {
-	b.outcomes = append(b.outcomes, Outcome{Key: s.Key, Dropped: true})
+// VisitDropModel removes a model.
+func (b *batch) VisitDropModel(s *statement.DropModel) Outcome {
+	outcome := Outcome{Key: s.Key, Dropped: true}
 	m, exists := b.models.find(s.Key)
 	if !exists {
 		b.missing(s.Key, "key")
-		return
+		return outcome
 	}
 	if ingestor, ok := m.(*model.Ingestor); ok {
 		if fault := contract.FitEntity(ingestor, s.Entity, known{&b.models}); fault != nil {
@@ -193,6 +184,7 @@ func (b *batch) drop(s *statement.DropModel) {
 	b.remember(s.Key)
 	b.dropped = append(b.dropped, s.Key)
 	b.removed = append(b.removed, s.Key)
+	return outcome
 }
 
 // known finds models in the middle of a batch.
@@ -217,8 +209,8 @@ func (b *batch) duplicate(key model.Key, path string) failure.Placed {
 	return duplicate(b.base.domain, key, path).Failure
 }
 
-// rebind moves users of a resource to another version: those that it names, or all of them.
-func (b *batch) rebind(s *statement.RebindResource) {
+// VisitRebindResource moves users of a resource to another version: those that it names, or all of them.
+func (b *batch) VisitRebindResource(s *statement.RebindResource) Outcome {
 	resource := model.Key{Kind: model.KindResource, Name: s.Resource}
 	outcome := Outcome{Key: resource, Unchanged: true}
 	version, fault := b.options.Resources.Version(b.base.domain, s.Resource, s.Version)
@@ -229,8 +221,7 @@ func (b *batch) rebind(s *statement.RebindResource) {
 		}
 		fault.Locate(failure.AtPath(path))
 		b.refused(resource, fault)
-		b.outcomes = append(b.outcomes, outcome)
-		return
+		return outcome
 	}
 	outcome.Version = version
 	for _, key := range b.users(s) {
@@ -245,7 +236,7 @@ func (b *batch) rebind(s *statement.RebindResource) {
 	if len(outcome.Rebound) > 0 {
 		outcome.Altered, outcome.Unchanged = true, false
 	}
-	b.outcomes = append(b.outcomes, outcome)
+	return outcome
 }
 
 // users lists the models that a REBIND RESOURCE moves and records those that it names in vain.

@@ -68,10 +68,7 @@ type Candidate struct {
 // model that the batch did not touch is reported as broken. What cannot have changed is not judged
 // again: the base counts as valid. The base stays as it is.
 func (g *Graph) Apply(statements []statement.Statement, options Options) (*Candidate, error) {
-	b := &batch{
-		base: g, options: options, models: g.models.copied(),
-		touched: map[model.Key]bool{}, listed: map[model.Key]bool{}, history: map[model.Key][]written{},
-	}
+	b := g.batch(options)
 	for _, s := range statements {
 		if err := b.apply(s); err != nil {
 			return nil, err
@@ -87,9 +84,16 @@ func (g *Graph) Apply(statements []statement.Statement, options Options) (*Candi
 	return candidate, nil
 }
 
+func (g *Graph) batch(options Options) *batch {
+	return &batch{
+		base: g, graph: g, options: options, models: g.models.copied(),
+		touched: map[model.Key]bool{}, listed: map[model.Key]bool{}, history: map[model.Key][]written{},
+	}
+}
+
 // Validate checks a complete graph, such as a restored one, under the same rules.
 func (g *Graph) Validate(options Options) error {
-	b := &batch{base: g, graph: g, options: options, models: g.models.copied(), touched: map[model.Key]bool{}}
+	b := g.batch(options)
 	b.order = g.Keys()
 	for _, key := range b.order {
 		b.touched[key] = true

@@ -34,7 +34,7 @@ func (b *batch) affected(changed []model.Key) []model.Key {
 // validate judges models of the candidate graph and what they are to each other.
 func (b *batch) validate(keys []model.Key) {
 	b.inUse()
-	b.prefixes()
+	b.prefixes(b.entities)
 	excused := map[model.Key]bool{}
 	for _, key := range b.failed {
 		excused[key] = true
@@ -76,8 +76,8 @@ func (b *batch) inUse() {
 }
 
 // prefixes checks the entity prefixes of CREATE and ALTER against the sources that result.
-func (b *batch) prefixes() {
-	for _, named := range b.entities {
+func (b *batch) prefixes(entities []prefixed) {
+	for _, named := range entities {
 		ingestor, ok := b.models.get(named.key).(*model.Ingestor)
 		if !ok {
 			continue

@@ -48,7 +48,7 @@ func (g *Graph) related() *relations {
 	r.once.Do(func() {
 		r.held, r.met = make(map[model.Key][]Relation, g.models.size), make(map[model.Key][]Relation, g.models.size)
 		for _, holder := range g.Keys() {
-			list := g.relate(holder)
+			list := g.Relate(holder)
 			r.held[holder] = list
 			for _, relation := range list {
 				other := relation.From
@@ -62,7 +62,8 @@ func (g *Graph) related() *relations {
 	return r
 }
 
-func (g *Graph) relate(holder model.Key) []Relation {
+// Relate is Relations for a caller that asks about few models: it builds no index of the whole graph.
+func (g *Graph) Relate(holder model.Key) []Relation {
 	var list []Relation
 	for _, reference := range g.references.get(holder) {
 		other := model.Key{Kind: reference.Kind, Name: reference.Name}

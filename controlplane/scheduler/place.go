@@ -40,7 +40,7 @@ func Place(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lif
 			continue
 		}
 		entry := record.ScheduledNode{Key: m.ModelKey(), EveryNode: everywhere(m)}
-		if old := find(previous, entry.Key); old != nil && !entry.EveryNode {
+		if old := Find(previous, entry.Key); old != nil && !entry.EveryNode {
 			p.keep(&entry, old)
 		}
 		next.Nodes = append(next.Nodes, entry)
@@ -66,14 +66,16 @@ func everywhere(m model.Model) bool {
 	return !connector.UseSource(ingestor.Source).Placed
 }
 
-func find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode {
+// Find returns the entry of a node in a schedule, which may be nil; nil for none.
+func Find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode {
 	if schedule == nil {
 		return nil
 	}
-	for i := range schedule.Nodes {
-		if schedule.Nodes[i].Key == key {
-			return &schedule.Nodes[i]
-		}
+	at, found := slices.BinarySearchFunc(schedule.Nodes, key, func(n record.ScheduledNode, k model.Key) int {
+		return registry.CompareKeys(n.Key, k)
+	})
+	if found {
+		return &schedule.Nodes[at]
 	}
 	return nil
 }
@@ -146,9 +148,18 @@ func Moved(previous, next *record.DomainSchedule) []model.Key {
 	var moved []model.Key
 	for i := range next.Nodes {
 		entry := &next.Nodes[i]
-		if old := find(previous, entry.Key); old != nil && old.Primary != entry.Primary {
+		if old := Find(previous, entry.Key); old != nil && old.Primary != entry.Primary {
 			moved = append(moved, entry.Key)
 		}
 	}
 	return moved
+}
+
+// Moves reports whether Place gives the node of a model another owner than it had.
+func Moves(previous *record.DomainSchedule, m model.Model, members Members) bool {
+	old := Find(previous, m.ModelKey())
+	if old == nil || everywhere(m) {
+		return old != nil && old.Primary != ""
+	}
+	return !slices.Contains(members.Live, old.Primary)
 }

@@ -99,10 +99,7 @@ func (v *View) Beginnable(owner, domain string) error {
 		return err
 	}
 	live, owned := uint64(0), uint64(0)
-	for _, t := range v.Transactions() {
-		if machine.TransactionState(t.State).Terminal() {
-			continue
-		}
+	for _, t := range v.Live() {
 		live++
 		if t.Owner == owner {
 			owned++

@@ -86,6 +86,11 @@ func (c commands) VisitFinish(command *record.Finish) result { return of(c.w.fin
 // VisitAppend queues a statement.
 func (c commands) VisitAppend(command *record.Append) result { return of(c.w.append(command)) }
 
+// VisitStoreReport stores the report of a transaction.
+func (c commands) VisitStoreReport(command *record.StoreReport) result {
+	return of(c.w.storeReport(command))
+}
+
 // VisitTouch renews a transaction.
 func (c commands) VisitTouch(command *record.Touch) result { return of(c.w.touch(command)) }
 

@@ -153,7 +153,8 @@ func (w *work) sweep(c *record.Sweep) (Answer, error) {
 		if left == 0 {
 			return Answer{}, nil
 		}
-		if !transactionDue(t, w.Settings, w.at) {
+		// Expiry clears the statements, so that it waits until the leader has stored their report.
+		if !transactionDue(t, w.Settings, w.at) || machine.TransactionState(t.State) == machine.TransactionStateOpen && !w.Reported(t) {
 			continue
 		}
 		left--

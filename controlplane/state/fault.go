@@ -7,25 +7,48 @@ import (
 	"nervix/generated/record"
 )
 
-// Faults gives the part of an error that a result retains: what may leave the process, nothing
-// sensitive. A nil error gives none.
+// A result must fit into one proposal, or its execution could never end. It keeps the first faults up to
+// faultBytes, each counted with faultOverhead, and textBytes of every text.
+const (
+	faultBytes    = 512 << 10
+	faultOverhead = 256
+	textBytes     = 32 << 10
+)
+
+// Faults returns the part of an error that a result retains: what may leave the process, nothing
+// sensitive. A nil error has none.
 func Faults(err error) []record.Fault {
-	return faults(failure.Project(err))
+	left := faultBudget(faultBytes)
+	return left.faults(failure.Project(err))
 }
 
-func faults(projections []failure.Projection) []record.Fault {
-	list := make([]record.Fault, 0, len(projections))
+type faultBudget int
+
+func (left *faultBudget) faults(projections []failure.Projection) []record.Fault {
+	list := []record.Fault{}
 	for _, p := range projections {
+		if *left -= faultOverhead; *left < 0 {
+			break
+		}
 		f := record.Fault{
-			Code: string(p.Code), Class: p.Class.Error(), Message: p.Message, Hint: p.Hint, Path: p.Place.Path,
-			Start: int64(p.Place.Start), End: int64(p.Place.End), Causes: faults(p.Causes),
+			Code: string(p.Code), Class: p.Class.Error(), Message: left.text(p.Message), Hint: left.text(p.Hint), Path: left.text(p.Place.Path),
+			Start: int64(p.Place.Start), End: int64(p.Place.End),
 		}
 		for _, field := range p.Fields {
-			f.Fields = append(f.Fields, record.FaultField{Name: field.Name, Value: field.Value})
+			f.Fields = append(f.Fields, record.FaultField{Name: field.Name, Value: left.text(field.Value)})
 		}
+		f.Causes = left.faults(p.Causes)
 		list = append(list, f)
 	}
 	return list
+}
+
+func (left *faultBudget) text(s string) string {
+	if len(s) > textBytes {
+		s = strings.ToValidUTF8(s[:textBytes], "") + "…"
+	}
+	*left -= faultBudget(len(s))
+	return s
 }
 
 // Failure gives retained faults back as an error that errors.Is and failure.Project read like the

@@ -126,7 +126,7 @@ func (l *loader) decodeWork(kind byte, value []byte) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		v.transactions.Set(t.ID, t)
+		v.setTransaction(t)
 		return key(kind, t.ID), declared(int(t.State), len(machine.TransactionStates()), 0)
 	case kindOperation:
 		o, err := record.DecodeOperation(value)

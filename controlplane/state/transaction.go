@@ -1,6 +1,8 @@
 package state
 
 import (
+	"errors"
+
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/record"
@@ -40,6 +42,27 @@ func (w *work) append(c *record.Append) (Answer, error) {
 	}
 	o := c.Operation.Clone()
 	return Answer{Operation: o, Transaction: t}, w.putOperation(o)
+}
+
+// storeReport replaces the report of an OPEN transaction. It is no activity of the transaction.
+func (w *work) storeReport(c *record.StoreReport) (Answer, error) {
+	t, err := w.Transaction(c.Preview.Transaction)
+	if err != nil || machine.TransactionState(t.State) != machine.TransactionStateOpen || t.Operations != c.Preview.Position {
+		return Answer{Stale: true}, nil
+	}
+	if err := w.offer(c.Steps, c.Topologies); err != nil {
+		return Answer{Stale: err == errStale}, unlessStale(err)
+	}
+	w.dropPlan(t.ID)
+	t = t.Clone()
+	t.Preview, t.Incomplete = &c.Preview, c.Incomplete
+	return Answer{}, errors.Join(w.report(t.ID, c.Steps), w.putTransaction(t))
+}
+
+// Reported reports whether the stored steps of a transaction cover all of its statements.
+func (v *View) Reported(t *record.Transaction) bool {
+	steps := v.Steps(t.ID)
+	return t.Operations == 0 || len(steps) > 0 && steps[len(steps)-1].Last == t.Operations
 }
 
 // report stores steps of the latest preview, which a transaction that ends before COMMIT keeps. They

@@ -12,6 +12,7 @@ import (
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 // View is one coherent state. It never changes and its records must not be changed; it is safe for
@@ -34,6 +35,7 @@ type View struct {
 	domains      *btree.Map[string, *Domain]
 	executions   *btree.Map[string, *record.Execution]
 	transactions *btree.Map[string, *record.Transaction]
+	live         *btree.Map[string, *record.Transaction] // without the tombstones, which may be many
 	operations   *btree.Map[string, *record.Operation]
 	appends      *btree.Map[string, *record.Operation] // by reference
 	steps        *btree.Map[string, *record.Step]
@@ -51,8 +53,8 @@ func newView() *View {
 		executions: new(btree.Map[string, *record.Execution]), transactions: new(btree.Map[string, *record.Transaction]),
 		operations: new(btree.Map[string, *record.Operation]), appends: new(btree.Map[string, *record.Operation]),
 		steps: new(btree.Map[string, *record.Step]), resources: new(btree.Map[string, *record.Resource]),
-		engagements: new(btree.Map[string, *record.Engagement]),
-		topologies:  new(btree.Map[string, *sharing]), nodes: new(btree.Map[string, *record.TopologyNode]),
+		live: new(btree.Map[string, *record.Transaction]), engagements: new(btree.Map[string, *record.Engagement]),
+		topologies: new(btree.Map[string, *sharing]), nodes: new(btree.Map[string, *record.TopologyNode]),
 		edges: new(btree.Map[string, *record.TopologyEdge]),
 	}
 }
@@ -63,7 +65,7 @@ func (v *View) fork() *View {
 	next.users, next.domains = v.users.Copy(), v.domains.Copy()
 	next.executions, next.transactions = v.executions.Copy(), v.transactions.Copy()
 	next.operations, next.appends, next.steps = v.operations.Copy(), v.appends.Copy(), v.steps.Copy()
-	next.resources, next.engagements = v.resources.Copy(), v.engagements.Copy()
+	next.resources, next.engagements, next.live = v.resources.Copy(), v.engagements.Copy(), v.live.Copy()
 	next.topologies, next.nodes, next.edges = v.topologies.Copy(), v.nodes.Copy(), v.edges.Copy()
 	return &next
 }
@@ -124,12 +126,33 @@ func (v *View) Owned(id, owner string) (*record.Transaction, error) {
 // their creation.
 func (v *View) Transactions() []*record.Transaction { return v.transactions.Values() }
 
+// Live lists the OPEN and COMMITTING transactions, in the order of their ids.
+func (v *View) Live() []*record.Transaction { return v.live.Values() }
+
+func (v *View) setTransaction(t *record.Transaction) {
+	v.transactions.Set(t.ID, t)
+	if machine.TransactionState(t.State).Terminal() {
+		v.live.Delete(t.ID)
+	} else {
+		v.live.Set(t.ID, t)
+	}
+}
+
+// Statements lists the statements of a live transaction.
+func (v *View) Statements(id string) []statement.Statement {
+	var list []statement.Statement
+	for _, o := range v.Operations(id) {
+		list = append(list, o.Statement)
+	}
+	return list
+}
+
 // Operations lists the accepted statements of a transaction; those of a finished one hold their
 // results only.
 func (v *View) Operations(id string) []*record.Operation { return children(v.operations, id) }
 
 // Steps lists the steps of a transaction: the frozen ones once COMMIT was admitted, else those of its
-// latest preview, which execute nothing.
+// report, which execute nothing.
 func (v *View) Steps(id string) []*record.Step { return children(v.steps, id) }
 
 // children lists what belongs to a transaction or topology, in order.

@@ -23,8 +23,8 @@ type work struct {
 	*View
 	at     int64
 	writes []write
-	// offered are the topologies that came with the command, unshared those that a step less names; both by
-	// digest.
+	// offered are the topologies that came with the command, unshared those that lost a reference;
+	// both by digest.
 	offered  map[string]*record.Topology
 	unshared []string
 }
@@ -65,7 +65,7 @@ func (w *work) putExecution(e *record.Execution) error {
 }
 
 func (w *work) putTransaction(t *record.Transaction) error {
-	w.transactions.Set(t.ID, t)
+	w.setTransaction(t)
 	return w.put(key(kindTransaction, t.ID), t)
 }
 
@@ -134,7 +134,7 @@ func servesIntake(c *record.ModelChange) bool {
 // intakeHolder finds another COMMITTING transaction whose frozen steps touch hosts and paths. They
 // were checked against those of all domains, which must not change before they are applied.
 func (w *work) intakeHolder(except string) (*record.Transaction, bool) {
-	for _, t := range w.Transactions() {
+	for _, t := range w.Live() {
 		if t.ID == except || machine.TransactionState(t.State) != machine.TransactionStateCommitting {
 			continue
 		}

@@ -8,5 +8,6 @@
 // of a running domain that needs a missing engine is refused here. It owns the leader-local bindings
 // of sessions, the lines of SHOW TRANSACTIONS and the impact report of DESCRIBE TRANSACTION:
 // what every step was planned to touch, the topology on both sides of it and what it paused. It
-// proposes nothing and applies nothing. Main types: Inputs, Plan, Sessions, Inspection.
+// proposes nothing and applies nothing. A Draft answers appends without planning the whole queue again.
+// Main types: Inputs, Plan, Draft, Sessions, Inspection.
 package transaction

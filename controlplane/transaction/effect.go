@@ -3,9 +3,11 @@ package transaction
 import (
 	"fmt"
 
+	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry/target"
 	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
 	"nervix/controlplane/topology"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -13,9 +15,47 @@ import (
 	"nervix/generated/statement"
 )
 
-// alterDomain plans ALTER DOMAIN. The policy that the domain has already changes nothing.
-func (s *simulation) alterDomain(at int, m *statement.AlterDomain) error {
-	step := Step{First: at, Last: at, Kind: record.StepKindDomain, Subject: "placement " + m.Placement.Text()}
+// effectStep plans a statement that is a step of its own; at is its position, from 0.
+type effectStep struct {
+	*simulation
+	at int
+}
+
+// VisitStartDomain plans START.
+func (s effectStep) VisitStartDomain(m *statement.StartDomain) error {
+	if _, err := state.NextStatus(s.domain, record.LifecycleStart); err != nil {
+		return err
+	}
+	if err := s.executable(s.graph); err != nil {
+		return err
+	}
+	return s.lifecycle(record.LifecycleStart, m.At)
+}
+
+// VisitStopDomain plans STOP.
+func (s effectStep) VisitStopDomain(*statement.StopDomain) error {
+	return s.lifecycle(record.LifecycleStop, nil)
+}
+
+func (s effectStep) lifecycle(to record.Lifecycle, point *statement.StartPoint) error {
+	change, next, err := lifecycle.Plan(s.domain, s.graph, s.schedule, to, point, s.in.Members)
+	if err != nil {
+		return err
+	}
+	step := Step{First: s.at, Last: s.at, Effect: change, Level: model.LevelDynamic, Kind: record.StepKindLifecycle, Subject: to.String()}
+	if to == record.LifecycleStop {
+		step.Level = model.LevelDomainPause
+	}
+	s.found(&step, s.graph, topology.Operation{Number: uint32(s.at + 1)})
+	s.plan.Steps = append(s.plan.Steps, step)
+	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: []string{lifecycle.Text(s.domain.Name, to)}})
+	s.advance(next, s.schedule.Models)
+	return nil
+}
+
+// VisitAlterDomain plans ALTER DOMAIN. The policy that the domain has already changes nothing.
+func (s effectStep) VisitAlterDomain(m *statement.AlterDomain) error {
+	step := Step{First: s.at, Last: s.at, Kind: record.StepKindDomain, Subject: "placement " + m.Placement.Text()}
 	text := func() record.Outcome {
 		return record.Outcome{Lines: []string{fmt.Sprintf("set domain '%s' placement to %s; planned relocations: %d",
 			s.domain.Name, m.Placement.Text(), len(step.Moved))}}
@@ -34,7 +74,7 @@ func (s *simulation) alterDomain(at int, m *statement.AlterDomain) error {
 	step.Change = quiesce.Classify(s.graph, s.graph, running, step.Moved...)
 	step.Level = step.Change.Level
 	if len(step.Moved) > 0 {
-		s.found(&step, s.graph, topology.Operation{Number: uint32(at + 1)})
+		s.found(&step, s.graph, topology.Operation{Number: uint32(s.at + 1)})
 	}
 	step.Effect = &record.DomainAlteration{Domain: s.domain.Name, Base: s.plan.Base, Placement: m.Placement, Nodes: placed.Nodes}
 	s.add(step, text())
@@ -44,9 +84,9 @@ func (s *simulation) alterDomain(at int, m *statement.AlterDomain) error {
 	return nil
 }
 
-// createResource plans CREATE RESOURCE.
-func (s *simulation) createResource(at int, m *statement.CreateResource) error {
-	step := Step{First: at, Last: at, Kind: record.StepKindResource, Subject: m.Name}
+// VisitCreateResource plans CREATE RESOURCE.
+func (s effectStep) VisitCreateResource(m *statement.CreateResource) error {
+	step := Step{First: s.at, Last: s.at, Kind: record.StepKindResource, Subject: m.Name}
 	if _, exists := s.resources[m.Name]; exists {
 		if !m.IfNotExists {
 			return &failure.DuplicateResource{Resource: m.Name, Place: failure.AtPath("name")}
@@ -60,8 +100,8 @@ func (s *simulation) createResource(at int, m *statement.CreateResource) error {
 	return nil
 }
 
-// reset checks RESET WASM PROCESSOR STATE against the processor; no guest keeps any state yet.
-func (s *simulation) reset(m *statement.ResetState) error {
+// VisitResetState checks RESET WASM PROCESSOR STATE against the processor; no guest keeps any state yet.
+func (s effectStep) VisitResetState(m *statement.ResetState) error {
 	if m.Domain != "" && m.Domain != s.domain.Name {
 		return &failure.TransactionWrongDomain{Domain: s.domain.Name, Place: failure.AtPath("domain")}
 	}
@@ -78,7 +118,7 @@ func (s *simulation) reset(m *statement.ResetState) error {
 }
 
 // add appends a step of one statement with its result.
-func (s *simulation) add(step Step, outcome record.Outcome) {
+func (s effectStep) add(step Step, outcome record.Outcome) {
 	s.plan.Steps = append(s.plan.Steps, step)
 	s.plan.Outcomes = append(s.plan.Outcomes, outcome)
 }

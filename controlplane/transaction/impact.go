@@ -5,6 +5,7 @@ import (
 
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/canonical"
 	"nervix/generated/failure"
@@ -124,11 +125,8 @@ func gate(graph *registry.Graph, schedule *record.DomainSchedule, name string) r
 	if found, exists := graph.Find(key); exists {
 		g.Branch = found.(*model.Relay).Branching.Branch
 	}
-	at, scheduled := slices.BinarySearchFunc(schedule.Nodes, key, func(n record.ScheduledNode, k model.Key) int {
-		return registry.CompareKeys(n.Key, k)
-	})
-	if scheduled {
-		g.Owner = schedule.Nodes[at].Primary
+	if node := scheduler.Find(schedule, key); node != nil {
+		g.Owner = node.Primary
 	}
 	return g
 }

@@ -10,7 +10,6 @@ import (
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
-	"nervix/generated/statement"
 )
 
 // Inspection is the impact report of one transaction: that of its frozen plan once COMMIT was
@@ -102,12 +101,8 @@ func Inspect(in Inputs, owner, id string, operation uint64, now time.Time) (*Ins
 
 // plan reports what COMMIT would do now. The last model run may be unfinished.
 func (r *Inspection) plan(in Inputs, t *record.Transaction) error {
-	var queued []statement.Statement
-	for _, o := range in.View.Operations(t.ID) {
-		queued = append(queued, o.Statement)
-	}
 	in.Provisional = true
-	plan, err := Compute(in, t.Domain, queued)
+	plan, err := Compute(in, t.Domain, in.View.Statements(t.ID))
 	if err != nil {
 		return new(failure.PreviewIncomplete{}).WithCause(err)
 	}

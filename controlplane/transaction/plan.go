@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"slices"
 
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
@@ -92,6 +91,18 @@ func AddLevel(outcome *record.Outcome, kind record.StepKind, level model.Level, 
 // failure.EngineMissing and failure.SecureListenerOff of a domain that runs or is to run, or with
 // failure.NotQueueable.
 func Compute(in Inputs, domain string, statements []statement.Statement) (*Plan, error) {
+	s, err := simulate(in, domain)
+	if err != nil {
+		return nil, err
+	}
+	if err := s.steps(statements, 0, len(statements)); err != nil {
+		return nil, err
+	}
+	return s.plan, nil
+}
+
+// simulate begins a simulation at the present state of a domain.
+func simulate(in Inputs, domain string) (*simulation, error) {
 	d, err := in.View.Domain(domain)
 	if err != nil {
 		return nil, err
@@ -105,17 +116,8 @@ func Compute(in Inputs, domain string, statements []statement.Statement) (*Plan,
 		resources: in.View.Resources(domain),
 		plan:      &Plan{Domain: domain, Base: d.Record.Revision, Intakes: in.View.IntakeRevision, Basis: basis(in, d)},
 	}
-	if s.intakes, err = in.View.Intakes(domain); err != nil {
-		return nil, err
-	}
-	for first := 0; first < len(statements); {
-		last, err := s.step(statements, first)
-		if err != nil {
-			return nil, err
-		}
-		first = last + 1
-	}
-	return s.plan, nil
+	s.intakes, err = in.View.Intakes(domain)
+	return s, err
 }
 
 // basis digests the captured inputs.
@@ -161,40 +163,38 @@ type simulation struct {
 	resources registry.Resources
 }
 
-// step plans the step that begins with a statement and gives its last one.
-func (s *simulation) step(statements []statement.Statement, first int) (int, error) {
-	switch only := statements[first].(type) {
-	case *statement.StartDomain:
-		return first, s.start(first, only)
-	case *statement.StopDomain:
-		return first, s.lifecycle(first, record.LifecycleStop, nil)
-	case *statement.AlterDomain:
-		return first, s.alterDomain(first, only)
-	case *statement.CreateResource:
-		return first, s.createResource(first, only)
-	case *statement.ResetState:
-		return first, s.reset(only)
+// steps plans the statements from first up to end, which are boundaries of steps.
+func (s *simulation) steps(statements []statement.Statement, first, end int) (err error) {
+	for first < end && err == nil {
+		next := first + 1
+		for next < end && joins(statements[first]) && joins(statements[next]) {
+			next++
+		}
+		switch only := statements[first].(type) {
+		case statement.ModelStatement:
+			err = s.models(first, statements[first:next], next == len(statements))
+		case statement.EffectStatement:
+			err = statement.VisitEffectStatement(only, effectStep{s, first})
+		default:
+			err = &failure.NotQueueable{Form: only.Form()}
+		}
+		first = next
 	}
-	last := runEnd(statements, first)
-	if last == first {
-		return 0, &failure.NotQueueable{Form: statements[first].Form()}
-	}
-	return last - 1, s.models(first, statements[first:last], last == len(statements))
+	return err
 }
 
-// runEnd gives the end of the run of model statements that begins at first. REBIND RESOURCE is a
-// run of its own (CP-059).
-func runEnd(statements []statement.Statement, first int) int {
-	for last := first; last < len(statements); last++ {
-		_, rebinds := statements[last].(*statement.RebindResource)
-		switch {
-		case statements[last].Class() != statement.ClassModel, rebinds && last > first:
-			return last
-		case rebinds:
-			return last + 1
-		}
+// joins reports whether a statement forms one step with such statements next to it. REBIND RESOURCE is a
+// step of its own (CP-059).
+func joins(s statement.Statement) bool {
+	_, rebinds := s.(*statement.RebindResource)
+	return s.Class() == statement.ClassModel && !rebinds
+}
+
+func (s *simulation) options() registry.Options {
+	return registry.Options{
+		DeriveQuiesce: s.in.DeriveQuiesce, Intakes: s.intakes, Resources: s.resources, Paced: s.domain.Pace != nil,
+		ContentCheck: s.in.ContentCheck,
 	}
-	return len(statements)
 }
 
 // executable refuses a graph that needs engines which do not exist, or a listener that is off, with
@@ -207,39 +207,9 @@ func (s *simulation) executable(graph *registry.Graph) error {
 	return errors.Join(missing...)
 }
 
-// start plans START.
-func (s *simulation) start(at int, m *statement.StartDomain) error {
-	if _, err := state.NextStatus(s.domain, record.LifecycleStart); err != nil {
-		return err
-	}
-	if err := s.executable(s.graph); err != nil {
-		return err
-	}
-	return s.lifecycle(at, record.LifecycleStart, m.At)
-}
-
-func (s *simulation) lifecycle(at int, to record.Lifecycle, point *statement.StartPoint) error {
-	change, next, err := lifecycle.Plan(s.domain, s.graph, s.schedule, to, point, s.in.Members)
-	if err != nil {
-		return err
-	}
-	step := Step{First: at, Last: at, Effect: change, Level: model.LevelDynamic, Kind: record.StepKindLifecycle, Subject: to.String()}
-	if to == record.LifecycleStop {
-		step.Level = model.LevelDomainPause
-	}
-	s.found(&step, s.graph, topology.Operation{Number: uint32(at + 1)})
-	s.plan.Steps = append(s.plan.Steps, step)
-	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: []string{lifecycle.Text(s.domain.Name, to)}})
-	s.advance(next, s.schedule.Models)
-	return nil
-}
-
 // models plans a run of model statements as one change.
 func (s *simulation) models(first int, run []statement.Statement, final bool) error {
-	options := registry.Options{
-		DeriveQuiesce: s.in.DeriveQuiesce, Intakes: s.intakes, Resources: s.resources, Paced: s.domain.Pace != nil,
-		ContentCheck: s.in.ContentCheck,
-	}
+	options := s.options()
 	candidate, err := s.graph.Apply(run, options)
 	if err != nil && final && s.in.Provisional {
 		s.plan.Incomplete = firstLine(err)

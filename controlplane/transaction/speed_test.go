@@ -36,8 +36,8 @@ func changes(statements, junctions int) string {
 	return text.String()
 }
 
-// BenchmarkAppend plans and reports what an append to a long run of changes does: the whole prefix.
-func BenchmarkAppend(b *testing.B) {
+// BenchmarkReport plans and reports a long run of changes, as COMMIT and DESCRIBE TRANSACTION do.
+func BenchmarkReport(b *testing.B) {
 	const junctions = 1000
 	v := view(b, line(junctions))
 	for _, statements := range []int{1, 100, 300, 1000} {

@@ -663,6 +663,24 @@ func (v *Freeze) Clone() *Freeze {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *StoreReport) Clone() *StoreReport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Preview = *v.Preview.Clone()
+	c.Steps = slices.Clone(v.Steps)
+	for i := range c.Steps {
+		c.Steps[i] = *v.Steps[i].Clone()
+	}
+	c.Topologies = slices.Clone(v.Topologies)
+	for i := range c.Topologies {
+		c.Topologies[i] = *v.Topologies[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -769,6 +787,8 @@ func CloneCommand(value Command) Command {
 	case *Sweep:
 		return v.Clone()
 	case *Freeze:
+		return v.Clone()
+	case *StoreReport:
 		return v.Clone()
 	}
 	return nil

@@ -958,6 +958,25 @@ func (v *Freeze) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StoreReport) Encode() ([]byte, error) {
+	return canonical.Encode("StoreReport", recordwire.NewRootStoreReport, v.ToWire)
+}
+
+// DecodeStoreReport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStoreReport(data []byte) (*StoreReport, error) {
+	v := new(StoreReport)
+	if err := canonical.Decode("StoreReport", data, recordwire.ReadRootStoreReport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StoreReport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DomainClock) Encode() ([]byte, error) {
 	return canonical.Encode("DomainClock", recordwire.NewRootDomainClock, v.ToWire)
 }

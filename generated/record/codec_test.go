@@ -460,6 +460,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Freeze).Equal,
 		})
 	})
+	t.Run("StoreReport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.StoreReport]{
+			Clone:  (*record.StoreReport).Clone,
+			Decode: record.DecodeStoreReport,
+			Draw:   recordtest.StoreReport(),
+			Encode: (*record.StoreReport).Encode,
+			Equal:  (*record.StoreReport).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,

@@ -669,6 +669,21 @@ func (a *Freeze) Equal(b *Freeze) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *StoreReport) Equal(b *StoreReport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Preview.Equal(&b.Preview) &&
+		a.Incomplete == b.Incomplete &&
+		slices.EqualFunc(a.Steps, b.Steps, func(x, y Step) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Topologies, b.Topologies, func(x, y Topology) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -796,6 +811,9 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *Freeze:
 		y, same := b.(*Freeze)
+		return same && x.Equal(y)
+	case *StoreReport:
+		y, same := b.(*StoreReport)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

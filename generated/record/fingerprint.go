@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "8f9b310c3a7c88ee07f1395f865cd42e45a96fb216f1975f1b07ddd30d78d6b1"
+const Fingerprint = "091bd4869e54762e1c6fb256464773346a8525fd120968ae05c34233f02bfc75"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

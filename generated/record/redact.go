@@ -321,6 +321,26 @@ func (v Freeze) LogValue() slog.Value {
 }
 
 // String gives the record without its sensitive values.
+func (v StoreReport) String() string {
+	return fmt.Sprintf("StoreReport{Preview:%+v Incomplete:%+v Steps:%+v Topologies:%+v}", v.Preview, v.Incomplete, v.Steps, v.Topologies)
+}
+
+// GoString gives the same text as String.
+func (v StoreReport) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v StoreReport) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v StoreReport) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
 func (v DomainSchedule) String() string {
 	return fmt.Sprintf("DomainSchedule{Domain:%+v Status:%+v StartVersion:%+v Clock:%+v Origin:%+v Models:%+v Nodes:%+v}", v.Domain, v.Status, v.StartVersion, v.Clock, v.Origin, v.Models, v.Nodes)
 }

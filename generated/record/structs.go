@@ -607,7 +607,7 @@ type Finish struct {
 	Restore bool
 }
 
-// Append: Queues a statement.
+// Append: Queues a statement. Only logs of release 1 have a report with it.
 type Append struct {
 	// Owner: User.
 	Owner string
@@ -710,6 +710,18 @@ type Freeze struct {
 	Step Step
 	// Outcome: Result once the step is applied; the executed level is added then.
 	Outcome Outcome
+}
+
+// StoreReport: Stores the report of an OPEN transaction that is about to end without COMMIT.
+type StoreReport struct {
+	// Preview: The transaction, its position and the basis of the report.
+	Preview Preview
+	// Incomplete: Why COMMIT could not apply the transaction; empty when it could.
+	Incomplete string
+	// Steps: All steps; they carry no effects.
+	Steps []Step
+	// Topologies: Those of the steps that are not stored yet.
+	Topologies []Topology
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

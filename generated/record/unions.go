@@ -79,6 +79,7 @@ func (*RecordStep) isCommand()       {}
 func (*FinishStep) isCommand()       {}
 func (*Sweep) isCommand()            {}
 func (*Freeze) isCommand()           {}
+func (*StoreReport) isCommand()      {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -97,6 +98,7 @@ type CommandVisitor[R any] interface {
 	VisitFinishStep(*FinishStep) R
 	VisitSweep(*Sweep) R
 	VisitFreeze(*Freeze) R
+	VisitStoreReport(*StoreReport) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -130,6 +132,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitSweep(v)
 	case *Freeze:
 		return visitor.VisitFreeze(v)
+	case *StoreReport:
+		return visitor.VisitStoreReport(v)
 	}
 	panic("record: nil Command")
 }

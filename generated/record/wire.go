@@ -1027,6 +1027,22 @@ func (v *Freeze) FromWire(w recordwire.Freeze, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *StoreReport) ToWire(w recordwire.StoreReport, e *canonical.Encoder) {
+	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
+	e.Text("incomplete", v.Incomplete, w.SetIncomplete)
+	canonical.PutStructs(e, "steps", v.Steps, w.NewSteps, (*Step).ToWire)
+	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StoreReport) FromWire(w recordwire.StoreReport, d *canonical.Decoder) {
+	canonical.Struct(d, "preview", w.Preview, v.Preview.FromWire)
+	v.Incomplete = d.Text("incomplete", w.Incomplete)
+	v.Steps = canonical.Structs(d, "steps", w.Steps, (*Step).FromWire)
+	v.Topologies = canonical.Structs(d, "topologies", w.Topologies, (*Topology).FromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1211,6 +1227,8 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSweep, v.ToWire)
 	case *Freeze:
 		canonical.PutVariant(e, w.NewFreeze, v.ToWire)
+	case *StoreReport:
+		canonical.PutVariant(e, w.NewStoreReport, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1274,6 +1292,10 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_freeze:
 		v := new(Freeze)
 		canonical.Variant(d, w.Freeze, v.FromWire)
+		return v
+	case recordwire.Command_Which_storeReport:
+		v := new(StoreReport)
+		canonical.Variant(d, w.StoreReport, v.FromWire)
 		return v
 	}
 	d.Missing()

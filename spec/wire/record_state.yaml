@@ -360,7 +360,7 @@ structs:
       - {name: Outcome, type: Outcome, doc: The result.}
       - {name: Restore, type: bool, doc: Puts back what the recorded effect replaced; only in logs of release 1.}
   - name: Append
-    doc: Queues a statement.
+    doc: Queues a statement. Only logs of release 1 have a report with it.
     fields:
       - {name: Owner, type: string, doc: User.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
@@ -420,10 +420,17 @@ structs:
       - {name: Reference, type: string, doc: The execution.}
       - {name: Step, type: Step, doc: The plan.}
       - {name: Outcome, type: Outcome, doc: Result once the step is applied; the executed level is added then.}
+  - name: StoreReport
+    doc: Stores the report of an OPEN transaction that is about to end without COMMIT.
+    fields:
+      - {name: Preview, type: Preview, doc: "The transaction, its position and the basis of the report."}
+      - {name: Incomplete, type: string, doc: Why COMMIT could not apply the transaction; empty when it could.}
+      - {name: Steps, type: "[]Step", doc: All steps; they carry no effects.}
+      - {name: Topologies, type: "[]Topology", doc: Those of the steps that are not stored yet.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
     variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport]

@@ -1034,6 +1034,27 @@ func DrawFreeze(t *rapid.T, depth int) *record.Freeze {
 	}
 }
 
+// StoreReport draws values of any shape.
+func StoreReport() *rapid.Generator[*record.StoreReport] {
+	return rapid.Custom(func(t *rapid.T) *record.StoreReport {
+		return DrawStoreReport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStoreReport draws a value that nests freely for depth levels.
+func DrawStoreReport(t *rapid.T, depth int) *record.StoreReport {
+	return &record.StoreReport{
+		Preview:    *DrawPreview(t, depth-1),
+		Incomplete: canonicaltest.Text().Draw(t, "Incomplete"),
+		Steps: canonicaltest.List(t, "Steps", 0, max(0, min(3, depth)), func() record.Step {
+			return *DrawStep(t, depth-1)
+		}),
+		Topologies: canonicaltest.List(t, "Topologies", 0, max(0, min(3, depth)), func() record.Topology {
+			return *DrawTopology(t, depth-1)
+		}),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1160,7 +1181,7 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 14
+	variants := 15
 	if depth <= 0 {
 		variants = 3
 	}
@@ -1190,6 +1211,8 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 11:
 		return DrawFinishStep(t, depth-1)
 	case 12:
+		return DrawStoreReport(t, depth-1)
+	case 13:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

@@ -660,7 +660,7 @@ struct Finish {
 }
 
 struct Append {
-  # Queues a statement.
+  # Queues a statement. Only logs of release 1 have a report with it.
   owner @0 :Text;
   # User.
   base @1 :UInt64;
@@ -763,6 +763,18 @@ struct Freeze {
   # Result once the step is applied; the executed level is added then.
 }
 
+struct StoreReport {
+  # Stores the report of an OPEN transaction that is about to end without COMMIT.
+  preview @0 :Preview;
+  # The transaction, its position and the basis of the report.
+  incomplete @1 :Text;
+  # Why COMMIT could not apply the transaction; empty when it could.
+  steps @2 :List(Step);
+  # All steps; they carry no effects.
+  topologies @3 :List(Topology);
+  # Those of the steps that are not stored yet.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall (runtime semantics, section 10). All parts are nanoseconds.
@@ -855,5 +867,6 @@ struct Command {
     finishStep @12 :FinishStep;
     sweep @13 :Sweep;
     freeze @14 :Freeze;
+    storeReport @15 :StoreReport;
   }
 }

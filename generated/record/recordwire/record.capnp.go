@@ -6787,6 +6787,146 @@ func NewFreeze_List(s *capnp.Segment, sz int32) (Freeze_List, error) {
 	return capnp.StructList[Freeze](l), err
 }
 
+type StoreReport capnp.Struct
+
+// StoreReport_TypeID is the unique identifier for the type StoreReport.
+const StoreReport_TypeID = 0xf86b77c156edd4fd
+
+func NewStoreReport(s *capnp.Segment) (StoreReport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	return StoreReport(st), err
+}
+
+func NewRootStoreReport(s *capnp.Segment) (StoreReport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	return StoreReport(st), err
+}
+
+func ReadRootStoreReport(msg *capnp.Message) (StoreReport, error) {
+	root, err := msg.Root()
+	return StoreReport(root.Struct()), err
+}
+
+func (s StoreReport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StoreReport) DecodeFromPtr(p capnp.Ptr) StoreReport {
+	return StoreReport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StoreReport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StoreReport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StoreReport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StoreReport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StoreReport) Preview() (Preview, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Preview(p.Struct()), err
+}
+
+func (s StoreReport) HasPreview() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StoreReport) SetPreview(v Preview) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPreview sets the preview field to a newly
+// allocated Preview struct, preferring placement in s's segment.
+func (s StoreReport) NewPreview() (Preview, error) {
+	ss, err := NewPreview(capnp.Struct(s).Segment())
+	if err != nil {
+		return Preview{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s StoreReport) Incomplete() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s StoreReport) HasIncomplete() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s StoreReport) IncompleteBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s StoreReport) SetIncomplete(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s StoreReport) Steps() (Step_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Step_List(p.List()), err
+}
+
+func (s StoreReport) HasSteps() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s StoreReport) SetSteps(v Step_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewSteps sets the steps field to a newly
+// allocated Step_List, preferring placement in s's segment.
+func (s StoreReport) NewSteps(n int32) (Step_List, error) {
+	l, err := NewStep_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Step_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s StoreReport) Topologies() (Topology_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return Topology_List(p.List()), err
+}
+
+func (s StoreReport) HasTopologies() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s StoreReport) SetTopologies(v Topology_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewTopologies sets the topologies field to a newly
+// allocated Topology_List, preferring placement in s's segment.
+func (s StoreReport) NewTopologies(n int32) (Topology_List, error) {
+	l, err := NewTopology_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Topology_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
+// StoreReport_List is a list of StoreReport.
+type StoreReport_List = capnp.StructList[StoreReport]
+
+// NewStoreReport creates a new list of StoreReport.
+func NewStoreReport_List(s *capnp.Segment, sz int32) (StoreReport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
+	return capnp.StructList[StoreReport](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -7666,10 +7806,11 @@ const (
 	Command_Which_finishStep       Command_Which = 12
 	Command_Which_sweep            Command_Which = 13
 	Command_Which_freeze           Command_Which = 14
+	Command_Which_storeReport      Command_Which = 15
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreeze"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReport"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -7701,6 +7842,8 @@ func (w Command_Which) String() string {
 		return s[100:105]
 	case Command_Which_freeze:
 		return s[105:111]
+	case Command_Which_storeReport:
+		return s[111:122]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -8198,6 +8341,38 @@ func (s Command) NewFreeze() (Freeze, error) {
 	ss, err := NewFreeze(capnp.Struct(s).Segment())
 	if err != nil {
 		return Freeze{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) StoreReport() (StoreReport, error) {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		panic("Which() != storeReport")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return StoreReport(p.Struct()), err
+}
+
+func (s Command) HasStoreReport() bool {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetStoreReport(v StoreReport) error {
+	capnp.Struct(s).SetUint16(0, 15)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewStoreReport sets the storeReport field to a newly
+// allocated StoreReport struct, preferring placement in s's segment.
+func (s Command) NewStoreReport() (StoreReport, error) {
+	capnp.Struct(s).SetUint16(0, 15)
+	ss, err := NewStoreReport(capnp.Struct(s).Segment())
+	if err != nil {
+		return StoreReport{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1,0 +1,80 @@
+package command
+
+import (
+	"slices"
+
+	"nervix/generated/failure"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// route says how a statement is executed. Exactly one field is set.
+type route struct {
+	origin   origin
+	decision decision
+	refusal  error
+}
+
+func (s *Service) route(e *record.Execution) route {
+	return statement.VisitClass(e.Statement, router{s, e})
+}
+
+// router implements the visitors of statements, so that a new command does not compile without a route.
+type router struct {
+	s *Service
+	e *record.Execution
+}
+
+func (r router) noCommand() route {
+	return route{refusal: &failure.NotExecutable{Form: r.e.Statement.Form()}}
+}
+
+func (r router) VisitModel(statement.ModelStatement) route     { return route{origin: ordinary{r.s}} }
+func (r router) VisitEffect(statement.EffectStatement) route   { return route{origin: ordinary{r.s}} }
+func (r router) VisitRead(statement.ReadStatement) route       { return r.noCommand() }
+func (r router) VisitReadTx(statement.ReadTxStatement) route   { return r.noCommand() }
+func (r router) VisitSession(statement.SessionStatement) route { return r.noCommand() }
+
+func (r router) VisitAdmin(m statement.AdminStatement) route {
+	return statement.VisitAdminStatement(m, r)
+}
+
+func (r router) VisitTx(m statement.TxStatement) route { return statement.VisitTxStatement(m, r) }
+
+func (r router) VisitClient(statement.ClientStatement) route {
+	if r.e.Upload == nil {
+		return r.noCommand()
+	}
+	return route{decision: r.s.importVersion}
+}
+
+func (r router) VisitBegin(*statement.Begin) route                         { return route{decision: begin} }
+func (r router) VisitCommit(*statement.Commit) route                       { return route{origin: commit{r.s}} }
+func (r router) VisitRevert(*statement.Revert) route                       { return route{decision: r.s.revert} }
+func (r router) VisitAttachTransaction(*statement.AttachTransaction) route { return r.noCommand() }
+
+func (r router) VisitCreateDomain(*statement.CreateDomain) route { return route{origin: ordinary{r.s}} }
+func (r router) VisitCreateUser(*statement.CreateUser) route     { return route{decision: r.s.createUser} }
+
+func (r router) VisitCordonNode(m *statement.CordonNode) route {
+	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+}
+
+func (r router) VisitUncordonNode(m *statement.UncordonNode) route {
+	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+}
+
+func (r router) VisitDrainNode(m *statement.DrainNode) route {
+	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+}
+
+func (r router) VisitDropNode(m *statement.DropNode) route {
+	if slices.Contains(r.s.config.Members().Live, m.Node) {
+		return route{refusal: &failure.LiveNode{Node: m.Node, Place: failure.AtPath("node")}}
+	}
+	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+}
+
+func (r router) VisitRelocate(m *statement.Relocate) route {
+	return route{refusal: r.s.Relocation(r.e.Domain, m.Form(), &m.Relocation)}
+}
