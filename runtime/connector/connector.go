@@ -2,6 +2,7 @@ package connector
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"nervix/generated/revision"
@@ -149,3 +150,9 @@ func (e *RecordError) Error() string { return e.Cause.Error() }
 
 // Unwrap gives the cause.
 func (e *RecordError) Unwrap() error { return e.Cause }
+
+// IsRecordError reports whether an outcome is the failure of one record rather than of the connection.
+func IsRecordError(outcome error) bool {
+	_, is := errors.AsType[*RecordError](outcome)
+	return is
+}

@@ -11,6 +11,24 @@
 //
 // A connector tells the memory budget what its client library holds through Holding, and bounds it.
 //
-// Main types: Source, Sink, Admission, Attempt, Held, Backlog, Holding, Registry. Settings and Backoff are
-// what the connectors share.
+// Main types: Source, Sink, Admission, Attempt, Held, Holding, Registry.
+//
+// # What connectors share
+//
+//   - Settings reads CONFIG, Backoff spaces retries, and package clienttls builds TLS configurations.
+//   - Status reports the connection of a source.
+//   - GroupBounds, AdmitSuspended and AdmitAcknowledged serve a source whose system keeps the records.
+//   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
+//   - Window bounds the unconfirmed records of a sink.
+//
+// # Adding a connector
+//
+//  1. Set "runs: true" on its entry in spec/connector, add a variant of the same name to Source or Sink in
+//     spec/revision, and run "make generate". A system that the language lacks first needs its variant in
+//     spec/model and its rule in spec/nspl.
+//  2. Write a package below this one with a SourceOpener or a SinkOpener.
+//  3. Add the three methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the
+//     opener in cmd/nervix-server/connectors.go, and the fixture in the tests of package connectortest.
+//  4. Pass the conformance suite: go test ./runtime/connector/connectortest. It runs every mode and every form of
+//     ON QUIESCE that the spec declares. The connector's own tests cover only what is particular to its system.
 package connector

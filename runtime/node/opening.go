@@ -157,9 +157,7 @@ func (s *unopenedSink) Publish(ctx context.Context, messages []connector.Message
 	if s.opened == nil {
 		opened, err := s.open(ctx)
 		if err != nil {
-			for i := range outcomes {
-				outcomes[i] = s.because(err)
-			}
+			connector.Fill(outcomes, s.because(err))
 			return
 		}
 		s.opened = opened

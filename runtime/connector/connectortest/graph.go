@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -23,10 +24,12 @@ type Graph struct {
 
 	mutex    sync.Mutex
 	records  []string
+	headers  [][]connector.Header
 	groups   []int
 	seen     map[string]int
 	held     *connector.Held
 	attempts int
+	refusals int
 	inFlight int
 	most     int
 	unready  error
@@ -50,11 +53,12 @@ func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 	g.mutex.Lock()
 	defer g.mutex.Unlock()
 	if g.held != nil {
+		g.refusals++
 		return nil, g.held
 	}
 	records := payloads.Records
 	if payloads.Lines != nil {
-		records = bytes.Split(payloads.Lines, []byte("\n"))
+		records = bytes.FieldsFunc(payloads.Lines, func(r rune) bool { return r == '\n' })
 	}
 	attempt := &attempt{graph: g, settled: make([]<-chan struct{}, len(records)), errs: make([]error, len(records))}
 	if g.seen == nil {
@@ -67,6 +71,9 @@ func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 		}
 		g.seen[text]++
 		g.records = append(g.records, text)
+		if len(payloads.Headers) > 0 {
+			g.headers = append(g.headers, slices.Clone(payloads.Headers[min(i, len(payloads.Headers)-1)]))
+		}
 	}
 	g.groups = append(g.groups, len(records))
 	if !g.Acknowledged {
@@ -92,6 +99,20 @@ func (g *Graph) Records() []string {
 	g.mutex.Lock()
 	defer g.mutex.Unlock()
 	return append([]string(nil), g.records...)
+}
+
+// Headers returns the headers of the admitted records; none when the source passes none.
+func (g *Graph) Headers() [][]connector.Header {
+	g.mutex.Lock()
+	defer g.mutex.Unlock()
+	return slices.Clone(g.headers)
+}
+
+// Refusals returns the number of groups that met a hold.
+func (g *Graph) Refusals() int {
+	g.mutex.Lock()
+	defer g.mutex.Unlock()
+	return g.refusals
 }
 
 // Groups lists the sizes of the admitted groups.

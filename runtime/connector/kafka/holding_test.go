@@ -71,7 +71,7 @@ func TestQueuedRecordsAreHeldAndBounded(t *testing.T) {
 			require.NoError(t, outcome)
 		} else {
 			require.ErrorIs(t, outcome, failure.CodeSinkUnavailable)
-			require.False(t, isRecord(outcome))
+			require.False(t, connector.IsRecordError(outcome))
 		}
 	}
 	require.EqualValues(t, 10_000, holdings.Bytes())

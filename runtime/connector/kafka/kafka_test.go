@@ -3,8 +3,6 @@ package kafka
 import (
 	"context"
 	"errors"
-	"fmt"
-	"net"
 	"strconv"
 	"strings"
 	"sync"
@@ -137,41 +135,6 @@ func TestSequentialKeepsOneRecordInFlight(t *testing.T) {
 	require.Equal(t, 1, graph.MostInFlight())
 }
 
-func TestSequentialRetriesTheSameRecord(t *testing.T) {
-	cluster := broker(t, topic(1))
-	foreign := admin(t, address(cluster))
-	graph := &connectortest.Graph{Outcome: func(record string, before int) (<-chan struct{}, error) {
-		if record == "1" && before < 4 {
-			return nil, connectortest.ErrFailed
-		}
-		return nil, nil
-	}}
-	produce(t, foreign, 0, numbers(0, 3)...)
-	run(t, address(cluster), acknowledged(revision.AckModeSequential, 1), 1, graph)
-	eventually(t, func() bool { return committed(t, foreign, 0) == 3 })
-	require.Equal(t, []string{"0", "1", "1", "1", "1", "1", "2"}, graph.Records())
-	ms := time.Millisecond
-	require.Equal(t, []time.Duration{ms, 2 * ms, 4 * ms, 4 * ms}, graph.Backoffs())
-	require.NoError(t, graph.State())
-}
-
-func TestSilenceFailsAnAttempt(t *testing.T) {
-	cluster := broker(t, topic(1))
-	foreign := admin(t, address(cluster))
-	graph := &connectortest.Graph{Outcome: func(_ string, before int) (<-chan struct{}, error) {
-		if before == 0 {
-			return make(chan struct{}), nil
-		}
-		return nil, nil
-	}}
-	delivery := acknowledged(revision.AckModeSequential, 1)
-	delivery.AckTimeout = int64(20 * time.Millisecond)
-	produce(t, foreign, 0, "a")
-	run(t, address(cluster), delivery, 1, graph)
-	eventually(t, func() bool { return committed(t, foreign, 0) == 1 })
-	require.Equal(t, []string{"a", "a"}, graph.Records())
-}
-
 func TestParallelRetriesFromTheLowestFailure(t *testing.T) {
 	cluster := broker(t, topic(2))
 	foreign := admin(t, address(cluster))
@@ -200,37 +163,6 @@ func TestParallelRetriesFromTheLowestFailure(t *testing.T) {
 	require.Equal(t, 6, graph.MostInFlight())
 }
 
-func TestPartialGroupIsReleasedInTime(t *testing.T) {
-	cluster := broker(t, topic(1))
-	foreign := admin(t, address(cluster))
-	graph := &connectortest.Graph{}
-	produce(t, foreign, 0, numbers(0, 3)...)
-	run(t, address(cluster), acknowledged(revision.AckModeParallel, 1000), 1, graph)
-	eventually(t, func() bool { return committed(t, foreign, 0) == 3 })
-	require.Equal(t, numbers(0, 3), graph.Records())
-}
-
-func TestUnsettledRecordsComeAgainAfterARestart(t *testing.T) {
-	cluster := broker(t, topic(1))
-	foreign := admin(t, address(cluster))
-	never := make(chan struct{})
-	first := &connectortest.Graph{Outcome: func(record string, _ int) (<-chan struct{}, error) {
-		if record == "1" {
-			return never, nil
-		}
-		return nil, nil
-	}}
-	produce(t, foreign, 0, numbers(0, 3)...)
-	end := run(t, address(cluster), acknowledged(revision.AckModeSequential, 1), 1, first)
-	eventually(t, func() bool { return len(first.Records()) == 2 })
-	end()
-	require.Equal(t, int64(1), committed(t, foreign, 0))
-	second := &connectortest.Graph{}
-	run(t, address(cluster), acknowledged(revision.AckModeSequential, 1), 1, second)
-	eventually(t, func() bool { return committed(t, foreign, 0) == 3 })
-	require.Equal(t, []string{"1", "2"}, second.Records())
-}
-
 func TestNoAckNeverWaits(t *testing.T) {
 	cluster := broker(t, topic(3))
 	foreign := admin(t, address(cluster))
@@ -245,20 +177,6 @@ func TestNoAckNeverWaits(t *testing.T) {
 	for p := range 3 {
 		require.Equal(t, int64(100), committed(t, foreign, int32(p)))
 	}
-}
-
-func TestHoldSuspends(t *testing.T) {
-	cluster := broker(t, topic(1))
-	foreign := admin(t, address(cluster))
-	graph := &connectortest.Graph{}
-	release := graph.Hold()
-	produce(t, foreign, 0, "a")
-	run(t, address(cluster), acknowledged(revision.AckModeSequential, 1), 1, graph)
-	eventually(t, func() bool { return graph.Attempts() == 1 })
-	require.Equal(t, int64(-1), committed(t, foreign, 0))
-	release()
-	eventually(t, func() bool { return committed(t, foreign, 0) == 1 })
-	require.Equal(t, []string{"a"}, graph.Records())
 }
 
 // TestRebalanceLosesNothing lets a member take over partitions while records are in flight. Every
@@ -326,45 +244,6 @@ func TestMissingTopicIsReportedAndAwaited(t *testing.T) {
 	produce(t, admin(t, address(cluster)), 0, "a")
 	eventually(t, func() bool { return committed(t, foreign, 0) == 1 })
 	require.NoError(t, graph.State())
-}
-
-// restartable is a cluster that keeps its port and data.
-type restartable struct {
-	t       *testing.T
-	options []kfake.Opt
-	cluster *kfake.Cluster
-	address string
-}
-
-func restarting(t *testing.T) *restartable {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	require.NoError(t, err)
-	port := listener.Addr().(*net.TCPAddr).Port
-	require.NoError(t, listener.Close())
-	r := &restartable{t: t, address: fmt.Sprintf("127.0.0.1:%d", port)}
-	r.options = []kfake.Opt{kfake.Ports(port), kfake.DataDir(t.TempDir()), kfake.SyncWrites(), topic(1)}
-	r.start()
-	return r
-}
-
-func (r *restartable) start() { r.cluster = broker(r.t, r.options...) }
-
-func TestSourceSurvivesAnOutage(t *testing.T) {
-	r := restarting(t)
-	graph := &connectortest.Graph{}
-	run(t, r.address, acknowledged(revision.AckModeSequential, 1), 1, graph)
-	produce(t, admin(t, r.address), 0, "a")
-	eventually(t, func() bool { return len(graph.Records()) == 1 })
-	r.cluster.Close()
-	eventually(t, func() bool { return graph.State() != nil })
-	require.ErrorIs(t, graph.State(), failure.CodeSourceUnavailable)
-	r.start()
-	foreign := admin(t, r.address)
-	produce(t, foreign, 0, "b")
-	eventually(t, func() bool { return committed(t, foreign, 0) == 2 })
-	records := graph.Records()
-	require.Equal(t, "b", records[len(records)-1])
-	eventually(t, func() bool { return graph.State() == nil })
 }
 
 func TestSettings(t *testing.T) {

@@ -8,7 +8,6 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/header"
@@ -89,21 +88,9 @@ func (m *member) run(ctx context.Context) error {
 	}
 }
 
-// bounds give the size and waiting time of a group.
-func (m *member) bounds() (records int, wait time.Duration) {
-	switch d := m.source.delivery; d.Mode {
-	case revision.AckModeParallel:
-		return int(max(d.Window, 1)), time.Duration(d.BatchTimeout)
-	case revision.AckModeNoAck:
-		return unacknowledgedRecords, unacknowledgedTime
-	default:
-		return 1, 0
-	}
-}
-
 // gather fills the group: at least one record, and more until it is full or its time is over.
 func (m *member) gather(ctx context.Context) error {
-	records, wait := m.bounds()
+	records, wait := connector.GroupBounds(m.source.delivery)
 	clear(m.group)
 	m.group = m.group[:0]
 	m.held.Store(0)
@@ -161,18 +148,18 @@ func (m *member) holds() int64 { return m.client.BufferedFetchBytes() + m.held.L
 // fail reports why the member does not get on.
 func (m *member) fail(err error, delay time.Duration) {
 	m.impaired = true
-	m.source.unready(err, delay)
+	m.source.Report(err, delay)
 }
 
 func (m *member) succeed() {
 	m.backoff.Reset()
 	if m.impaired {
 		m.impaired = false
-		m.source.unready(nil, 0)
+		m.source.Report(nil, 0)
 	}
 }
 
-// admit brings a group into the graph and waits out holds.
+// admit brings a group into the graph and waits out holds. With acknowledgement it also waits for the outcomes.
 func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, error) {
 	m.payloads, m.positions, m.headers = m.payloads[:0], m.positions[:0], m.headers[:0]
 	for _, t := range group {
@@ -184,9 +171,11 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 	}
 	defer clear(m.payloads)
 	defer clear(m.headers)
-	return connector.AdmitSuspended(ctx, m.source.admission, connector.Payloads{
-		Records: m.payloads, Positions: m.positions, Headers: m.headers, Arrived: m.arrived,
-	})
+	payloads := connector.Payloads{Records: m.payloads, Positions: m.positions, Headers: m.headers, Arrived: m.arrived}
+	if m.source.delivery.Mode == revision.AckModeNoAck {
+		return connector.AdmitSuspended(ctx, m.source.admission, payloads)
+	}
+	return connector.AdmitAcknowledged(ctx, m.source.admission, payloads, time.Duration(m.source.delivery.AckTimeout))
 }
 
 // headers gives the headers of a record whose values are text.
@@ -260,17 +249,6 @@ func (m *member) attempt(ctx context.Context, group []taken) (failed []taken, er
 	attempt, err := m.admit(ctx, group)
 	if err != nil {
 		return group, err
-	}
-	if attempt == nil {
-		return group, &failure.Internal{Detail: "an acknowledged admission gave no attempt"}
-	}
-	timeout := time.Duration(m.source.delivery.AckTimeout)
-	settled, err := attempt.Wait(ctx, timeout)
-	if err != nil {
-		// The source ends: what succeeded until now needs no second delivery.
-		attempt.Abandon(err)
-	} else if !settled {
-		attempt.Abandon(&failure.AckTimeout{Elapsed: timeout})
 	}
 	succeeded, failed, cause := split(group, attempt.Err)
 	if err := m.secure(ctx, succeeded); err != nil {

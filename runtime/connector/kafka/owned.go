@@ -43,7 +43,7 @@ func (s *source) runOwned(ctx context.Context) error {
 	watch := &watch{}
 	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
 	if err != nil {
-		return s.unavailable(err)
+		return s.Unavailable(err)
 	}
 	defer client.Close()
 	o := &owned{
@@ -51,7 +51,7 @@ func (s *source) runOwned(ctx context.Context) error {
 		consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: make(chan error, 1),
 	}
 	if o.ledger, err = newLedger(s.offsets); err != nil {
-		return s.unavailable(err)
+		return s.Unavailable(err)
 	}
 	defer o.stop(ctx)
 	backoff, impaired := connector.NewBackoff(connector.DefaultRetry), true
@@ -62,13 +62,13 @@ func (s *source) runOwned(ctx context.Context) error {
 			return context.Cause(ctx)
 		case err != nil:
 			delay, impaired = backoff.Next(), true
-			s.unready(watch.cause(err), delay)
+			s.Report(watch.cause(err), delay)
 		case impaired:
 			backoff.Reset()
 			impaired = false
-			s.unready(nil, 0)
+			s.Report(nil, 0)
 		}
-		s.markReady()
+		s.MarkReady()
 		select {
 		case <-ctx.Done():
 		case err := <-o.failed:
@@ -260,7 +260,7 @@ func (o *owned) start(ctx context.Context, i int, partitions []int32) {
 // consume reads partitions until the context ends.
 func (o *owned) consume(ctx context.Context, partitions []int32) error {
 	m := newMember(o.source)
-	watch := &watch{changed: func(err error) { o.unready(err, retryDelay(1)) }}
+	watch := &watch{changed: func(err error) { o.Report(err, retryDelay(1)) }}
 	offsets, at := o.ledger.current(), map[int32]kgo.Offset{}
 	for _, partition := range partitions {
 		if index, known := position(offsets, partition); known {
@@ -269,7 +269,7 @@ func (o *owned) consume(ctx context.Context, partitions []int32) error {
 	}
 	client, err := kgo.NewClient(o.ownedOptions(watch, at)...)
 	if err != nil {
-		return o.unavailable(err)
+		return o.Unavailable(err)
 	}
 	defer client.Close()
 	m.client, m.progress = client, o.ledger
@@ -301,6 +301,6 @@ func (o *owned) stop(ctx context.Context) {
 	}
 	o.end(all)
 	if err := o.ledger.flush(context.WithoutCancel(ctx)); err != nil {
-		o.unready(err, 0)
+		o.Report(err, 0)
 	}
 }

@@ -28,6 +28,7 @@ type sink struct {
 	emitter  string
 	client   string
 	delivery revision.Delivery
+	window   connector.Window
 	watch    *watch
 	losses   atomic.Uint64
 	logged   atomic.Int64 // Unix nanoseconds of the last log line about losses
@@ -49,7 +50,7 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	}
 	s := &sink{
 		options: options, topic: plan.Topic, emitter: config.Emitter, client: config.Client.Name, delivery: config.Delivery,
-		watch: &watch{}, holding: config.Holding,
+		watch: &watch{}, holding: config.Holding, window: connector.NewWindow(config.Delivery, produceTimeout),
 	}
 	return s, s.open()
 }
@@ -59,7 +60,7 @@ func (s *sink) open() error {
 	options := []kgo.Opt{
 		kgo.RetryBackoffFn(retryDelay), kgo.ProducerLinger(0), kgo.UnknownTopicRetries(1), kgo.MetadataMinAge(probeAge),
 		// The client library takes no timeout below a second; the wait for confirmations keeps a shorter one.
-		kgo.RecordDeliveryTimeout(max(s.timeout(), time.Second)), kgo.MaxBufferedBytes(queueBytes),
+		kgo.RecordDeliveryTimeout(max(s.window.Timeout, time.Second)), kgo.MaxBufferedBytes(queueBytes),
 	}
 	options = append(append(options, s.options...), kgo.WithHooks(s.watch), kgo.DefaultProduceTopic(s.topic))
 	producer, err := kgo.NewClient(options...)
@@ -77,20 +78,13 @@ func (s *sink) end() {
 	s.producer = nil
 }
 
-func (s *sink) timeout() time.Duration {
-	if s.delivery.AckTimeout > 0 {
-		return time.Duration(s.delivery.AckTimeout)
-	}
-	return produceTimeout
-}
-
 // Publish produces the messages.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.gate.Lock()
 	defer s.gate.Unlock()
 	if s.producer == nil {
 		if err := s.open(); err != nil {
-			fill(outcomes, err)
+			connector.Fill(outcomes, err)
 			return
 		}
 	}
@@ -99,7 +93,10 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 		s.handOver(ctx, records, outcomes)
 		return
 	}
-	s.produce(ctx, records, outcomes)
+	send := func(record int, settle func(int, error)) {
+		s.producer.Produce(ctx, &records[record], func(_ *kgo.Record, err error) { settle(record, s.outcome(err)) })
+	}
+	s.window.Callbacks(ctx, outcomes, send, func() error { return s.giveUp(ctx) })
 }
 
 // toRecords copies the messages: the client may hold a record longer than Publish runs.
@@ -121,12 +118,6 @@ func toRecords(messages []connector.Message) []kgo.Record {
 	return records
 }
 
-func fill(outcomes []error, err error) {
-	for i := range outcomes {
-		outcomes[i] = err
-	}
-}
-
 // handOver gives the records to the local queue: its acceptance is what success means. What is
 // lost later is only logged.
 func (s *sink) handOver(ctx context.Context, records []kgo.Record, outcomes []error) {
@@ -137,7 +128,7 @@ func (s *sink) handOver(ctx context.Context, records []kgo.Record, outcomes []er
 	for i := range records {
 		switch {
 		case queue > 0 && s.producer.BufferedProduceRecords() >= queue || s.producer.BufferedProduceBytes()+bytesOf(&records[i]) > space:
-			fill(outcomes[i:], s.outcome(kgo.ErrMaxBuffered))
+			connector.Fill(outcomes[i:], s.outcome(kgo.ErrMaxBuffered))
 			return
 		case largest > 0 && footprint(&records[i]) > int(largest):
 			outcomes[i] = s.outcome(kerr.MessageTooLarge)
@@ -172,48 +163,17 @@ func (s *sink) lost(_ *kgo.Record, err error) {
 	}
 }
 
-// produce keeps at most a window of records without a confirmation. The first failure of the
-// connection ends the sending; what is on its way is still settled.
-func (s *sink) produce(ctx context.Context, records []kgo.Record, outcomes []error) {
-	window := 1
-	if s.delivery.Mode == revision.AckModeParallel {
-		window = int(max(min(s.delivery.Window, uint64(len(records))), 1))
-	}
-	c, sent := newConfirmations(len(records)), 0
-	for ; sent < len(records) && c.failure() == nil; sent++ {
-		if !c.await(ctx, window-1, true, s.timeout()) || c.failure() != nil {
-			break
-		}
-		c.expect(sent)
-		record := sent
-		s.producer.Produce(ctx, &records[record], func(_ *kgo.Record, err error) { c.settle(record, s.outcome(err)) })
-	}
-	complete := c.await(ctx, 0, false, s.timeout())
-	open, broken := c.result(outcomes[:sent])
-	if complete && (broken != nil || sent == len(records)) {
-		fill(outcomes[sent:], broken)
-		return
-	}
-	s.giveUp(ctx, outcomes, open)
-}
-
-// giveUp ends the way of records without a confirmation: those that are open, and those behind them
-// that were not sent.
-func (s *sink) giveUp(ctx context.Context, outcomes []error, open []bool) {
+// giveUp drops the producer with its queue, and returns why records stay unconfirmed.
+func (s *sink) giveUp(ctx context.Context) error {
 	late := s.watch.cause(context.DeadlineExceeded)
 	if errors.Is(late, context.DeadlineExceeded) {
-		late = &failure.Unconfirmed{Waited: s.timeout()}
+		late = &failure.Unconfirmed{Waited: s.window.Timeout}
 	}
 	if ctx.Err() != nil {
 		late = context.Cause(ctx)
 	}
-	for i := range outcomes {
-		if i >= len(open) || open[i] {
-			outcomes[i] = s.unavailable(late)
-		}
-	}
-	// Closing drops what is still queued, so that it is not sent beside its repetition.
 	s.end()
+	return s.unavailable(late)
 }
 
 func (s *sink) unavailable(err error) error {
@@ -232,15 +192,10 @@ func (s *sink) outcome(err error) error {
 	case errors.Is(err, kgo.ErrRecordTimeout):
 		err = s.watch.cause(context.DeadlineExceeded)
 		if errors.Is(err, context.DeadlineExceeded) {
-			err = &failure.Unconfirmed{Waited: s.timeout()}
+			err = &failure.Unconfirmed{Waited: s.window.Timeout}
 		}
 	}
 	return s.unavailable(missing(err, s.topic))
-}
-
-func isRecord(err error) bool {
-	var record *connector.RecordError
-	return errors.As(err, &record)
 }
 
 // Close drains the local queue within the context and disconnects.

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"context"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -16,10 +15,6 @@ import (
 )
 
 const (
-	// unacknowledgedRecords and unacknowledgedTime bound a group in NO_ACK mode (runtime semantics,
-	// section 7.1).
-	unacknowledgedRecords = 1024
-	unacknowledgedTime    = 5 * time.Millisecond
 	// leaveTimeout bounds how long a member says goodbye to its group.
 	leaveTimeout = 5 * time.Second
 	// fetchBytes bounds what one member fetches ahead from one broker, unless fetch.max.bytes does.
@@ -29,13 +24,12 @@ const (
 )
 
 type source struct {
+	*connector.Status
 	options  []kgo.Opt
 	plan     *revision.KafkaSource
-	ingestor string
 	delivery revision.Delivery
 	headers  bool // those of records are read
 	holding  connector.Holding
-	ready    chan struct{}
 
 	// These belong to sources whose domain owns the offsets.
 	offsets    connector.OffsetKeeper
@@ -44,8 +38,6 @@ type source struct {
 	reset      reset
 	assignment atomic.Pointer[connector.Assignment]
 
-	once      sync.Once
-	report    sync.Mutex
 	admission connector.Admission
 }
 
@@ -59,7 +51,8 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		return nil, err
 	}
 	s := &source{
-		options: options, plan: plan, ingestor: config.Ingestor, delivery: config.Delivery, headers: config.Headers, ready: make(chan struct{}), holding: config.Holding,
+		Status:  connector.NewStatus(config.Ingestor),
+		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
 		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, reset: resetOf(config.Client),
 	}
 	checked := s.ownedOptions(&watch{}, nil)
@@ -99,13 +92,11 @@ func (s *source) memberOptions(member *member, watch *watch) []kgo.Opt {
 	return append(options, kgo.DisableAutoCommit())
 }
 
-// Ready is closed when the first connection attempt has ended.
-func (s *source) Ready() <-chan struct{} { return s.ready }
-
 // Run runs the group members until the context ends.
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission = admission
-	defer s.markReady()
+	s.ReportTo(admission)
+	defer s.MarkReady()
 	if s.plan.ConsumerGroup == nil {
 		if err := s.runOwned(ctx); ctx.Err() == nil {
 			return err
@@ -125,18 +116,16 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 // Assignment tells which consumer has which partitions, where the domain owns the offsets.
 func (s *source) Assignment() *connector.Assignment { return s.assignment.Load() }
 
-func (s *source) markReady() { s.once.Do(func() { close(s.ready) }) }
-
 // runMember waits for the topic, then takes part in the group.
 func (s *source) runMember(ctx context.Context) error {
 	m := newMember(s)
-	watch := &watch{changed: func(err error) { s.unready(err, retryDelay(1)) }}
+	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
 	if err := s.awaitTopic(ctx, watch); err != nil {
 		return err
 	}
 	client, err := kgo.NewClient(s.memberOptions(m, watch)...)
 	if err != nil {
-		return s.unavailable(err)
+		return s.Unavailable(err)
 	}
 	m.client, m.progress = client, groupProgress{client}
 	defer m.leave(ctx)
@@ -149,7 +138,7 @@ func (s *source) runMember(ctx context.Context) error {
 func (s *source) awaitTopic(ctx context.Context, watch *watch) error {
 	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
 	if err != nil {
-		return s.unavailable(err)
+		return s.Unavailable(err)
 	}
 	defer client.Close()
 	backoff := connector.NewBackoff(connector.DefaultRetry)
@@ -159,29 +148,15 @@ func (s *source) awaitTopic(ctx context.Context, watch *watch) error {
 			return context.Cause(ctx)
 		}
 		if err == nil {
-			s.unready(nil, 0)
-			s.markReady()
+			s.Report(nil, 0)
+			s.MarkReady()
 			return nil
 		}
 		delay := backoff.Next()
-		s.unready(watch.cause(err), delay)
-		s.markReady()
+		s.Report(watch.cause(err), delay)
+		s.MarkReady()
 		if !connector.Pause(ctx, delay) {
 			return context.Cause(ctx)
 		}
 	}
-}
-
-func (s *source) unavailable(err error) error {
-	return (&failure.SourceUnavailable{Ingestor: s.ingestor}).WithCause(err)
-}
-
-// unready reports the state of the source; nil means that it delivers.
-func (s *source) unready(err error, delay time.Duration) {
-	if _, known := failure.Of(err); err != nil && !known {
-		err = s.unavailable(err)
-	}
-	s.report.Lock()
-	defer s.report.Unlock()
-	s.admission.Unready(err, delay)
 }

@@ -37,7 +37,7 @@ func (c *connection) cutAfter(ctx context.Context) (spare func() bool) {
 // for a successor.
 func (s *source) leave(ctx context.Context, l *link, instances []*instance, spare func() bool) {
 	for _, i := range instances {
-		s.bequeath(slices.Concat(i.buffered, i.group, s.pending(i.subscription)))
+		s.bequeath(slices.Concat(i.queue.Rest(), s.pending(i.subscription)))
 	}
 	stays := ctx.Err() != nil && s.backlog.Continued.Load() && l.sound()
 	if spare() && stays {
@@ -56,7 +56,7 @@ func (s *source) leave(ctx context.Context, l *link, instances []*instance, spar
 func (s *source) bequeath(messages []*nats.Msg) {
 	// One source holds no more than this, and a row of them that admit nothing must not add up.
 	room := int64(s.quiesce.MaxBytes) + int64(max(s.plan.Instances, 1))*2*pendingBytes
-	for group := range slices.Chunk(messages, groupRecords) {
+	for group := range slices.Chunk(messages, connector.GroupRecords) {
 		s.backlog.Keep(bequest(group), room)
 	}
 }

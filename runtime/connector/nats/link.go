@@ -44,26 +44,26 @@ func (s *source) link(ctx context.Context) (*link, error) {
 // connect keeps trying in the background when the first attempt fails; only settings that can
 // never work are an error.
 func (l *link) connect(ctx context.Context, d *dialer) (err error) {
-	connected := func(*nats.Conn) { l.owner.Load().unready(nil, 0) }
+	connected := func(*nats.Conn) { l.owner.Load().Report(nil, 0) }
 	l.connection, err = d.dial(ctx,
 		nats.RetryOnFailedConnect(true), nats.CustomReconnectDelay(l.pause),
 		nats.ConnectHandler(connected), nats.ReconnectHandler(connected),
 		nats.DisconnectErrHandler(func(conn *nats.Conn, err error) {
 			l.lost.Store(conn)
 			if s := l.owner.Load(); err != nil && s.stopping.Err() == nil {
-				s.unready(err, d.delay(1))
+				s.Report(err, d.delay(1))
 			}
 		}),
 		nats.ReconnectErrHandler(func(conn *nats.Conn, err error) {
 			l.lost.Store(conn)
-			l.owner.Load().unready(err, d.delay(int(conn.Reconnects)+1))
+			l.owner.Load().Report(err, d.delay(int(conn.Reconnects)+1))
 		}),
 		nats.ErrorHandler(func(_ *nats.Conn, subscription *nats.Subscription, err error) {
 			if errors.Is(err, nats.ErrSlowConsumer) {
 				l.owner.Load().overrun(subscription)
 				return
 			}
-			l.owner.Load().unready(err, 0)
+			l.owner.Load().Report(err, 0)
 		}),
 	)
 	return err
@@ -76,7 +76,7 @@ func (l *link) pause(attempts int) time.Duration {
 	delay := s.dialer.delay(attempts)
 	if conn := l.lost.Load(); conn != nil {
 		if err := conn.LastError(); err != nil {
-			s.unready(err, delay)
+			s.Report(err, delay)
 		}
 	}
 	return delay

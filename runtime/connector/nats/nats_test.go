@@ -89,25 +89,6 @@ func eventually(t *testing.T, condition func() bool) {
 	require.Eventually(t, condition, patience, 2*time.Millisecond)
 }
 
-func TestSourceDelivers(t *testing.T) {
-	s := broker(t, -1, t.TempDir())
-	graph, conn := &connectortest.Graph{}, connect(t, s)
-	run(t, open(t, s.ClientURL(), revision.Quiesce{}, 1), graph)
-	var want []string
-	for i := range 5000 {
-		want = append(want, fmt.Sprint(i))
-	}
-	release := graph.Block()
-	publish(t, conn, want...)
-	release()
-	eventually(t, func() bool { return len(graph.Records()) == len(want) })
-	require.Equal(t, want, graph.Records())
-	for _, size := range graph.Groups() {
-		require.LessOrEqual(t, size, groupRecords)
-	}
-	require.Less(t, len(graph.Groups()), 100)
-}
-
 func TestInstancesShareTheQueueGroup(t *testing.T) {
 	s := broker(t, -1, t.TempDir())
 	graph, conn := &connectortest.Graph{}, connect(t, s)
@@ -117,37 +98,6 @@ func TestInstancesShareTheQueueGroup(t *testing.T) {
 	require.Len(t, varz.Subs, 3)
 	publish(t, conn, strings.Fields(strings.Repeat("x ", 300))...)
 	eventually(t, func() bool { return len(graph.Records()) == 300 })
-}
-
-func TestSourceSurvivesAnOutage(t *testing.T) {
-	first := broker(t, -1, t.TempDir())
-	port := first.Addr().String()[strings.LastIndexByte(first.Addr().String(), ':')+1:]
-	url := first.ClientURL()
-	graph := &connectortest.Graph{}
-	run(t, open(t, url, revision.Quiesce{}, 1), graph)
-	publish(t, connect(t, first), "before")
-	eventually(t, func() bool { return len(graph.Records()) == 1 })
-	stop(first)
-	eventually(t, func() bool { return graph.State() != nil })
-	require.ErrorIs(t, graph.State(), failure.CodeSourceUnavailable)
-	var number int
-	_, err := fmt.Sscan(port, &number)
-	require.NoError(t, err)
-	second := broker(t, number, t.TempDir())
-	eventually(t, func() bool { return graph.State() == nil })
-	publish(t, connect(t, second), "after")
-	eventually(t, func() bool { return len(graph.Records()) == 2 })
-}
-
-func TestSourceStartsWithoutABroker(t *testing.T) {
-	s := broker(t, -1, t.TempDir())
-	url := s.ClientURL()
-	stop(s)
-	graph := &connectortest.Graph{}
-	end := run(t, open(t, url, revision.Quiesce{}, 2), graph)
-	require.ErrorIs(t, graph.State(), failure.CodeSourceUnavailable)
-	require.Equal(t, 250*time.Millisecond, graph.Backoffs()[0])
-	end()
 }
 
 func TestSlowConsumerIsReported(t *testing.T) {
@@ -171,47 +121,6 @@ func TestSlowConsumerIsReported(t *testing.T) {
 		records := graph.Records()
 		return len(records) > 0 && records[len(records)-1] == "last" && graph.State() == nil
 	})
-}
-
-func TestHoldBuffers(t *testing.T) {
-	for name, c := range map[string]struct {
-		overflow revision.Overflow
-		want     []string
-	}{
-		"oldest": {revision.OverflowOldest, []string{"3", "4", "5", "end"}},
-		"newest": {revision.OverflowNewest, []string{"1", "2", "3", "end"}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			s := broker(t, -1, t.TempDir())
-			graph, conn := &connectortest.Graph{}, connect(t, s)
-			run(t, open(t, s.ClientURL(), revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 3, Overflow: c.overflow}, 1), graph)
-			release := graph.Hold()
-			publish(t, conn, "1")
-			eventually(t, func() bool { return graph.Attempts() == 1 })
-			publish(t, conn, "2", "3", "4", "5")
-			eventually(t, func() bool { return len(graph.Backoffs()) == 2 })
-			require.ErrorIs(t, graph.State(), failure.CodeHoldOverflow)
-			release()
-			eventually(t, func() bool { return len(graph.Records()) == 3 })
-			publish(t, conn, "end")
-			eventually(t, func() bool { return len(graph.Records()) == 4 })
-			require.Equal(t, c.want, graph.Records())
-			require.NoError(t, graph.State())
-		})
-	}
-}
-
-func TestHoldDrops(t *testing.T) {
-	s := broker(t, -1, t.TempDir())
-	graph, conn := &connectortest.Graph{}, connect(t, s)
-	run(t, open(t, s.ClientURL(), revision.Quiesce{Mode: revision.QuiesceModeDrop}, 1), graph)
-	release := graph.Hold()
-	publish(t, conn, "lost")
-	eventually(t, func() bool { return graph.State() != nil })
-	release()
-	publish(t, conn, "kept")
-	eventually(t, func() bool { return len(graph.Records()) == 1 })
-	require.Equal(t, []string{"kept"}, graph.Records())
 }
 
 func TestSettingsAreChecked(t *testing.T) {
@@ -264,7 +173,7 @@ func TestSinkPublishesCore(t *testing.T) {
 	require.NoError(t, outcomes[0])
 	require.ErrorIs(t, outcomes[1], failure.CodeMessageTooLarge)
 	require.ErrorIs(t, outcomes[2], failure.CodeInvalidHeader)
-	require.True(t, isRecord(outcomes[1]) && isRecord(outcomes[2]))
+	require.True(t, connector.IsRecordError(outcomes[1]) && connector.IsRecordError(outcomes[2]))
 	require.NoError(t, outcomes[3])
 	require.NoError(t, sink.Close(context.Background()))
 	first, err := subscription.NextMsg(patience)
@@ -286,12 +195,12 @@ func TestSinkConfirms(t *testing.T) {
 		for _, err := range outcomes {
 			require.ErrorIs(t, err, failure.CodeNoStream)
 			require.ErrorContains(t, err, "no stream found for given subject")
-			require.False(t, isRecord(err))
+			require.False(t, connector.IsRecordError(err))
 		}
 		stream, err := js.CreateStream(context.Background(), jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, MaxMsgSize: 100})
 		require.NoError(t, err)
 		outcomes = send(sink, messages("1", strings.Repeat("x", 200), "2", "3", "4", "5"))
-		require.True(t, isRecord(outcomes[1]), "%v", outcomes[1])
+		require.True(t, connector.IsRecordError(outcomes[1]), "%v", outcomes[1])
 		outcomes[1] = nil
 		require.Equal(t, make([]error, 6), outcomes)
 		for i := range 5 {
@@ -301,20 +210,6 @@ func TestSinkConfirms(t *testing.T) {
 		}
 		require.NoError(t, js.DeleteStream(context.Background(), "S"))
 	}
-}
-
-func TestSinkReportsAnOutage(t *testing.T) {
-	s := broker(t, -1, t.TempDir())
-	url, port := s.ClientURL(), s.Addr().String()
-	sink := openSinkTo(t, url, revision.Delivery{Retry: revision.Retry{Backoff: int64(time.Millisecond), Max: int64(time.Millisecond)}})
-	require.NoError(t, send(sink, messages("a"))[0])
-	stop(s)
-	eventually(t, func() bool { return send(sink, messages("b"))[0] != nil })
-	err := send(sink, messages("b"))[0]
-	require.ErrorIs(t, err, failure.CodeSinkUnavailable)
-	require.False(t, isRecord(err))
-	broker(t, portOf(t, port), t.TempDir())
-	eventually(t, func() bool { return send(sink, messages("b"))[0] == nil })
 }
 
 func portOf(t *testing.T, address string) (number int) {

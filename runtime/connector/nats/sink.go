@@ -26,6 +26,7 @@ type sink struct {
 	subject  string
 	emitter  string
 	delivery revision.Delivery
+	window   connector.Window
 
 	gate sync.Mutex // Publish and Close exclude each other
 	conn *connection
@@ -43,7 +44,10 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	}
 	// A message is reported as unconfirmed instead of being held back while nobody is connected.
 	dialer.options = append(dialer.options, nats.ReconnectBufSize(-1), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
-	return &sink{dialer: dialer, subject: plan.Subject, emitter: config.Emitter, delivery: config.Delivery}, nil
+	return &sink{
+		dialer: dialer, subject: plan.Subject, emitter: config.Emitter, delivery: config.Delivery,
+		window: connector.NewWindow(config.Delivery, flushTimeout),
+	}, nil
 }
 
 // Publish sends the messages; a closed sink connects again.
@@ -59,7 +63,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 		defer context.AfterFunc(ctx, s.conn.cut)()
 	}
 	if err := s.connect(ctx); err != nil {
-		fill(outcomes, s.unavailable(err))
+		connector.Fill(outcomes, s.unavailable(err))
 		return
 	}
 	defer context.AfterFunc(ctx, s.conn.cut)() // it may be a new one
@@ -83,26 +87,13 @@ func (s *sink) connect(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	js, err := jetstream.New(conn.Conn, jetstream.WithPublishAsyncTimeout(s.timeout()))
+	js, err := jetstream.New(conn.Conn, jetstream.WithPublishAsyncTimeout(s.window.Timeout))
 	if err != nil {
 		conn.close(ctx)
 		return err
 	}
 	s.conn, s.js = conn, js
 	return nil
-}
-
-func (s *sink) timeout() time.Duration {
-	if s.delivery.AckTimeout > 0 {
-		return time.Duration(s.delivery.AckTimeout)
-	}
-	return flushTimeout
-}
-
-func fill(outcomes []error, err error) {
-	for i := range outcomes {
-		outcomes[i] = err
-	}
 }
 
 func (s *sink) unavailable(err error) error {
@@ -117,12 +108,12 @@ func (s *sink) publishCore(ctx context.Context, messages []connector.Message, ou
 			err = classify(s.conn.PublishMsg(out))
 		}
 		outcomes[i] = err
-		if err != nil && !isRecord(err) {
-			fill(outcomes[i:], s.unavailable(err))
+		if err != nil && !connector.IsRecordError(err) {
+			connector.Fill(outcomes[i:], s.unavailable(err))
 			break
 		}
 	}
-	limit, cancel := context.WithTimeout(ctx, s.timeout())
+	limit, cancel := context.WithTimeout(ctx, s.window.Timeout)
 	defer cancel()
 	if err := s.conn.FlushWithContext(limit); err != nil {
 		for i := range outcomes {
@@ -133,46 +124,21 @@ func (s *sink) publishCore(ctx context.Context, messages []connector.Message, ou
 	}
 }
 
-// publishConfirmed keeps at most a window of messages without PubAck. The first failure of the
-// connection ends the sending; what is on its way is still settled.
+// publishConfirmed publishes through JetStream: a PubAck is what success means.
 func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Message, outcomes []error) {
-	window := 1
-	if s.delivery.Mode == revision.AckModeParallel {
-		window = int(max(s.delivery.Window, 1))
-	}
 	futures := make([]jetstream.PubAckFuture, len(messages))
-	settled, broken := 0, error(nil)
-	settle := func() {
-		if futures[settled] != nil {
-			outcomes[settled] = s.await(ctx, futures[settled])
-			if err := outcomes[settled]; err != nil && !isRecord(err) && broken == nil {
-				broken = err
-			}
+	send := func(record int) error {
+		out, err := s.message(messages[record])
+		if err != nil {
+			return err
 		}
-		settled++
+		futures[record], err = s.js.PublishMsgAsync(out, jetstream.WithRetryAttempts(0))
+		if err = classify(err); err != nil && !connector.IsRecordError(err) {
+			return s.unavailable(err)
+		}
+		return err
 	}
-	sent := 0
-	for ; sent < len(messages) && broken == nil; sent++ {
-		if sent-settled == window {
-			if settle(); broken != nil {
-				break
-			}
-		}
-		out, err := s.message(messages[sent])
-		if err == nil {
-			futures[sent], err = s.js.PublishMsgAsync(out, jetstream.WithRetryAttempts(0))
-			err = classify(err)
-		}
-		outcomes[sent] = err
-		if err != nil && !isRecord(err) {
-			broken = s.unavailable(err)
-			outcomes[sent] = broken
-		}
-	}
-	for settled < sent {
-		settle()
-	}
-	fill(outcomes[sent:], broken)
+	s.window.Futures(outcomes, send, func(record int) error { return s.await(ctx, futures[record]) })
 }
 
 // await gives the outcome of one message.
@@ -185,9 +151,9 @@ func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture) error {
 		case errors.Is(err, jetstream.ErrNoStreamResponse) || errors.Is(err, nats.ErrNoResponders):
 			return s.unavailable(&failure.NoStream{Subject: s.subject})
 		case errors.Is(err, jetstream.ErrAsyncPublishTimeout):
-			return s.unavailable(&failure.Unconfirmed{Waited: s.timeout()})
+			return s.unavailable(&failure.Unconfirmed{Waited: s.window.Timeout})
 		}
-		if err = classify(err); isRecord(err) {
+		if err = classify(err); connector.IsRecordError(err) {
 			return err
 		}
 		return s.unavailable(err)
@@ -203,11 +169,6 @@ func classify(err error) error {
 		return &connector.RecordError{Cause: (&failure.MessageTooLarge{}).WithCause(err)}
 	}
 	return err
-}
-
-func isRecord(err error) bool {
-	var record *connector.RecordError
-	return errors.As(err, &record)
 }
 
 // message builds the message; the client library copies the payload when it is sent.
@@ -247,7 +208,7 @@ func (s *sink) Close(ctx context.Context) error {
 	defer context.AfterFunc(ctx, s.conn.cut)()
 	var err error
 	if s.conn.IsConnected() {
-		limit, cancel := context.WithTimeout(ctx, s.timeout())
+		limit, cancel := context.WithTimeout(ctx, s.window.Timeout)
 		defer cancel()
 		if err = s.conn.FlushWithContext(limit); err != nil {
 			err = s.unavailable(err)

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"slices"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -20,9 +19,6 @@ import (
 )
 
 const (
-	// groupRecords and groupTime bound a group of records (runtime semantics, section 7.1).
-	groupRecords = 1024
-	groupTime    = 5 * time.Millisecond
 	// pendingRecords and pendingBytes bound what one subscription holds while the graph is slower.
 	pendingRecords = 64 << 10
 	pendingBytes   = 64 << 20
@@ -33,6 +29,7 @@ const (
 )
 
 type source struct {
+	*connector.Status
 	dialer   *dialer
 	client   *revision.Client
 	plan     *revision.NatsSource
@@ -41,13 +38,12 @@ type source struct {
 	headers  bool // those of messages are read
 	holding  connector.Holding
 	backlog  *connector.Backlog
-	ready    chan struct{}
 
-	stopping context.Context // that of Run
-
-	report    sync.Mutex
+	stopping  context.Context // that of Run
 	admission connector.Admission
-	settled   map[*nats.Subscription]int // losses that were reported and are over
+
+	mu      sync.Mutex                 // held while a loss or its end is reported, so that the two keep their order
+	settled map[*nats.Subscription]int // losses that were reported and are over
 }
 
 func openSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
@@ -61,21 +57,19 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	return &source{
 		dialer: dialer, client: config.Client, plan: plan, ingestor: config.Ingestor, quiesce: config.Quiesce,
-		headers: config.Headers, ready: make(chan struct{}),
+		headers: config.Headers, Status: connector.NewStatus(config.Ingestor),
 		settled: map[*nats.Subscription]int{}, holding: config.Holding, backlog: cmp.Or(config.Backlog, &connector.Backlog{}),
 	}, nil
 }
 
-// Ready is closed when the first connection attempt has ended.
-func (s *source) Ready() <-chan struct{} { return s.ready }
-
 // Run subscribes and admits until the context ends.
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission, s.stopping = admission, ctx
+	s.ReportTo(admission)
 	conn, err := s.link(ctx)
 	if err != nil {
-		close(s.ready)
-		return s.unavailable(err)
+		s.MarkReady()
+		return s.Unavailable(err)
 	}
 	spare := conn.cutAfter(ctx)
 	instances := make([]*instance, max(s.plan.Instances, 1))
@@ -93,11 +87,12 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	})
 	for n := range instances {
 		subscription, err := conn.subscription(n)
-		instance := &instance{source: s, subscription: subscription, room: int64(s.quiesce.MaxBytes / uint64(len(instances)))}
+		instance := &instance{source: s, subscription: subscription}
+		instance.queue = connector.NewHoldback[*nats.Msg](instance, s.quiesce, len(instances))
 		instances[n] = instance
 		group.Go(func() error {
 			if err != nil {
-				return s.unavailable(err)
+				return s.Unavailable(err)
 			}
 			defer s.holding.Watch(instance.holds)()
 			select {
@@ -111,72 +106,46 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	// The server knows the subscriptions before the source counts as ready.
 	if conn.IsConnected() {
 		if conn.inherited {
-			s.unready(nil, 0) // no handler tells of a connection that stands
+			s.Report(nil, 0) // no handler tells of a connection that stands
 		}
 		if err := conn.FlushTimeout(dialTimeout); err != nil {
-			s.unready(err, 0)
+			s.Report(err, 0)
 		}
 	} else {
-		s.unready(nats.ErrNoServers, s.dialer.delay(1))
+		s.Report(nats.ErrNoServers, s.dialer.delay(1))
 	}
-	close(s.ready)
+	s.MarkReady()
 	if err := group.Wait(); ctx.Err() == nil {
 		return err
 	}
 	return nil
 }
 
-// unavailable wraps what the client library reports.
-func (s *source) unavailable(err error) error {
-	return (&failure.SourceUnavailable{Ingestor: s.ingestor}).WithCause(err)
-}
-
 // overrun reports how many messages a subscription lost. The client library tells it in its own
 // time, so it may be late: a loss after which records were admitted again is no news.
 func (s *source) overrun(subscription *nats.Subscription) {
-	s.report.Lock()
-	defer s.report.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if dropped, _ := subscription.Dropped(); dropped > s.settled[subscription] {
-		s.state(&failure.SlowConsumer{Ingestor: s.ingestor, Dropped: uint64(dropped)}, 0)
+		s.Report(&failure.SlowConsumer{Ingestor: s.ingestor, Dropped: uint64(dropped)}, 0)
 	}
 }
 
 // recovered reports that records are admitted again after a loss.
 func (s *source) recovered(subscription *nats.Subscription) {
-	s.report.Lock()
-	defer s.report.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.settled[subscription], _ = subscription.Dropped()
-	s.state(nil, 0)
+	s.Report(nil, 0)
 }
 
-// unready reports the state of the source; nil means that it delivers.
-func (s *source) unready(err error, delay time.Duration) {
-	s.report.Lock()
-	defer s.report.Unlock()
-	s.state(err, delay)
-}
-
-// state passes a state on, under the lock that orders the reports.
-func (s *source) state(err error, delay time.Duration) {
-	if _, known := failure.Of(err); err != nil && !known {
-		err = s.unavailable(err)
-	}
-	s.admission.Unready(err, delay)
-}
-
-// instance is one subscription.
+// instance is one subscription. It implements connector.Subscriber.
 type instance struct {
 	source       *source
 	subscription *nats.Subscription
-	group        []*nats.Msg  // taken, and neither admitted nor buffered
-	held         atomic.Int64 // bytes of the group, or of what waits for the end of a hold
+	queue        *connector.Holdback[*nats.Msg]
 	arrived      int64
 	impaired     bool // a loss was reported and not cleared yet
-
-	room     int64       // bytes that a hold may buffer
-	buffered []*nats.Msg // records that wait for the end of a hold
-	size     int64
-	dropped  uint64
 
 	// records and headers are those of the messages that are offered.
 	records [][]byte
@@ -188,7 +157,7 @@ func (i *instance) run(ctx context.Context) error {
 		if err := i.gather(ctx); err != nil {
 			return err
 		}
-		if err := i.admit(ctx); err != nil {
+		if err := i.queue.Admit(ctx); err != nil {
 			return err
 		}
 	}
@@ -198,77 +167,73 @@ func (i *instance) run(ctx context.Context) error {
 func (i *instance) holds() int64 {
 	_, pending, err := i.subscription.Pending()
 	if err != nil {
-		return i.held.Load() // the subscription has ended
+		return i.queue.Bytes() // the subscription has ended
 	}
-	return int64(pending) + i.held.Load()
+	return int64(pending) + i.queue.Bytes()
 }
 
-// gather fills the group: one message, and what follows it within the group time.
+// gather queues a group: one message, and what follows it within the group time.
 func (i *instance) gather(ctx context.Context) error {
-	clear(i.group)
-	i.group = i.group[:0]
-	i.held.Store(0)
-	for len(i.group) == 0 {
-		message, err := i.subscription.NextMsgWithContext(ctx)
-		if err := i.take(message, err); err != nil {
-			return err
-		}
+	message, size, err := i.Next(ctx)
+	if err != nil {
+		return err
 	}
+	i.queue.Add(message, size)
 	first := time.Now()
 	i.arrived = first.UnixNano()
-	for len(i.group) < groupRecords {
-		left := groupTime - time.Since(first)
+	for len(i.queue.Rest()) < connector.GroupRecords {
+		left := connector.GroupTime - time.Since(first)
 		if left <= 0 {
 			break
 		}
-		message, err := i.subscription.NextMsg(left)
-		if errors.Is(err, nats.ErrTimeout) {
-			break
-		}
-		if err := i.take(message, err); err != nil {
-			return err
+		switch message, err := i.subscription.NextMsg(left); {
+		case err == nil:
+			i.queue.Add(message, len(message.Data))
+		case errors.Is(err, nats.ErrTimeout):
+			return nil
+		case !i.overran(err):
+			return i.source.Unavailable(err)
 		}
 	}
 	return nil
 }
 
-// take adds a message to the group. Messages lost before it are reported and no error.
-func (i *instance) take(message *nats.Msg, err error) error {
-	switch {
-	case err == nil:
-		i.group = append(i.group, message)
-		i.held.Add(int64(len(message.Data)))
-	case errors.Is(err, nats.ErrSlowConsumer):
-		i.impaired = true
-		i.source.overrun(i.subscription)
-	default:
-		return i.source.unavailable(err)
+func (i *instance) Next(ctx context.Context) (*nats.Msg, int, error) {
+	for {
+		message, err := i.subscription.NextMsgWithContext(ctx)
+		if err == nil {
+			return message, len(message.Data), nil
+		}
+		if !i.overran(err) {
+			return nil, 0, i.source.Unavailable(err)
+		}
 	}
-	return nil
 }
 
-// admit brings the group into the graph and treats a hold by the quiesce mode.
-func (i *instance) admit(ctx context.Context) error {
-	held, err := i.offer(ctx, i.group)
-	if held == nil {
-		return err
+// overran returns whether an error only says that messages were lost, and reports the loss.
+func (i *instance) overran(err error) bool {
+	if !errors.Is(err, nats.ErrSlowConsumer) {
+		return false
 	}
-	switch i.source.quiesce.Mode {
-	case revision.QuiesceModeDrop:
-		i.drop(uint64(len(i.group)))
-		return nil
-	case revision.QuiesceModeBuffer:
-		for _, message := range i.group {
-			i.keep(message)
-		}
-		clear(i.group)
-		i.group = i.group[:0]
-		return i.sitOut(ctx, held)
-	default:
-		_, err := connector.AdmitSuspended(ctx, i.source.admission, i.payloads(i.group))
-		i.forget()
-		return err
+	i.impaired = true
+	i.source.overrun(i.subscription)
+	return true
+}
+
+func (i *instance) Offer(ctx context.Context, messages []*nats.Msg) error {
+	_, err := i.source.admission.Admit(ctx, i.payloads(messages))
+	clear(i.records)
+	clear(i.headers)
+	if err == nil && i.impaired {
+		i.impaired = false
+		i.source.recovered(i.subscription)
 	}
+	return err
+}
+
+func (i *instance) Dropped(total uint64) {
+	i.impaired = true
+	i.source.Report(&failure.HoldOverflow{Ingestor: i.source.ingestor, Dropped: total}, 0)
 }
 
 // payloads gives messages as they are admitted, in memory that is used again.
@@ -283,12 +248,6 @@ func (i *instance) payloads(messages []*nats.Msg) connector.Payloads {
 	return connector.Payloads{Records: i.records, Headers: i.headers, Arrived: i.arrived}
 }
 
-// forget lets go of what was offered.
-func (i *instance) forget() {
-	clear(i.records)
-	clear(i.headers)
-}
-
 // headers gives the headers of a message; the values of one name are in order.
 func headers(message *nats.Msg) []connector.Header {
 	list := make([]connector.Header, 0, len(message.Header))
@@ -298,104 +257,4 @@ func headers(message *nats.Msg) []connector.Header {
 		}
 	}
 	return list
-}
-
-// offer admits messages unless a hold keeps them out.
-func (i *instance) offer(ctx context.Context, messages []*nats.Msg) (*connector.Held, error) {
-	_, err := i.source.admission.Admit(ctx, i.payloads(messages))
-	i.forget()
-	var held *connector.Held
-	if errors.As(err, &held) {
-		return held, err
-	}
-	if err == nil && i.impaired {
-		i.impaired = false
-		i.source.recovered(i.subscription)
-	}
-	return nil, err
-}
-
-// sitOut buffers messages until no hold is left and everything that was kept is admitted.
-func (i *instance) sitOut(ctx context.Context, held *connector.Held) error {
-	for {
-		if err := i.collect(ctx, held); err != nil {
-			return err
-		}
-		for held = nil; len(i.buffered) > 0; {
-			part := i.buffered[:min(len(i.buffered), groupRecords)]
-			again, err := i.offer(ctx, part)
-			if again != nil {
-				held = again
-				break
-			}
-			if err != nil {
-				return err
-			}
-			for _, message := range part {
-				i.size -= int64(len(message.Data))
-			}
-			i.held.Store(i.size)
-			clear(part)
-			i.buffered = i.buffered[len(part):]
-		}
-		if held == nil {
-			i.buffered = nil
-			return nil
-		}
-	}
-}
-
-// collect keeps what arrives until a hold ends.
-func (i *instance) collect(ctx context.Context, held *connector.Held) error {
-	waiting, cancel := context.WithCancel(ctx)
-	watched := make(chan struct{})
-	go func() {
-		defer close(watched)
-		_ = held.Wait(waiting)
-		cancel()
-	}()
-	defer func() { cancel(); <-watched }()
-	for {
-		message, err := i.subscription.NextMsgWithContext(waiting)
-		switch {
-		case err == nil:
-			i.keep(message)
-		case ctx.Err() != nil:
-			return context.Cause(ctx)
-		case waiting.Err() != nil:
-			return nil
-		default:
-			if err := i.take(nil, err); err != nil {
-				return err
-			}
-		}
-	}
-}
-
-// keep buffers a message within the room of a hold.
-func (i *instance) keep(message *nats.Msg) {
-	length := int64(len(message.Data))
-	newest := i.source.quiesce.Overflow == revision.OverflowNewest
-	if length > i.room || newest && i.size+length > i.room {
-		i.drop(1)
-		return
-	}
-	oldest := 0
-	for ; i.size+length > i.room; oldest++ {
-		i.size -= int64(len(i.buffered[oldest].Data))
-	}
-	if oldest > 0 {
-		clear(i.buffered[:oldest])
-		i.buffered = i.buffered[oldest:]
-		i.drop(uint64(oldest))
-	}
-	i.buffered, i.size = append(i.buffered, message), i.size+length
-	i.held.Store(i.size)
-}
-
-// drop reports records that a hold did not keep.
-func (i *instance) drop(records uint64) {
-	i.dropped += records
-	i.impaired = true
-	i.source.unready(&failure.HoldOverflow{Ingestor: i.source.ingestor, Dropped: i.dropped}, 0)
 }

@@ -1,4 +1,4 @@
-package kafka
+package connector
 
 import (
 	"context"
@@ -7,10 +7,10 @@ import (
 	"time"
 )
 
-// confirmations collects what becomes of records that are on their way. One that comes after the
-// sink gave up finds its place, but nobody who looks.
+// confirmations collects the outcomes of records in flight. The client library settles them from its own
+// goroutines, possibly after the sink gave up, so it must not write to the caller's outcomes.
 type confirmations struct {
-	lock     sync.Mutex
+	mu       sync.Mutex
 	open     []bool
 	outcomes []error // of records that are not open
 	pending  int     // open records
@@ -26,20 +26,20 @@ func newConfirmations(records int) *confirmations {
 
 // expect opens a record that is about to be sent.
 func (c *confirmations) expect(record int) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	c.open[record] = true
 	c.pending++
 }
 
 // settle ends a record.
 func (c *confirmations) settle(record int, outcome error) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	c.open[record], c.outcomes[record] = false, outcome
 	c.pending--
 	c.settled++
-	if outcome != nil && !isRecord(outcome) && c.broken == nil {
+	if outcome != nil && !IsRecordError(outcome) && c.broken == nil {
 		c.broken = outcome
 	}
 	if c.pending <= c.enough || c.broken != nil {
@@ -53,23 +53,23 @@ func (c *confirmations) settle(record int, outcome error) {
 // state gives the number of open and settled records and the first failure of the connection, and
 // says when to wake a waiting sink.
 func (c *confirmations) state(enough int) (pending, settled int, broken error) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	c.enough = enough
 	return c.pending, c.settled, c.broken
 }
 
 // failure is the first failure of the connection.
 func (c *confirmations) failure() error {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	return c.broken
 }
 
 // result gives what became of the records that were sent, and which of them are open.
 func (c *confirmations) result(outcomes []error) (open []bool, broken error) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	copy(outcomes, c.outcomes)
 	return slices.Clone(c.open[:len(outcomes)]), c.broken
 }

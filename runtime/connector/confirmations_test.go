@@ -1,4 +1,4 @@
-package kafka
+package connector
 
 import (
 	"context"
@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
-
-	"nervix/runtime/connector"
 )
 
 func TestConfirmationsWaitForRoom(t *testing.T) {
@@ -56,7 +54,7 @@ func TestConfirmationsEndWithTheConnection(t *testing.T) {
 	c := newConfirmations(2)
 	c.expect(0)
 	c.expect(1)
-	c.settle(0, &connector.RecordError{Cause: errors.New("too large")})
+	c.settle(0, &RecordError{Cause: errors.New("too large")})
 	require.NoError(t, c.failure(), "one record says nothing about the connection")
 	require.True(t, c.await(t.Context(), 1, true, time.Minute))
 	c.expect(0)

@@ -1,0 +1,14 @@
+package connectortest
+
+import (
+	"testing"
+
+	"go.uber.org/goleak"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// fixtures has a method for every source and sink that runs; otherwise this test does not compile.
+type fixtures struct{}
+
+func TestEveryRunningConnectorConforms(t *testing.T) { Conform(t, fixtures{}) }

@@ -1,0 +1,83 @@
+package connector
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"time"
+
+	"nervix/generated/revision"
+)
+
+// Window sends the records of one Publish in order, with a bounded number unconfirmed. A RecordError concerns
+// its record alone. Any other failure ends the sending: records in flight are still settled, and those that
+// were not sent get that failure.
+type Window struct {
+	Size int
+	// Timeout is how long a sink waits without any confirmation.
+	Timeout time.Duration
+}
+
+// NewWindow returns the window of a delivery; fallback is the timeout of one that declares none.
+func NewWindow(delivery revision.Delivery, fallback time.Duration) Window {
+	return Window{Size: windowSize(delivery), Timeout: cmp.Or(time.Duration(delivery.AckTimeout), fallback)}
+}
+
+func windowSize(delivery revision.Delivery) int {
+	if delivery.Mode != revision.AckModeParallel {
+		return 1
+	}
+	return int(min(max(delivery.Window, 1), math.MaxInt32))
+}
+
+// Callbacks publishes through a library that calls back. send starts a record and arranges for one call of
+// settle, from any goroutine. After Timeout, or when the context ends, giveUp must discard what the library still
+// queues, so that it is not sent beside its repetition. Its error is the outcome of all records that have none.
+func (w Window) Callbacks(ctx context.Context, outcomes []error, send func(record int, settle func(record int, outcome error)), giveUp func() error) {
+	c, sent := newConfirmations(len(outcomes)), 0
+	settle := c.settle
+	for ; sent < len(outcomes) && c.await(ctx, w.Size-1, true, w.Timeout) && c.failure() == nil; sent++ {
+		c.expect(sent)
+		send(sent, settle)
+	}
+	complete := c.await(ctx, 0, false, w.Timeout)
+	open, broken := c.result(outcomes[:sent])
+	if !complete || broken == nil && sent < len(outcomes) {
+		broken = giveUp()
+		for i := range open {
+			if open[i] {
+				outcomes[i] = broken
+			}
+		}
+	}
+	Fill(outcomes[sent:], broken)
+}
+
+// Futures publishes through a library whose confirmations are awaited. send starts a record. await is called in
+// order for each record that was started without an error, and returns its outcome within Timeout.
+func (w Window) Futures(outcomes []error, send, await func(record int) error) {
+	var broken error
+	note := func(record int, outcome error) {
+		if outcomes[record] = outcome; broken == nil && outcome != nil && !IsRecordError(outcome) {
+			broken = outcome
+		}
+	}
+	sent := 0
+	for settled := 0; settled < len(outcomes); settled++ {
+		for ; sent < len(outcomes) && sent-settled < w.Size && broken == nil; sent++ {
+			note(sent, send(sent))
+		}
+		if settled >= sent {
+			outcomes[settled] = broken
+		} else if outcomes[settled] == nil {
+			note(settled, await(settled))
+		}
+	}
+}
+
+// Fill gives all records the same outcome.
+func Fill(outcomes []error, outcome error) {
+	for i := range outcomes {
+		outcomes[i] = outcome
+	}
+}
