@@ -19,35 +19,10 @@ type binding struct {
 
 // bindings lists what a model binds. The versions may be set; then the model must be a clone.
 func bindings(m model.Model) []binding {
-	bound := func(path string, b *model.ResourceBinding) []binding {
-		return []binding{{path, b.Resource, &b.Version}}
+	if m == nil {
+		return nil
 	}
-	switch m := m.(type) {
-	case *model.Codec:
-		if wire, ok := m.Wire.(*model.WireProtobuf); ok {
-			return bound("wire.resource", &wire.Resource)
-		}
-	case *model.Client:
-		if m.Mount != nil {
-			return bound("mount", m.Mount)
-		}
-	case *model.Vhost:
-		if m.TLS != nil {
-			return []binding{{"tls", m.TLS.Resource, &m.TLS.Version}}
-		}
-	case *model.SignalingProtocol:
-		if m.Protobuf != nil {
-			return bound("protobuf.resource", &m.Protobuf.Resource)
-		}
-	case *model.Inferencer:
-		return bound("resource", &m.Resource)
-	case *model.WASMProcessor:
-		return bound("resource", &m.Resource)
-	case *model.HashMap:
-		return bound("resource", &m.Resource)
-	default:
-	}
-	return nil
+	return model.VisitModel[[]binding](m, binder{})
 }
 
 // Version makes a written version concrete: 0 is the latest one. It fails with UnknownResource,

@@ -198,15 +198,4 @@ func (g *Graph) suggest(key model.Key) string {
 
 // IsNode tells whether models of a kind are nodes of the execution graph: they are scheduled and
 // execute. The others only configure nodes.
-func IsNode(kind model.Kind) bool {
-	switch kind {
-	case model.KindRelay, model.KindIngestor, model.KindReingestor, model.KindGenerator, model.KindJunction,
-		model.KindDeduplicator, model.KindReorderer, model.KindWindowProcessor, model.KindCorrelator,
-		model.KindInferencer, model.KindWasmProcessor, model.KindEmitter:
-		return true
-	case model.KindResource, model.KindSchema, model.KindWireJsonSchema, model.KindWireCborSchema,
-		model.KindWireAvroSchema, model.KindCodec, model.KindClient, model.KindVhost, model.KindEndpoint,
-		model.KindSignalingProtocol, model.KindBranch, model.KindHashMap, model.KindUdf, model.KindPlacement:
-	}
-	return false
-}
+func IsNode(kind model.Kind) bool { return kind.IsNode() }
