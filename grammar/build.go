@@ -27,6 +27,12 @@ type builder struct {
 	deep bool
 }
 
+// part builds what stands at one path of a statement.
+type part struct {
+	*builder
+	path string
+}
+
 func newBuilder(text string, from segment) *builder {
 	return &builder{text: text, spans: &Spans{whole: Span{from.start, from.end}}}
 }

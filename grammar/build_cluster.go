@@ -6,25 +6,6 @@ import (
 	"nervix/generated/statement"
 )
 
-// clusterStatement builds what concerns nodes and archives; nil when the statement does not.
-func (b *builder) clusterStatement(tree nspl.IStatementContext) statement.Statement {
-	switch {
-	case tree.CordonNode() != nil:
-		return &statement.CordonNode{Node: b.nodeID("node", tree.CordonNode().NodeRef())}
-	case tree.UncordonNode() != nil:
-		return &statement.UncordonNode{Node: b.nodeID("node", tree.UncordonNode().NodeRef())}
-	case tree.DrainNode() != nil:
-		return &statement.DrainNode{Node: b.nodeID("node", tree.DrainNode().NodeRef())}
-	case tree.Relocate() != nil:
-		return &statement.Relocate{Relocation: b.relocation(tree.Relocate().Relocation())}
-	case tree.Backup() != nil:
-		return b.backup(tree.Backup())
-	case tree.Restore() != nil:
-		return b.restore(tree.Restore())
-	}
-	return nil
-}
-
 // nodeID reads the id of a node, which keeps its spelling.
 func (b *builder) nodeID(path string, tree nspl.INodeRefContext) string {
 	b.mark(path, tree)

@@ -105,15 +105,26 @@ func (b *builder) nodeMembers(path, field string, trees []nspl.INodeMemberContex
 
 func (b *builder) placementPolicy(path string, tree nspl.IPlacementPolicyContext) model.PlacementPolicy {
 	b.mark(path, tree)
-	switch {
-	case tree.REQUIRE() != nil:
-		return model.PlacementPolicyRequireColocation
-	case tree.PREFER() != nil:
-		return model.PlacementPolicyPreferColocation
-	case tree.SUGGEST() != nil:
-		return model.PlacementPolicySuggestSeparation
-	}
+	return nspl.VisitPlacementPolicy(tree, placementPolicies{})
+}
+
+// placementPolicies builds each placement policy.
+type placementPolicies struct{}
+
+func (placementPolicies) VisitRequireColocation(nspl.IPlacementPolicyContext) model.PlacementPolicy {
+	return model.PlacementPolicyRequireColocation
+}
+
+func (placementPolicies) VisitPreferColocation(nspl.IPlacementPolicyContext) model.PlacementPolicy {
+	return model.PlacementPolicyPreferColocation
+}
+
+func (placementPolicies) VisitNeutral(nspl.IPlacementPolicyContext) model.PlacementPolicy {
 	return model.PlacementPolicyNeutral
+}
+
+func (placementPolicies) VisitSuggestSeparation(nspl.IPlacementPolicyContext) model.PlacementPolicy {
+	return model.PlacementPolicySuggestSeparation
 }
 
 func (b *builder) hashMap(tree nspl.ICreateHashMapContext) model.Model {

@@ -53,11 +53,7 @@ func (b *builder) expr(path string, tree nspl.IExprContext, depth int) model.Exp
 	var result model.Expression
 	switch tree := tree.(type) {
 	case *nspl.PrimaryExprContext:
-		if inner := tree.Primary().Expr(); inner != nil {
-			result = b.expr(path, inner, depth)
-		} else {
-			result = b.primary(path, tree.Primary(), depth)
-		}
+		result = b.primary(path, tree.Primary(), depth)
 	case *nspl.CastExprContext:
 		result = &model.Cast{Operand: b.expr(join(path, "operand"), tree.Expr(), depth+1), Target: castTarget(b.source(tree.CastType()))}
 	case *nspl.UnaryExprContext:
@@ -91,34 +87,55 @@ func castTarget(word string) datatype.Kind {
 }
 
 func (b *builder) primary(path string, tree nspl.IPrimaryContext, depth int) model.Expression {
-	switch {
-	case tree.Literal() != nil:
-		return b.literal(tree.Literal())
-	case tree.FieldRef() != nil:
-		return b.fieldRef(path, tree.FieldRef())
-	case tree.Call() != nil:
-		call := tree.Call()
-		return &model.Call{
-			Function:  b.folded(join(path, "function"), call.FunctionName()),
-			Arguments: b.exprs(path, "arguments", call.Arguments().AllExpr(), depth),
-		}
-	case tree.UdfCall() != nil:
-		call := tree.UdfCall()
-		return &model.UDFCall{
-			Function:  b.folded(join(path, "function"), call.Ident()),
-			Arguments: b.exprs(path, "arguments", call.Arguments().AllExpr(), depth),
-		}
-	case tree.Array() != nil:
-		return &model.ArrayLiteral{Items: b.exprs(path, "items", tree.Array().AllExpr(), depth)}
-	case tree.IfExpr() != nil:
-		branch := tree.IfExpr()
-		return &model.If{
-			Condition: b.expr(join(path, "condition"), branch.Expr(0), depth+1),
-			Then:      b.expr(join(path, "then"), branch.Expr(1), depth+1),
-			Else:      b.expr(join(path, "else"), branch.Expr(2), depth+1),
-		}
+	return nspl.VisitPrimary(tree, primaries{part{b, path}, depth})
+}
+
+// primaries builds the expressions without an operator.
+type primaries struct {
+	part
+	depth int
+}
+
+func (b primaries) VisitLiteral(tree nspl.ILiteralContext) model.Expression {
+	return b.literal(tree)
+}
+
+func (b primaries) VisitUdfCall(call nspl.IUdfCallContext) model.Expression {
+	return &model.UDFCall{
+		Function:  b.folded(join(b.path, "function"), call.Ident()),
+		Arguments: b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth),
 	}
-	return b.caseExpr(path, tree.CaseExpr(), depth)
+}
+
+func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
+	return &model.Call{
+		Function:  b.folded(join(b.path, "function"), call.FunctionName()),
+		Arguments: b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth),
+	}
+}
+
+func (b primaries) VisitArray(tree nspl.IArrayContext) model.Expression {
+	return &model.ArrayLiteral{Items: b.exprs(b.path, "items", tree.AllExpr(), b.depth)}
+}
+
+func (b primaries) VisitIfExpr(branch nspl.IIfExprContext) model.Expression {
+	return &model.If{
+		Condition: b.expr(join(b.path, "condition"), branch.Expr(0), b.depth+1),
+		Then:      b.expr(join(b.path, "then"), branch.Expr(1), b.depth+1),
+		Else:      b.expr(join(b.path, "else"), branch.Expr(2), b.depth+1),
+	}
+}
+
+func (b primaries) VisitCaseExpr(tree nspl.ICaseExprContext) model.Expression {
+	return b.caseExpr(b.path, tree, b.depth)
+}
+
+func (b primaries) VisitFieldRef(tree nspl.IFieldRefContext) model.Expression {
+	return b.fieldRef(b.path, tree)
+}
+
+func (b primaries) VisitExpr(tree nspl.IExprContext) model.Expression {
+	return b.expr(b.path, tree, b.depth)
 }
 
 func (b *builder) caseExpr(path string, tree nspl.ICaseExprContext, depth int) model.Expression {

@@ -12,41 +12,6 @@ import (
 	"nervix/grammar/quantity"
 )
 
-// model builds the Model of a CREATE.
-func (b *builder) model(tree nspl.ICreateNamedContext) model.Model {
-	switch {
-	case tree.CreateSchema() != nil:
-		return b.schema(tree.CreateSchema())
-	case tree.CreateWireSchema() != nil:
-		return b.wireSchema(tree.CreateWireSchema())
-	case tree.CreateCodec() != nil:
-		return b.codec(tree.CreateCodec())
-	case tree.CreateClient() != nil:
-		return b.client(tree.CreateClient())
-	case tree.CreateVhost() != nil:
-		return b.vhost(tree.CreateVhost())
-	case tree.CreateEndpoint() != nil:
-		return b.endpoint(tree.CreateEndpoint())
-	case tree.CreateSignaling() != nil:
-		return b.signaling(tree.CreateSignaling())
-	case tree.CreateBranch() != nil:
-		return b.branch(tree.CreateBranch())
-	case tree.CreateRelay() != nil:
-		return b.relay(tree.CreateRelay())
-	case tree.CreateIngestor() != nil:
-		return b.ingestor(tree.CreateIngestor())
-	case tree.CreateGenerator() != nil:
-		return b.generator(tree.CreateGenerator())
-	case tree.CreatePlacement() != nil:
-		return b.placement(tree.CreatePlacement())
-	case tree.CreateHashMap() != nil:
-		return b.hashMap(tree.CreateHashMap())
-	case tree.CreateUdf() != nil:
-		return b.udf(tree.CreateUdf())
-	}
-	return b.processor(tree.CreateProcessor(), tree.Attachment())
-}
-
 func (b *builder) schema(tree nspl.ICreateSchemaContext) model.Model {
 	result := &model.Schema{Name: b.folded("name", tree.FreshName())}
 	seen := map[string]bool{}
@@ -190,49 +155,68 @@ func (b *builder) named(path string, tree nspl.INamedContext) *string {
 }
 
 func (b *builder) codec(tree nspl.ICreateCodecContext) model.Model {
-	result := &model.Codec{Name: b.folded("name", tree.FreshName())}
-	var encode nspl.ICodecEncodeContext
-	switch {
-	case tree.JsonCodec() != nil:
-		form := tree.JsonCodec()
-		b.mark("wire", form.JsonWireSchemaRef())
-		result.Wire = &model.WireJSON{Schema: b.folded("wire.schema", form.JsonWireSchemaRef())}
-		result.Schema, encode = b.folded("schema", form.SchemaRef()), form.CodecEncode()
-	case tree.CborCodec() != nil:
-		form := tree.CborCodec()
-		b.mark("wire", form.CborWireSchemaRef())
-		result.Wire = &model.WireCBOR{Schema: b.folded("wire.schema", form.CborWireSchemaRef())}
-		result.Schema, encode = b.folded("schema", form.SchemaRef()), form.CodecEncode()
-	case tree.AvroCodec() != nil:
-		form := tree.AvroCodec()
-		b.mark("wire", form.AvroWireSchemaRef())
-		result.Wire = &model.WireAVRO{Schema: b.folded("wire.schema", form.AvroWireSchemaRef())}
-		result.Schema, encode = b.folded("schema", form.SchemaRef()), form.CodecEncode()
-	case tree.JaqCodec() != nil:
-		form := tree.JaqCodec()
-		b.mark("wire", form)
-		format, _ := model.ParseDocumentFormat(strings.ToUpper(b.tokenText(form.GetStart())))
-		result.Wire = &model.WireNative{Format: format, Transformation: b.transformation(form.CodecJaq())}
-		result.Schema, encode = b.folded("schema", form.SchemaRef()), form.CodecEncode()
-	case tree.ProtobufCodec() != nil:
-		form := tree.ProtobufCodec()
-		b.mark("wire", form)
-		b.markToken("wire.message", form.QUOTED())
-		result.Wire = &model.WireProtobuf{
-			Resource: b.resource("wire.resource", form.ResourceBinding()), Config: b.config("wire", form.ConfigBlock()),
-			Message: b.unquoted(form.QUOTED().GetSymbol()), Transformation: b.transformation(form.CodecJaq()),
-		}
-		result.Schema, encode = b.folded("schema", form.SchemaRef()), form.CodecEncode()
-	default:
-		b.mark("wire", tree.SyslogCodec())
-		result.Wire, result.Schema = &model.WireSyslog{}, b.folded("schema", tree.SyslogCodec().SchemaRef())
-	}
+	return nspl.VisitCreateCodec(tree, codecs{b, b.folded("name", tree.FreshName())})
+}
+
+// codecs builds a codec for each wire format.
+type codecs struct {
+	*builder
+	name string
+}
+
+func (b codecs) of(wire model.CodecWire, schema nspl.ISchemaRefContext, encode nspl.ICodecEncodeContext) model.Model {
+	result := &model.Codec{Name: b.name, Wire: wire, Schema: b.folded("schema", schema)}
 	if encode != nil {
 		for i, rule := range encode.AllEncodeRule() {
 			result.Encodings = append(result.Encodings, b.folded(list("", "encodings", i), rule.Field()))
 		}
 	}
 	return result
+}
+
+func (b codecs) VisitJsonCodec(tree nspl.ICreateCodecContext) model.Model {
+	form := tree.JsonCodec()
+	b.mark("wire", form.JsonWireSchemaRef())
+	wire := &model.WireJSON{Schema: b.folded("wire.schema", form.JsonWireSchemaRef())}
+	return b.of(wire, form.SchemaRef(), form.CodecEncode())
+}
+
+func (b codecs) VisitCborCodec(tree nspl.ICreateCodecContext) model.Model {
+	form := tree.CborCodec()
+	b.mark("wire", form.CborWireSchemaRef())
+	wire := &model.WireCBOR{Schema: b.folded("wire.schema", form.CborWireSchemaRef())}
+	return b.of(wire, form.SchemaRef(), form.CodecEncode())
+}
+
+func (b codecs) VisitAvroCodec(tree nspl.ICreateCodecContext) model.Model {
+	form := tree.AvroCodec()
+	b.mark("wire", form.AvroWireSchemaRef())
+	wire := &model.WireAVRO{Schema: b.folded("wire.schema", form.AvroWireSchemaRef())}
+	return b.of(wire, form.SchemaRef(), form.CodecEncode())
+}
+
+func (b codecs) VisitJaqCodec(tree nspl.ICreateCodecContext) model.Model {
+	form := tree.JaqCodec()
+	b.mark("wire", form)
+	format, _ := model.ParseDocumentFormat(strings.ToUpper(b.tokenText(form.GetStart())))
+	wire := &model.WireNative{Format: format, Transformation: b.transformation(form.CodecJaq())}
+	return b.of(wire, form.SchemaRef(), form.CodecEncode())
+}
+
+func (b codecs) VisitProtobufCodec(tree nspl.ICreateCodecContext) model.Model {
+	form := tree.ProtobufCodec()
+	b.mark("wire", form)
+	b.markToken("wire.message", form.QUOTED())
+	wire := &model.WireProtobuf{
+		Resource: b.resource("wire.resource", form.ResourceBinding()), Config: b.config("wire", form.ConfigBlock()),
+		Message: b.unquoted(form.QUOTED().GetSymbol()), Transformation: b.transformation(form.CodecJaq()),
+	}
+	return b.of(wire, form.SchemaRef(), form.CodecEncode())
+}
+
+func (b codecs) VisitSyslogCodec(tree nspl.ICreateCodecContext) model.Model {
+	b.mark("wire", tree.SyslogCodec())
+	return b.of(&model.WireSyslog{}, tree.SyslogCodec().SchemaRef(), nil)
 }
 
 func (b *builder) transformation(tree nspl.ICodecJaqContext) model.Transformation {

@@ -7,30 +7,6 @@ import (
 	"nervix/grammar/quantity"
 )
 
-// processor builds a node that has an attachment.
-func (b *builder) processor(tree nspl.ICreateProcessorContext, attachment nspl.IAttachmentContext) model.Model {
-	detached := attachment != nil && b.detached("detached", attachment)
-	switch {
-	case tree.CreateReingestor() != nil:
-		return b.reingestor(tree.CreateReingestor(), detached)
-	case tree.CreateJunction() != nil:
-		return b.junction(tree.CreateJunction(), detached)
-	case tree.CreateDeduplicator() != nil:
-		return b.deduplicator(tree.CreateDeduplicator(), detached)
-	case tree.CreateReorderer() != nil:
-		return b.reorderer(tree.CreateReorderer(), detached)
-	case tree.CreateWindow() != nil:
-		return b.window(tree.CreateWindow(), detached)
-	case tree.CreateCorrelator() != nil:
-		return b.correlator(tree.CreateCorrelator(), detached)
-	case tree.CreateInferencer() != nil:
-		return b.inferencer(tree.CreateInferencer(), detached)
-	case tree.CreateWasm() != nil:
-		return b.wasm(tree.CreateWasm(), detached)
-	}
-	return b.emitter(tree.CreateEmitter(), detached)
-}
-
 func (b *builder) detached(path string, tree nspl.IAttachmentContext) bool {
 	b.mark(path, tree)
 	return tree.DETACHED() != nil

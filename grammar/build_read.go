@@ -7,49 +7,82 @@ import (
 )
 
 func (b *builder) show(tree nspl.IShowStatementContext) statement.Statement {
-	switch {
-	case tree.ModelRef() != nil:
-		return &statement.ShowCreate{Entity: b.entity(tree.ModelRef().IngestorEntity()), Key: b.key("key", tree.ModelRef())}
-	case tree.RelayRef() != nil:
-		return &statement.ShowState{Relay: b.folded("relay", tree.RelayRef())}
-	case tree.CLUSTER() != nil:
-		return &statement.ShowClusterStatus{}
-	case tree.PLACEMENTS() != nil:
-		return &statement.ShowPlacements{}
-	case tree.UDFS() != nil:
-		return &statement.ShowUDFs{}
-	}
+	return nspl.VisitShowStatement(tree, shows{b})
+}
+
+// shows builds what follows SHOW.
+type shows struct{ *builder }
+
+func (b shows) VisitCreate(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowCreate{Entity: b.entity(tree.ModelRef().IngestorEntity()), Key: b.key("key", tree.ModelRef())}
+}
+
+func (shows) VisitClusterStatus(nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowClusterStatus{}
+}
+
+func (shows) VisitTransactions(nspl.IShowStatementContext) statement.Statement {
 	return &statement.ShowTransactions{}
 }
 
+func (shows) VisitPlacements(nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowPlacements{}
+}
+
+func (shows) VisitUdfs(nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowUDFs{}
+}
+
+func (b shows) VisitRelay(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowState{Relay: b.folded("relay", tree.RelayRef())}
+}
+
 func (b *builder) describe(tree nspl.IDescribeStatementContext) statement.Statement {
-	switch {
-	case tree.DOMAIN() != nil:
-		return &statement.DescribeDomain{}
-	case tree.DescribedModel() != nil:
-		described := tree.DescribedModel()
-		return &statement.DescribeModel{Entity: b.entity(described.IngestorEntity()), Key: b.key("key", described)}
-	case tree.RelayRef() != nil:
-		return &statement.DescribeModel{
-			Key:      model.Key{Kind: model.KindRelay, Name: b.folded("key.name", tree.RelayRef())},
-			Bindings: b.bindings(tree.BranchBindings()),
-		}
-	case tree.WasmRef() != nil:
-		return &statement.DescribeModel{
-			Key:    model.Key{Kind: model.KindWasmProcessor, Name: b.folded("key.name", tree.WasmRef())},
-			Format: b.format(tree.FormatSelector()),
-		}
-	case tree.ResourceRef() != nil:
-		result := &statement.DescribeResource{Name: b.folded("name", tree.ResourceRef())}
-		if version := tree.Count(); version != nil {
-			result.Version = b.count("version", version)
-		}
-		return result
-	case tree.DescribeTransaction() != nil:
-		return b.describeTransaction(tree.DescribeTransaction())
-	case tree.Relocation() != nil:
-		return &statement.DescribeRelocation{Relocation: b.relocation(tree.Relocation())}
+	return nspl.VisitDescribeStatement(tree, descriptions{b})
+}
+
+// descriptions builds what follows DESCRIBE.
+type descriptions struct{ *builder }
+
+func (descriptions) VisitDomain(nspl.IDescribeStatementContext) statement.Statement {
+	return &statement.DescribeDomain{}
+}
+
+func (b descriptions) VisitRelay(tree nspl.IDescribeStatementContext) statement.Statement {
+	return &statement.DescribeModel{
+		Key:      model.Key{Kind: model.KindRelay, Name: b.folded("key.name", tree.RelayRef())},
+		Bindings: b.bindings(tree.BranchBindings()),
 	}
+}
+
+func (b descriptions) VisitDescribedModel(described nspl.IDescribedModelContext) statement.Statement {
+	return &statement.DescribeModel{Entity: b.entity(described.IngestorEntity()), Key: b.key("key", described)}
+}
+
+func (b descriptions) VisitWasmProcessor(tree nspl.IDescribeStatementContext) statement.Statement {
+	return &statement.DescribeModel{
+		Key:    model.Key{Kind: model.KindWasmProcessor, Name: b.folded("key.name", tree.WasmRef())},
+		Format: b.format(tree.FormatSelector()),
+	}
+}
+
+func (b descriptions) VisitResource(tree nspl.IDescribeStatementContext) statement.Statement {
+	result := &statement.DescribeResource{Name: b.folded("name", tree.ResourceRef())}
+	if version := tree.Count(); version != nil {
+		result.Version = b.count("version", version)
+	}
+	return result
+}
+
+func (b descriptions) VisitDescribeTransaction(tree nspl.IDescribeTransactionContext) statement.Statement {
+	return b.describeTransaction(tree)
+}
+
+func (b descriptions) VisitRelocation(tree nspl.IDescribeStatementContext) statement.Statement {
+	return &statement.DescribeRelocation{Relocation: b.relocation(tree.Relocation())}
+}
+
+func (b descriptions) VisitBackupQuoted(tree nspl.IDescribeStatementContext) statement.Statement {
 	return &statement.DescribeBackup{Path: b.filled("path", archive, tree.QUOTED()), Format: b.format(tree.FormatSelector())}
 }
 

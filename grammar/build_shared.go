@@ -67,15 +67,24 @@ func (b *builder) states(trees []nspl.IStateDependencyContext) []model.StateDepe
 
 func (b *builder) statePolicy(path string, tree nspl.IStatePolicyContext) model.StatePolicy {
 	b.mark(path, tree)
-	switch {
-	case tree.SKIP_WORD() != nil:
-		return &model.RequiredSkip{}
-	case tree.WAIT() != nil:
-		return &model.RequiredWait{}
-	}
+	return nspl.VisitStatePolicy(tree, statePolicies{b, path})
+}
+
+// statePolicies builds each policy for missing state.
+type statePolicies part
+
+func (statePolicies) VisitRequiredSkipWord(nspl.IStatePolicyContext) model.StatePolicy {
+	return &model.RequiredSkip{}
+}
+
+func (statePolicies) VisitRequiredWait(nspl.IStatePolicyContext) model.StatePolicy {
+	return &model.RequiredWait{}
+}
+
+func (b statePolicies) VisitDefault(tree nspl.IStatePolicyContext) model.StatePolicy {
 	result := &model.DefaultState{}
 	for i, set := range tree.AllDefaultSet() {
-		at := list(path, "set", i)
+		at := list(b.path, "set", i)
 		b.mark(at, set)
 		result.Set = append(result.Set, model.DefaultAssignment{
 			Field: b.defaultField(join(at, "field"), set), Value: b.expr(join(at, "value"), set.Expr(), 0),
@@ -193,15 +202,24 @@ func (b *builder) retry(path string, tree nspl.IRetryContext) model.Retry {
 
 func (b *builder) messageError(path string, tree nspl.IMessageErrorContext) model.MessageError {
 	b.mark(path, tree)
-	switch {
-	case tree.IGNORE() != nil:
-		return &model.IgnoreError{}
-	case tree.LOG() != nil:
-		return &model.LogError{}
-	}
-	send := &model.SendError{Relay: b.folded(join(path, "relay"), tree.RelayRef())}
+	return nspl.VisitMessageError(tree, messageErrors{b, path})
+}
+
+// messageErrors builds what follows ON MESSAGE ERROR.
+type messageErrors part
+
+func (messageErrors) VisitIgnore(nspl.IMessageErrorContext) model.MessageError {
+	return &model.IgnoreError{}
+}
+
+func (messageErrors) VisitLog(nspl.IMessageErrorContext) model.MessageError {
+	return &model.LogError{}
+}
+
+func (b messageErrors) VisitSendTo(tree nspl.IMessageErrorContext) model.MessageError {
+	send := &model.SendError{Relay: b.folded(join(b.path, "relay"), tree.RelayRef())}
 	for i, set := range tree.AllErrorSet() {
-		at := list(path, "set", i)
+		at := list(b.path, "set", i)
 		b.mark(at, set)
 		send.Set = append(send.Set, model.Assignment{
 			Target: b.folded(join(at, "target"), set.Ident()), Value: b.expr(join(at, "value"), set.Expr(), 0),

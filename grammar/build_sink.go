@@ -30,18 +30,7 @@ func (b *builder) emitter(tree nspl.ICreateEmitterContext, detached bool) model.
 
 // emitTarget builds the sink of an emitter with what only some sinks have.
 func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext) {
-	switch {
-	case tree.CodecSink() != nil:
-		result.Sink = b.codecSink("sink", tree.CodecSink())
-	case tree.RowSink() != nil:
-		result.Sink = b.rowSink("sink", tree.RowSink(), tree.RequestMode())
-		result.Construction.Where = b.where("construction.where", tree.WhereClause())
-	case tree.HttpSink() != nil:
-		result.Sink = b.httpSink("sink", tree.HttpSink())
-	default:
-		result.Sink = b.clientSink("sink", tree.ClientSink())
-		result.Batch = b.clientBatch(tree.ClientBatch())
-	}
+	result.Sink = nspl.VisitEmitTarget(tree, emitTargets{b, result})
 	if codec := tree.CodecRef(); codec != nil {
 		result.Codec = b.folded("codec", codec)
 	}
@@ -50,57 +39,104 @@ func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext
 	}
 }
 
+// emitTargets builds the sink of an emitter, and the clauses that only this sink has.
+type emitTargets struct {
+	*builder
+	result *model.Emitter
+}
+
+func (b emitTargets) VisitCodecSink(tree nspl.IEmitTargetContext) model.Sink {
+	return b.codecSink("sink", tree.CodecSink())
+}
+
+func (b emitTargets) VisitRowSink(tree nspl.IEmitTargetContext) model.Sink {
+	sink := b.rowSink("sink", tree.RowSink(), tree.RequestMode())
+	b.result.Construction.Where = b.where("construction.where", tree.WhereClause())
+	return sink
+}
+
+func (b emitTargets) VisitHttpSinkEncodeUsing(tree nspl.IEmitTargetContext) model.Sink {
+	return b.httpSink("sink", tree.HttpSink())
+}
+
+func (b emitTargets) VisitHttpSinkWithoutBody(tree nspl.IEmitTargetContext) model.Sink {
+	return b.httpSink("sink", tree.HttpSink())
+}
+
+func (b emitTargets) VisitClientSink(tree nspl.IEmitTargetContext) model.Sink {
+	sink := b.clientSink("sink", tree.ClientSink())
+	b.result.Batch = b.clientBatch(tree.ClientBatch())
+	return sink
+}
+
 // codecSink builds a sink whose payloads a codec encodes.
 func (b *builder) codecSink(path string, tree nspl.ICodecSinkContext) model.Sink {
 	b.mark(path, tree)
-	at := func(field string) string { return join(path, field) }
-	switch {
-	case tree.KafkaSink() != nil:
-		sink, mode := tree.KafkaSink(), tree.KafkaSink().BrokerMode()
-		return &model.KafkaSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Topic: b.external(at("topic"), sink.ExternalName()),
-			Mode: b.sinkMode(at("mode"), mode.NoAckMode(), mode.AckMode()),
-		}
-	case tree.NatsSink() != nil:
-		sink, mode := tree.NatsSink(), tree.NatsSink().NatsSinkMode()
-		return &model.NatsSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Subject: b.external(at("subject"), sink.ExternalName()),
-			Mode: b.sinkMode(at("mode"), mode.NoAckMode(), mode.AckMode()),
-		}
-	case tree.PulsarSink() != nil:
-		sink, mode := tree.PulsarSink(), tree.PulsarSink().BrokerMode()
-		return &model.PulsarSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Topic: b.external(at("topic"), sink.ExternalName()),
-			Mode: b.sinkMode(at("mode"), mode.NoAckMode(), mode.AckMode()),
-		}
-	case tree.RabbitmqSink() != nil:
-		sink, mode := tree.RabbitmqSink(), tree.RabbitmqSink().BrokerMode()
-		return &model.RabbitMQSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Queue: b.external(at("queue"), sink.ExternalName()),
-			Mode: b.sinkMode(at("mode"), mode.NoAckMode(), mode.AckMode()),
-		}
-	case tree.RedisSink() != nil:
-		sink := tree.RedisSink()
-		return &model.RedisSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Channel: b.external(at("channel"), sink.ExternalName()),
-			Mode: b.noAckMode(at("mode"), sink.NoAckMode()),
-		}
-	case tree.MqttSink() != nil:
-		sink := tree.MqttSink()
-		result := &model.MQTTSink{Client: b.folded(at("client"), sink.ClientRef()), Topic: b.external(at("topic"), sink.ExternalName())}
-		result.QoS, result.Mode = b.mqttSinkMode(path, sink.MqttSinkMode())
-		return result
-	case tree.ZeromqSink() != nil:
-		sink := tree.ZeromqSink()
-		return &model.ZeroMQSink{Client: b.folded(at("client"), sink.ClientRef()), Mode: b.noAckMode(at("mode"), sink.NoAckMode())}
-	case tree.SqsSink() != nil:
-		return b.sqsSink(path, tree.SqsSink())
-	case tree.SentrySink() != nil:
-		sink := tree.SentrySink()
-		return &model.SentrySink{Client: b.folded(at("client"), sink.ClientRef()), Retry: b.retry(at("retry"), sink.RequestMode().Retry())}
+	return nspl.VisitCodecSink(tree, codecSinks{b, path})
+}
+
+// codecSinks builds the sinks that take encoded payloads.
+type codecSinks part
+
+func (b codecSinks) VisitKafkaSink(sink nspl.IKafkaSinkContext) model.Sink {
+	mode := sink.BrokerMode()
+	return &model.KafkaSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName()),
+		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
 	}
-	sink := tree.SyslogSink()
-	return &model.SyslogSink{Client: b.folded(at("client"), sink.ClientRef()), Mode: b.noAckMode(at("mode"), sink.NoAckMode())}
+}
+
+func (b codecSinks) VisitNatsSink(sink nspl.INatsSinkContext) model.Sink {
+	mode := sink.NatsSinkMode()
+	return &model.NatsSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Subject: b.external(join(b.path, "subject"), sink.ExternalName()),
+		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+	}
+}
+
+func (b codecSinks) VisitPulsarSink(sink nspl.IPulsarSinkContext) model.Sink {
+	mode := sink.BrokerMode()
+	return &model.PulsarSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName()),
+		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+	}
+}
+
+func (b codecSinks) VisitRabbitmqSink(sink nspl.IRabbitmqSinkContext) model.Sink {
+	mode := sink.BrokerMode()
+	return &model.RabbitMQSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Queue: b.external(join(b.path, "queue"), sink.ExternalName()),
+		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+	}
+}
+
+func (b codecSinks) VisitRedisSink(sink nspl.IRedisSinkContext) model.Sink {
+	return &model.RedisSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Channel: b.external(join(b.path, "channel"), sink.ExternalName()),
+		Mode: b.noAckMode(join(b.path, "mode"), sink.NoAckMode()),
+	}
+}
+
+func (b codecSinks) VisitMqttSink(sink nspl.IMqttSinkContext) model.Sink {
+	result := &model.MQTTSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName())}
+	result.QoS, result.Mode = b.mqttSinkMode(b.path, sink.MqttSinkMode())
+	return result
+}
+
+func (b codecSinks) VisitZeromqSink(sink nspl.IZeromqSinkContext) model.Sink {
+	return &model.ZeroMQSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Mode: b.noAckMode(join(b.path, "mode"), sink.NoAckMode())}
+}
+
+func (b codecSinks) VisitSqsSink(tree nspl.ISqsSinkContext) model.Sink {
+	return b.sqsSink(b.path, tree)
+}
+
+func (b codecSinks) VisitSentrySink(sink nspl.ISentrySinkContext) model.Sink {
+	return &model.SentrySink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Retry: b.retry(join(b.path, "retry"), sink.RequestMode().Retry())}
+}
+
+func (b codecSinks) VisitSyslogSink(sink nspl.ISyslogSinkContext) model.Sink {
+	return &model.SyslogSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Mode: b.noAckMode(join(b.path, "mode"), sink.NoAckMode())}
 }
 
 // sinkMode builds whichever of the two modes is written.
@@ -169,57 +205,66 @@ func (b *builder) sqsQueue(path string, tree nspl.ISqsQueueContext) string {
 // rowSink builds a sink that writes columns.
 func (b *builder) rowSink(path string, tree nspl.IRowSinkContext, mode nspl.IRequestModeContext) model.Sink {
 	b.mark(path, tree)
-	at := func(field string) string { return join(path, field) }
-	retry := b.retry(at("retry"), mode.Retry())
-	switch {
-	case tree.ClickhouseSink() != nil:
-		sink := tree.ClickhouseSink()
-		return &model.ClickhouseSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Table: b.external(at("table"), sink.ExternalName()),
-			Values: b.values(path, sink.ValuesMap()), MaxBatch: b.count(at("max_batch"), sink.MaxBatch().Count()), Retry: retry,
-		}
-	case tree.PostgresSink() != nil:
-		sink := tree.PostgresSink()
-		values := b.values(path, sink.ValuesMap())
-		return &model.PostgresSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Table: b.external(at("table"), sink.ExternalName()), Values: values,
-			Conflict: b.conflict(at("conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
-			MaxBatch: b.count(at("max_batch"), sink.MaxBatch().Count()), Retry: retry,
-		}
-	case tree.MysqlSink() != nil:
-		sink := tree.MysqlSink()
-		result := &model.MySQLSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Table: b.external(at("table"), sink.ExternalName()),
-			Values: b.values(path, sink.ValuesMap()), MaxBatch: b.count(at("max_batch"), sink.MaxBatch().Count()), Retry: retry,
-		}
-		if action := sink.ConflictAction(); action != nil {
-			b.mark(at("conflict"), action)
-			result.Conflict = &model.Conflict{Update: b.flag(at("conflict.update"), action.UPDATE())}
-		}
-		return result
-	case tree.MongodbSink() != nil:
-		sink := tree.MongodbSink()
-		values := b.values(path, sink.ValuesMap())
-		if target := sink.ConflictTarget(); target != nil {
-			b.mapped(target, values)
-		}
-		return &model.MongoDBSink{
-			Client: b.folded(at("client"), sink.ClientRef()), Collection: b.external(at("collection"), sink.ExternalName()), Values: values,
-			Conflict: b.conflict(at("conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
-			MaxBatch: b.count(at("max_batch"), sink.MaxBatch().Count()), Retry: retry,
-		}
+	return nspl.VisitRowSink(tree, rowSinks{part{b, path}, b.retry(join(path, "retry"), mode.Retry())})
+}
+
+// rowSinks builds the sinks that take rows.
+type rowSinks struct {
+	part
+	policy model.Retry
+}
+
+func (b rowSinks) VisitClickhouseSink(sink nspl.IClickhouseSinkContext) model.Sink {
+	return &model.ClickhouseSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()),
+		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
 	}
-	sink := tree.IcebergSink()
-	b.markToken(at("location"), sink.QUOTED())
+}
+
+func (b rowSinks) VisitPostgresSink(sink nspl.IPostgresSinkContext) model.Sink {
+	values := b.values(b.path, sink.ValuesMap())
+	return &model.PostgresSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()), Values: values,
+		Conflict: b.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
+		MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+	}
+}
+
+func (b rowSinks) VisitMysqlSink(sink nspl.IMysqlSinkContext) model.Sink {
+	result := &model.MySQLSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()),
+		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+	}
+	if action := sink.ConflictAction(); action != nil {
+		b.mark(join(b.path, "conflict"), action)
+		result.Conflict = &model.Conflict{Update: b.flag(join(b.path, "conflict.update"), action.UPDATE())}
+	}
+	return result
+}
+
+func (b rowSinks) VisitMongodbSink(sink nspl.IMongodbSinkContext) model.Sink {
+	values := b.values(b.path, sink.ValuesMap())
+	if target := sink.ConflictTarget(); target != nil {
+		b.mapped(target, values)
+	}
+	return &model.MongoDBSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Collection: b.external(join(b.path, "collection"), sink.ExternalName()), Values: values,
+		Conflict: b.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
+		MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+	}
+}
+
+func (b rowSinks) VisitIcebergSink(sink nspl.IIcebergSinkContext) model.Sink {
+	b.markToken(join(b.path, "location"), sink.QUOTED())
 	result := &model.IcebergSink{
-		Client: b.folded(at("client"), sink.ClientRef(0)), Table: b.external(at("table"), sink.ExternalName()),
-		Values: b.values(path, sink.ValuesMap()), Location: b.unquoted(sink.QUOTED().GetSymbol()),
-		Catalog: b.folded(at("catalog"), sink.ClientRef(1)), Commit: b.commitPolicy(at("commit"), sink.CommitPolicy()), Retry: retry,
+		Client: b.folded(join(b.path, "client"), sink.ClientRef(0)), Table: b.external(join(b.path, "table"), sink.ExternalName()),
+		Values: b.values(b.path, sink.ValuesMap()), Location: b.unquoted(sink.QUOTED().GetSymbol()),
+		Catalog: b.folded(join(b.path, "catalog"), sink.ClientRef(1)), Commit: b.commitPolicy(join(b.path, "commit"), sink.CommitPolicy()), Retry: b.policy,
 	}
 	switch {
-	case b.flag(at("storage"), sink.GCS()):
+	case b.flag(join(b.path, "storage"), sink.GCS()):
 		result.Storage = model.IcebergStorageGcs
-	case b.flag(at("storage"), sink.AZURE_BLOB()):
+	case b.flag(join(b.path, "storage"), sink.AZURE_BLOB()):
 		result.Storage = model.IcebergStorageAzureBlob
 	}
 	return result

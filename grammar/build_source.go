@@ -40,94 +40,105 @@ func (b *builder) timestamp(path string, tree nspl.ITimestampContext) model.Time
 // ingestSource builds a source whose records a codec decodes.
 func (b *builder) ingestSource(path string, tree nspl.IIngestSourceContext) model.Source {
 	b.mark(path, tree)
-	at := func(field string) string { return join(path, field) }
-	switch {
-	case tree.EndpointSource() != nil:
-		return &model.EndpointSource{Endpoint: b.folded(at("endpoint"), tree.EndpointSource().EndpointRef())}
-	case tree.NatsSource() != nil:
-		source := tree.NatsSource()
-		return &model.NatsSource{
-			Client:     b.folded(at("client"), source.ClientRef()),
-			Subject:    b.external(at("subject"), source.ExternalName(0)),
-			QueueGroup: b.external(at("queue_group"), source.ExternalName(1)),
-			Instances:  b.instances(path, source.Instances()),
-		}
-	case tree.HttpSource() != nil:
-		source := tree.HttpSource()
-		return &model.HTTPSource{Client: b.folded(at("client"), source.ClientRef()), Every: b.duration(at("every"), source.Duration())}
-	case tree.PrometheusSource() != nil:
-		source := tree.PrometheusSource()
-		b.markToken(at("query"), source.QUOTED())
-		return &model.PrometheusSource{
-			Client: b.folded(at("client"), source.ClientRef()), Query: b.unquoted(source.QUOTED().GetSymbol()),
-			Every: b.duration(at("every"), source.Duration()),
-		}
-	case tree.RabbitmqSource() != nil:
-		source := tree.RabbitmqSource()
-		return &model.RabbitMQSource{
-			Client: b.folded(at("client"), source.ClientRef()), Queue: b.external(at("queue"), source.ExternalName()),
-			Instances: b.instances(path, source.Instances()), Mode: *b.ackSequential(at("mode"), source.AckSequential()),
-		}
-	case tree.SqsSource() != nil:
-		source := tree.SqsSource()
-		return &model.SQSSource{
-			Client: b.folded(at("client"), source.ClientRef()), Queue: b.external(at("queue"), source.ExternalName()),
-			Instances: b.instances(path, source.Instances()), Mode: *b.ackSequential(at("mode"), source.AckSequential()),
-		}
-	case tree.RedisSource() != nil:
-		source := tree.RedisSource()
-		return &model.RedisSource{Client: b.folded(at("client"), source.ClientRef()), Channel: b.external(at("channel"), source.ExternalName())}
-	case tree.ZeromqSource() != nil:
-		return &model.ZeroMQSource{Client: b.folded(at("client"), tree.ZeromqSource().ClientRef())}
-	case tree.WebsocketsSource() != nil:
-		return &model.WebsocketsSource{Client: b.folded(at("client"), tree.WebsocketsSource().ClientRef())}
-	case tree.SyslogSource() != nil:
-		return &model.SyslogSource{Client: b.folded(at("client"), tree.SyslogSource().ClientRef())}
-	}
-	return b.logSource(path, tree)
+	return nspl.VisitIngestSource(tree, sources{b, path})
 }
 
-// logSource builds a source that offers several modes.
-func (b *builder) logSource(path string, tree nspl.IIngestSourceContext) model.Source {
-	at := func(field string) string { return join(path, field) }
-	switch {
-	case tree.KafkaSource() != nil:
-		source := tree.KafkaSource()
-		result := &model.KafkaSource{
-			Client: b.folded(at("client"), source.ClientRef()), Topic: b.external(at("topic"), source.ExternalName()),
-			Instances: b.instances(path, source.Instances()), Mode: b.sourceMode(at("mode"), source.LogMode()),
-		}
-		if group := source.KafkaOffset().ExternalName(); group != nil {
-			name := b.external(at("consumer_group"), group)
-			result.ConsumerGroup = &name
-		}
-		return result
-	case tree.PulsarSource() != nil:
-		source := tree.PulsarSource()
-		return &model.PulsarSource{
-			Client: b.folded(at("client"), source.ClientRef()),
-			Topic:  b.external(at("topic"), source.ExternalName(0)), Subscription: b.external(at("subscription"), source.ExternalName(1)),
-			Instances: b.instances(path, source.Instances()), Mode: b.sourceMode(at("mode"), source.LogMode()),
-		}
+// sources builds each kind of source.
+type sources part
+
+func (b sources) VisitKafkaSource(source nspl.IKafkaSourceContext) model.Source {
+	result := &model.KafkaSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()), Topic: b.external(join(b.path, "topic"), source.ExternalName()),
+		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
 	}
-	source := tree.MqttSource()
+	if group := source.KafkaOffset().ExternalName(); group != nil {
+		name := b.external(join(b.path, "consumer_group"), group)
+		result.ConsumerGroup = &name
+	}
+	return result
+}
+
+func (b sources) VisitNatsSource(source nspl.INatsSourceContext) model.Source {
+	return &model.NatsSource{
+		Client:     b.folded(join(b.path, "client"), source.ClientRef()),
+		Subject:    b.external(join(b.path, "subject"), source.ExternalName(0)),
+		QueueGroup: b.external(join(b.path, "queue_group"), source.ExternalName(1)),
+		Instances:  b.instances(b.path, source.Instances()),
+	}
+}
+
+func (b sources) VisitEndpointSource(tree nspl.IEndpointSourceContext) model.Source {
+	return &model.EndpointSource{Endpoint: b.folded(join(b.path, "endpoint"), tree.EndpointRef())}
+}
+
+func (b sources) VisitHttpSource(source nspl.IHttpSourceContext) model.Source {
+	return &model.HTTPSource{Client: b.folded(join(b.path, "client"), source.ClientRef()), Every: b.duration(join(b.path, "every"), source.Duration())}
+}
+
+func (b sources) VisitPrometheusSource(source nspl.IPrometheusSourceContext) model.Source {
+	b.markToken(join(b.path, "query"), source.QUOTED())
+	return &model.PrometheusSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()), Query: b.unquoted(source.QUOTED().GetSymbol()),
+		Every: b.duration(join(b.path, "every"), source.Duration()),
+	}
+}
+
+func (b sources) VisitPulsarSource(source nspl.IPulsarSourceContext) model.Source {
+	return &model.PulsarSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()),
+		Topic:  b.external(join(b.path, "topic"), source.ExternalName(0)), Subscription: b.external(join(b.path, "subscription"), source.ExternalName(1)),
+		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+	}
+}
+
+func (b sources) VisitRabbitmqSource(source nspl.IRabbitmqSourceContext) model.Source {
+	return &model.RabbitMQSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()), Queue: b.external(join(b.path, "queue"), source.ExternalName()),
+		Instances: b.instances(b.path, source.Instances()), Mode: *b.ackSequential(join(b.path, "mode"), source.AckSequential()),
+	}
+}
+
+func (b sources) VisitSqsSource(source nspl.ISqsSourceContext) model.Source {
+	return &model.SQSSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()), Queue: b.external(join(b.path, "queue"), source.ExternalName()),
+		Instances: b.instances(b.path, source.Instances()), Mode: *b.ackSequential(join(b.path, "mode"), source.AckSequential()),
+	}
+}
+
+func (b sources) VisitRedisSource(source nspl.IRedisSourceContext) model.Source {
+	return &model.RedisSource{Client: b.folded(join(b.path, "client"), source.ClientRef()), Channel: b.external(join(b.path, "channel"), source.ExternalName())}
+}
+
+func (b sources) VisitMqttSource(source nspl.IMqttSourceContext) model.Source {
 	result := &model.MQTTSource{
-		Client: b.folded(at("client"), source.ClientRef()), Topic: b.external(at("topic"), source.ExternalName()),
-		Instances: b.instances(path, source.Instances()), Persistent: b.flag(at("persistent"), source.PERSISTENT()),
+		Client: b.folded(join(b.path, "client"), source.ClientRef()), Topic: b.external(join(b.path, "topic"), source.ExternalName()),
+		Instances: b.instances(b.path, source.Instances()), Persistent: b.flag(join(b.path, "persistent"), source.PERSISTENT()),
 		Mode: &model.NoAckSequential{},
 	}
 	if quality := source.Unsigned(); quality != nil {
-		result.QoS, _ = b.quality(at("qo_s"), quality, 1)
+		result.QoS, _ = b.quality(join(b.path, "qo_s"), quality, 1)
 	}
 	mode := source.MqttMode()
-	b.mark(at("mode"), mode)
+	b.mark(join(b.path, "mode"), mode)
 	if log := mode.LogMode(); log != nil {
-		result.Mode = b.sourceMode(at("mode"), log)
+		result.Mode = b.sourceMode(join(b.path, "mode"), log)
 		if log.NoAckParallel() == nil && (!result.Persistent || result.QoS != 1) {
 			b.fault(&failure.InvalidClause{Clause: "MODE ACK", Reason: "needs SESSION PERSISTENT and QOS 1", Place: b.place(mode)})
 		}
 	}
 	return result
+}
+
+func (b sources) VisitZeromqSource(tree nspl.IZeromqSourceContext) model.Source {
+	return &model.ZeroMQSource{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
+}
+
+func (b sources) VisitWebsocketsSource(tree nspl.IWebsocketsSourceContext) model.Source {
+	return &model.WebsocketsSource{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
+}
+
+func (b sources) VisitSyslogSource(tree nspl.ISyslogSourceContext) model.Source {
+	return &model.SyslogSource{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
 }
 
 // instances reads INSTANCES, which is 1 when it is not written.
@@ -167,20 +178,28 @@ func (b *builder) clientSource(path string, tree nspl.IClientSourceContext) mode
 
 func (b *builder) sourceMode(path string, tree nspl.ILogModeContext) model.SourceMode {
 	b.mark(path, tree)
-	switch {
-	case tree.NoAckParallel() != nil:
-		return &model.NoAckParallel{}
-	case tree.AckSequential() != nil:
-		return b.ackSequential(path, tree.AckSequential())
-	}
-	mode := tree.AckParallel()
-	batch := b.duration(join(path, "batch_timeout"), mode.Duration())
+	return nspl.VisitLogMode(tree, logModes{b, path})
+}
+
+// logModes builds the acknowledgement mode of a source that reads a log.
+type logModes part
+
+func (b logModes) VisitAckParallel(mode nspl.IAckParallelContext) model.SourceMode {
+	batch := b.duration(join(b.path, "batch_timeout"), mode.Duration())
 	return &model.AckParallel{
-		Max:          b.count(join(path, "max"), mode.Count()),
+		Max:          b.count(join(b.path, "max"), mode.Count()),
 		BatchTimeout: &batch,
-		Timeout:      b.duration(join(path, "timeout"), mode.AckTimeout().Duration()),
-		Retry:        b.retry(join(path, "retry"), mode.Retry()),
+		Timeout:      b.duration(join(b.path, "timeout"), mode.AckTimeout().Duration()),
+		Retry:        b.retry(join(b.path, "retry"), mode.Retry()),
 	}
+}
+
+func (b logModes) VisitAckSequential(tree nspl.IAckSequentialContext) model.SourceMode {
+	return b.ackSequential(b.path, tree)
+}
+
+func (logModes) VisitNoAckParallel(nspl.INoAckParallelContext) model.SourceMode {
+	return &model.NoAckParallel{}
 }
 
 func (b *builder) ackSequential(path string, tree nspl.IAckSequentialContext) *model.AckSequential {
@@ -192,15 +211,18 @@ func (b *builder) ackSequential(path string, tree nspl.IAckSequentialContext) *m
 
 func (b *builder) quiesce(path string, tree nspl.IQuiesceModeContext) model.Quiesce {
 	b.mark(path, tree)
-	switch {
-	case tree.SUSPEND() != nil:
-		return &model.QuiesceSuspend{}
-	case tree.REJECT() != nil:
-		return &model.QuiesceReject{RetryAfter: b.duration(join(path, "retry_after"), tree.Duration())}
-	case tree.BUFFER() == nil:
-		return &model.QuiesceDrop{}
-	}
-	buffer := &model.QuiesceBuffer{MaxSize: b.byteSize(join(path, "max_size"), tree.ByteSize())}
+	return nspl.VisitQuiesceMode(tree, quiesceModes{b, path})
+}
+
+// quiesceModes builds what follows ON QUIESCE.
+type quiesceModes part
+
+func (quiesceModes) VisitSuspend(nspl.IQuiesceModeContext) model.Quiesce {
+	return &model.QuiesceSuspend{}
+}
+
+func (b quiesceModes) VisitBufferMaxSize(tree nspl.IQuiesceModeContext) model.Quiesce {
+	buffer := &model.QuiesceBuffer{MaxSize: b.byteSize(join(b.path, "max_size"), tree.ByteSize())}
 	switch {
 	case tree.OLDEST() != nil:
 		buffer.Overflow = model.OverflowOldest
@@ -208,6 +230,14 @@ func (b *builder) quiesce(path string, tree nspl.IQuiesceModeContext) model.Quie
 		buffer.Overflow = model.OverflowNewest
 	}
 	return buffer
+}
+
+func (quiesceModes) VisitDrop(nspl.IQuiesceModeContext) model.Quiesce {
+	return &model.QuiesceDrop{}
+}
+
+func (b quiesceModes) VisitRejectRetryAfter(tree nspl.IQuiesceModeContext) model.Quiesce {
+	return &model.QuiesceReject{RetryAfter: b.duration(join(b.path, "retry_after"), tree.Duration())}
 }
 
 func (b *builder) reingestor(tree nspl.ICreateReingestorContext, detached bool) model.Model {

@@ -16,61 +16,113 @@ import (
 
 // statement builds the statement of a parse tree.
 func (b *builder) statement(tree nspl.IStatementContext) statement.Statement {
-	switch {
-	case tree.CreateStatement() != nil:
-		return b.create(tree.CreateStatement())
-	case tree.AlterStatement() != nil:
-		return b.alter(tree.AlterStatement())
-	case tree.DropStatement() != nil:
-		return b.drop(tree.DropStatement())
-	case tree.ShowStatement() != nil:
-		return b.show(tree.ShowStatement())
-	case tree.DescribeStatement() != nil:
-		return b.describe(tree.DescribeStatement())
-	case tree.Lookup() != nil:
-		return &statement.Lookup{
-			HashMap: b.folded("hash_map", tree.Lookup().HashMapRef()), Key: b.literalValue("key", tree.Lookup().LiteralValue()),
-		}
-	case tree.StartDomain() != nil:
-		return b.start(tree.StartDomain())
-	case tree.StopDomain() != nil:
-		return &statement.StopDomain{}
-	case tree.UploadResource() != nil:
-		upload := tree.UploadResource()
-		return &statement.UploadResource{
-			Name:      b.folded("name", upload.ResourceRef()),
-			Directory: b.filled("directory", "a directory", upload.QUOTED()),
-		}
-	case tree.RebindResource() != nil:
-		return b.rebind(tree.RebindResource())
-	case tree.ResetWasm() != nil:
-		return b.reset(tree.ResetWasm())
-	}
-	if result := b.clusterStatement(tree); result != nil {
-		return result
-	}
-	return b.sessionStatement(tree)
+	return nspl.VisitStatement(tree, statements{b})
 }
 
-// sessionStatement builds what concerns a session and its transaction.
-func (b *builder) sessionStatement(tree nspl.IStatementContext) statement.Statement {
-	switch {
-	case tree.UseDomain() != nil:
-		return &statement.UseDomain{Name: b.folded("name", tree.UseDomain().DomainRef())}
-	case tree.ListDomains() != nil:
-		return &statement.ListDomains{}
-	case tree.Begin() != nil:
-		return &statement.Begin{}
-	case tree.Commit() != nil:
-		return &statement.Commit{}
-	case tree.Revert() != nil:
-		return &statement.Revert{}
-	case tree.AttachTransaction() != nil:
-		return &statement.AttachTransaction{
-			Transaction: b.filled("transaction", "a transaction id", tree.AttachTransaction().QUOTED()),
-		}
+// statements builds each kind of statement.
+type statements struct{ *builder }
+
+func (b statements) VisitCreateStatement(tree nspl.ICreateStatementContext) statement.Statement {
+	return b.create(tree)
+}
+
+func (b statements) VisitAlterStatement(tree nspl.IAlterStatementContext) statement.Statement {
+	return b.alter(tree)
+}
+
+func (b statements) VisitDropStatement(tree nspl.IDropStatementContext) statement.Statement {
+	return b.drop(tree)
+}
+
+func (b statements) VisitShowStatement(tree nspl.IShowStatementContext) statement.Statement {
+	return b.show(tree)
+}
+
+func (b statements) VisitDescribeStatement(tree nspl.IDescribeStatementContext) statement.Statement {
+	return b.describe(tree)
+}
+
+func (b statements) VisitStartDomain(tree nspl.IStartDomainContext) statement.Statement {
+	return b.start(tree)
+}
+
+func (statements) VisitStopDomain(nspl.IStopDomainContext) statement.Statement {
+	return &statement.StopDomain{}
+}
+
+func (b statements) VisitUseDomain(tree nspl.IUseDomainContext) statement.Statement {
+	return &statement.UseDomain{Name: b.folded("name", tree.DomainRef())}
+}
+
+func (statements) VisitListDomains(nspl.IListDomainsContext) statement.Statement {
+	return &statement.ListDomains{}
+}
+
+func (statements) VisitBegin(nspl.IBeginContext) statement.Statement {
+	return &statement.Begin{}
+}
+
+func (statements) VisitCommit(nspl.ICommitContext) statement.Statement {
+	return &statement.Commit{}
+}
+
+func (statements) VisitRevert(nspl.IRevertContext) statement.Statement {
+	return &statement.Revert{}
+}
+
+func (b statements) VisitDeleteSubscription(tree nspl.IDeleteSubscriptionContext) statement.Statement {
+	return &statement.DeleteSubscription{Name: b.folded("name", tree.SubscriptionRef())}
+}
+
+func (b statements) VisitAttachTransaction(tree nspl.IAttachTransactionContext) statement.Statement {
+	return &statement.AttachTransaction{
+		Transaction: b.filled("transaction", "a transaction id", tree.QUOTED()),
 	}
-	return &statement.DeleteSubscription{Name: b.folded("name", tree.DeleteSubscription().SubscriptionRef())}
+}
+
+func (b statements) VisitUploadResource(upload nspl.IUploadResourceContext) statement.Statement {
+	return &statement.UploadResource{
+		Name:      b.folded("name", upload.ResourceRef()),
+		Directory: b.filled("directory", "a directory", upload.QUOTED()),
+	}
+}
+
+func (b statements) VisitRebindResource(tree nspl.IRebindResourceContext) statement.Statement {
+	return b.rebind(tree)
+}
+
+func (b statements) VisitResetWasm(tree nspl.IResetWasmContext) statement.Statement {
+	return b.reset(tree)
+}
+
+func (b statements) VisitLookup(tree nspl.ILookupContext) statement.Statement {
+	return &statement.Lookup{
+		HashMap: b.folded("hash_map", tree.HashMapRef()), Key: b.literalValue("key", tree.LiteralValue()),
+	}
+}
+
+func (b statements) VisitCordonNode(tree nspl.ICordonNodeContext) statement.Statement {
+	return &statement.CordonNode{Node: b.nodeID("node", tree.NodeRef())}
+}
+
+func (b statements) VisitUncordonNode(tree nspl.IUncordonNodeContext) statement.Statement {
+	return &statement.UncordonNode{Node: b.nodeID("node", tree.NodeRef())}
+}
+
+func (b statements) VisitDrainNode(tree nspl.IDrainNodeContext) statement.Statement {
+	return &statement.DrainNode{Node: b.nodeID("node", tree.NodeRef())}
+}
+
+func (b statements) VisitRelocate(tree nspl.IRelocateContext) statement.Statement {
+	return &statement.Relocate{Relocation: b.relocation(tree.Relocation())}
+}
+
+func (b statements) VisitBackup(tree nspl.IBackupContext) statement.Statement {
+	return b.backup(tree)
+}
+
+func (b statements) VisitRestore(tree nspl.IRestoreContext) statement.Statement {
+	return b.restore(tree)
 }
 
 // filled reads a string that must not be empty.
@@ -81,29 +133,6 @@ func (b *builder) filled(path, use string, token antlr.TerminalNode) string {
 		b.fault(&failure.InvalidName{Name: text, Use: use, Reason: "it is empty", Place: placeOf(token.GetSymbol())})
 	}
 	return text
-}
-
-func (b *builder) create(tree nspl.ICreateStatementContext) statement.Statement {
-	if subscription := tree.CreateSubscription(); subscription != nil {
-		return b.subscription(subscription)
-	}
-	named, exists := tree.CreateNamed(), tree.IfNotExists() != nil
-	switch {
-	case named.CreateDomain() != nil:
-		return b.domain(named.CreateDomain(), exists)
-	case named.CreateUser() != nil:
-		user := named.CreateUser()
-		return &statement.CreateUser{
-			IfNotExists: exists, Name: b.folded("name", user.FreshName()), Password: b.unquoted(user.QUOTED().GetSymbol()),
-		}
-	case named.CreateResource() != nil:
-		return &statement.CreateResource{IfNotExists: exists, Name: b.folded("name", named.CreateResource().FreshName())}
-	}
-	result := &statement.CreateModel{IfNotExists: exists, Model: b.model(named)}
-	if ingestor := named.CreateIngestor(); ingestor != nil {
-		result.Entity = b.entity(ingestor.IngestorEntity())
-	}
-	return result
 }
 
 // entity reads the connector and entity that a statement names an ingestor by. The model of the
@@ -165,10 +194,18 @@ func (b *builder) subscription(tree nspl.ICreateSubscriptionContext) statement.S
 }
 
 func (b *builder) drop(tree nspl.IDropStatementContext) statement.Statement {
-	if node := tree.DropNode(); node != nil {
-		return &statement.DropNode{Node: b.nodeID("node", node.NodeRef())}
-	}
-	return &statement.DropModel{Entity: b.entity(tree.ModelRef().IngestorEntity()), Key: b.key("key", tree.ModelRef())}
+	return nspl.VisitDropStatement(tree, drops{b})
+}
+
+// drops builds what follows DROP.
+type drops struct{ *builder }
+
+func (b drops) VisitDropNode(tree nspl.IDropNodeContext) statement.Statement {
+	return &statement.DropNode{Node: b.nodeID("node", tree.NodeRef())}
+}
+
+func (b drops) VisitModelRef(tree nspl.IModelRefContext) statement.Statement {
+	return &statement.DropModel{Entity: b.entity(tree.IngestorEntity()), Key: b.key("key", tree)}
 }
 
 // key builds the key of a Model that is named together with its kind: the last part of such a tree
@@ -267,24 +304,32 @@ func (b *builder) reset(tree nspl.IResetWasmContext) statement.Statement {
 	if domain := tree.DomainRef(); domain != nil {
 		result.Domain = b.folded("domain", domain)
 	}
-	switch {
-	case tree.UNBRANCHED() != nil:
-		result.Scope = &statement.ResetUnbranched{}
-	case tree.BRANCHES() != nil:
-		result.Scope = &statement.ResetAll{}
-	default:
-		branch := &statement.ResetBranch{}
-		seen := map[string]bool{}
-		for i, value := range tree.AllBranchValue() {
-			at := list("scope", "values", i)
-			b.mark(at, value)
-			field := b.folded(join(at, "field"), value.Field())
-			b.distinct("BRANCH VALUES", seen, field, value)
-			branch.Values = append(branch.Values, statement.BranchBinding{Field: field, Value: b.signedLiteral(join(at, "value"), value.SignedLiteral())})
-		}
-		result.Scope = branch
-	}
+	result.Scope = nspl.VisitResetWasm(tree, resetScopes{b})
 	return result
+}
+
+// resetScopes builds the scope of a reset.
+type resetScopes struct{ *builder }
+
+func (resetScopes) VisitUnbranched(nspl.IResetWasmContext) statement.ResetScope {
+	return &statement.ResetUnbranched{}
+}
+
+func (resetScopes) VisitAllBranches(nspl.IResetWasmContext) statement.ResetScope {
+	return &statement.ResetAll{}
+}
+
+func (b resetScopes) VisitBranchValues(tree nspl.IResetWasmContext) statement.ResetScope {
+	branch := &statement.ResetBranch{}
+	seen := map[string]bool{}
+	for i, value := range tree.AllBranchValue() {
+		at := list("scope", "values", i)
+		b.mark(at, value)
+		field := b.folded(join(at, "field"), value.Field())
+		b.distinct("BRANCH VALUES", seen, field, value)
+		branch.Values = append(branch.Values, statement.BranchBinding{Field: field, Value: b.signedLiteral(join(at, "value"), value.SignedLiteral())})
+	}
+	return branch
 }
 
 // signedLiteral builds a literal whose number may have a sign.

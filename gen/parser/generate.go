@@ -50,6 +50,9 @@ func Generate(root string) error {
 	if err := addTables(output, file, network); err != nil {
 		return err
 	}
+	if err := addVisitors(output, source); err != nil {
+		return err
+	}
 	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}
 	text, err := page(source, &file.Content)
 	if err != nil {
