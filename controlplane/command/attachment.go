@@ -132,13 +132,10 @@ func (s *Service) bound(r *Request) (string, error) {
 	if err != nil || id == "" || s.live(id) {
 		return id, err
 	}
-	if r.Statement.Class() == statement.ClassAdmin || r.Upload != nil {
+	if r.Statement.Class() == statement.ClassAdmin || r.Upload != nil || begins(r.Statement) {
 		return "", nil
 	}
 	s.sessions.Release(r.Session)
-	if begins(r.Statement) {
-		return "", nil
-	}
 	t, err := s.View().Transaction(id)
 	if err != nil {
 		return "", err

@@ -7,6 +7,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
+	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
 )
@@ -28,13 +29,17 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 	var current *record.Preview
 	for range attempts {
 		in := c.inputs(false)
-		plan, err := transaction.Compute(in, domain, in.View.Statements(e.Transaction))
-		if err != nil {
-			return c.refuse(ctx, e, current, new(failure.PreviewIncomplete{}).WithCause(err))
-		}
 		t, err := in.View.Owned(e.Transaction, e.Owner)
 		if err != nil {
 			return err
+		}
+		if end := machine.TransactionState(t.State); end.Terminal() {
+			// It ended after the admission, and its statements are gone.
+			return c.refuse(ctx, e, nil, &failure.TransactionTerminal{Transaction: t.ID, Outcome: end.String()})
+		}
+		plan, err := transaction.Compute(in, domain, in.View.Statements(e.Transaction))
+		if err != nil {
+			return c.refuse(ctx, e, current, new(failure.PreviewIncomplete{}).WithCause(err))
 		}
 		preview := plan.Preview(t.ID, t.Operations)
 		current = &preview

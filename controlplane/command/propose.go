@@ -49,6 +49,9 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 			unknown = err
 		}
 		if !passing(err) || attempt == proposals || wait(ctx, backoff) != nil {
+			if unknown != nil {
+				s.barrier.unknown.Add(1)
+			}
 			return state.Answer{}, cmp.Or(unknown, err)
 		}
 		backoff = min(2*backoff, lastBackoff)

@@ -22,6 +22,7 @@ type Service struct {
 	hasher   *user.Hasher
 	locks    lifecycle.Locks
 	sessions transaction.Sessions
+	barrier  barrier
 	drafts   sync.Map // of *transaction.Draft, by transaction
 
 	measures measures
@@ -103,8 +104,12 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
+	behind := s.catchUp(ctx)
 	if repeated, err := s.repeated(ctx, r, e); repeated != nil || err != nil {
 		return repeated, err
+	}
+	if behind != nil {
+		return nil, behind
 	}
 	if err := s.View().Timely(e.Reference, s.now()); err != nil {
 		return nil, err
