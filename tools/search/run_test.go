@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"nervix/runtime/clock"
+	"nervix/tools/seeds"
 )
 
 const (
@@ -139,7 +140,7 @@ func (j *journal) say(format string, values ...any) {
 
 func (j *journal) reach(goal string) {
 	if _, known := j.reached.LoadOrStore(goal, true); !known {
-		fmt.Println(reachedMark + goal)
+		fmt.Println(seeds.ReachedMark + goal)
 	}
 }
 
