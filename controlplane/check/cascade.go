@@ -31,7 +31,7 @@ func (r *Rehearsal) unreadable(piece grammar.Piece) {
 	at := slices.IndexFunc(words, func(w word) bool { return w.text == "domain" })
 	key, known, plain := named(words)
 	switch control := controlled(verb); {
-	case inert[verb]:
+	case inert[verb] && !changing[verb]:
 	case control != "":
 		r.attempted(control, words)
 	case verb == "create" && at >= 0 && at+1 < len(words):
@@ -59,14 +59,21 @@ func (r *Rehearsal) unreadable(piece grammar.Piece) {
 // renaming finds the new name of a model.
 var renaming = regexp.MustCompile(`(?i)\bRENAME\s+TO\s+([A-Za-z_][A-Za-z0-9_]*)`)
 
-// inert are the verbs whose statements nothing depends on.
-var inert = map[string]bool{
-	"show": true, "describe": true, "lookup": true, "list": true, "start": true, "stop": true, "delete": true,
-	"rebind": true, "reset": true, "cordon": true, "uncordon": true, "drain": true,
-	"relocate": true, "backup": true, "restore": true,
+// verbs returns the first words of the statements that leave one of the legacies.
+func verbs(legacies ...statement.Legacy) map[string]bool {
+	found := map[string]bool{}
+	for _, s := range statement.All() {
+		if slices.Contains(legacies, s.Leaves()) {
+			found[strings.ToLower(strings.Fields(s.Form())[0])] = true
+		}
+	}
+	return found
 }
 
-// controls are the verbs that change how later statements are taken.
+// inert are the verbs of statements that nothing depends on. A verb may be changing as well.
+var inert = verbs(statement.LeavesNothing)
+
+// controls are the verbs whose effect on the session can be guessed; see attempted.
 var controls = []string{"begin", "commit", "revert", "use"}
 
 // controlled gives the verb of controls that a word is or was meant to be; empty for others.
@@ -151,7 +158,7 @@ func (r *Rehearsal) head(piece grammar.Piece) []word {
 }
 
 // changing are the verbs whose statements make or change something that others name.
-var changing = map[string]bool{"create": true, "alter": true, "drop": true, "upload": true}
+var changing = verbs(statement.LeavesDeclaration, statement.LeavesChange)
 
 // keywords has the words of the language.
 var keywords = func() map[string]bool {
@@ -237,7 +244,7 @@ func (d *domain) follows(v *violation.Violation, shaken map[model.Key]bool) bool
 		return true
 	}
 	fault := core(v)
-	if d.vague(v.Key) && ofParts[fault.Code()] {
+	if d.vague(v.Key) && described[fault.Code()].OfParts {
 		return true
 	}
 	switch f := fault.(type) {
@@ -258,7 +265,7 @@ func (d *domain) follows(v *violation.Violation, shaken map[model.Key]bool) bool
 	case *failure.ResourceWithoutVersion:
 		return d.lenient || d.doubtfulResources[f.Resource]
 	}
-	return (shaken[v.Key] || d.lenient) && !local[fault.Code()]
+	return (shaken[v.Key] || d.lenient) && !described[fault.Code()].Local
 }
 
 // core gives the mistake itself: that of the model that a change breaks is the cause.
@@ -343,16 +350,11 @@ func (d *domain) doubtedName(name string) bool {
 	return d.doubtfulNames[name]
 }
 
-// local are the mistakes that a model makes whatever it depends on.
-var local = map[failure.Code]bool{
-	failure.CodeDuplicateModel: true, failure.CodeInvalidModelName: true, failure.CodeDuplicateItem: true,
-	failure.CodeMissingQuiesce: true, failure.CodeUnsupportedQuiesce: true, failure.CodeQuiesceOverflow: true,
-	failure.CodeUnsupportedMode: true, failure.CodeOutOfRange: true, failure.CodeMissingPart: true,
-	failure.CodePartExists: true, failure.CodePartMissing: true, failure.CodeLastPart: true,
-	failure.CodeAmbiguousRoute: true, failure.CodeModelInUse: true, failure.CodeFaultyProgram: true,
-}
-
-// ofParts are the mistakes that tell what parts a model has.
-var ofParts = map[failure.Code]bool{
-	failure.CodePartExists: true, failure.CodePartMissing: true, failure.CodeLastPart: true, failure.CodeAmbiguousRoute: true,
-}
+// described finds what the spec says of a failure.
+var described = func() map[failure.Code]failure.Description {
+	all := map[failure.Code]failure.Description{}
+	for _, d := range failure.All() {
+		all[d.Code] = d
+	}
+	return all
+}()

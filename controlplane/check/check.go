@@ -176,24 +176,14 @@ func (r *Rehearsal) report(at *entry, err error) {
 	}
 }
 
-// subject gives the model that a statement is about.
+// subject returns the model that a model statement or a read is about.
 func subject(s statement.Statement) (model.Key, bool) {
-	switch s := s.(type) {
-	case *statement.CreateModel:
-		return s.Model.ModelKey(), true
-	case *statement.AlterModel:
-		return s.Key, true
-	case *statement.DropModel:
-		return s.Key, true
-	case *statement.RebindResource:
-		return model.Key{Kind: model.KindResource, Name: s.Resource}, true
-	case *statement.ShowCreate:
-		return s.Key, true
-	case *statement.DescribeModel:
-		return s.Key, true
-	default:
+	if s == nil || s.Class() != statement.ClassModel && s.Class() != statement.ClassRead {
 		return model.Key{}, false
 	}
+	spelled, name := s.Subject()
+	kind, known := model.ParseKind(spelled)
+	return model.Key{Kind: kind, Name: name}, known
 }
 
 // moved gives a projection whose places are counted from the beginning of the script.

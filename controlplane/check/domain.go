@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"nervix/controlplane/alteration"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/listing"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -79,40 +79,6 @@ func (d *domain) rename(name string) {
 func (d *domain) exists(key model.Key) bool {
 	_, found := d.graph.Find(key)
 	return found || d.lenient || d.keys[key] || d.doubts(key)
-}
-
-// modelStatement takes a model statement of the selected domain. Within a transaction statements
-// are gathered, because only their sum counts; otherwise as long as judging them together says the
-// same as judging each where it stands.
-func (r *Rehearsal) modelStatement(at *entry) {
-	d := r.selected
-	switch s := at.statement.(type) {
-	case *statement.RebindResource:
-		r.alone(at)
-		return
-	case *statement.CreateModel:
-		if !r.transaction && !r.creates(at, s) {
-			return
-		}
-	case *statement.AlterModel:
-		if !r.transaction && (!apart(s) || d.keys[s.Key]) {
-			r.alone(at)
-			return
-		}
-		d.altering, d.keys[s.Key] = true, true
-	case *statement.DropModel:
-		if !r.transaction {
-			r.settle()
-			doubtful := d.doubtful[s.Key]
-			if r.alone(at); doubtful {
-				delete(d.doubtful, s.Key)
-				delete(d.lost, s.Key)
-			}
-			return
-		}
-	default:
-	}
-	d.run = append(d.run, *at)
 }
 
 // creates prepares for a statement that creates a model outside of a transaction; false tells that
@@ -282,30 +248,15 @@ func (d *domain) force(run []entry, found []*violation.Violation) {
 			refused[v.Statement-1] = true
 		}
 	}
-	models := map[model.Key]model.Model{}
-	for _, m := range d.graph.Models() {
-		models[m.ModelKey()] = m
-	}
+	draft := listing.NewDraft(d.graph, nil)
 	for i := range run {
-		switch s := run[i].statement.(type) {
-		case *statement.CreateModel:
-			if _, found := models[s.Model.ModelKey()]; !found {
-				models[s.Model.ModelKey()] = s.Model
-			}
-		case *statement.DropModel:
-			delete(models, s.Key)
-		case *statement.AlterModel:
-			before, found := models[s.Key]
-			if !found || refused[i] {
-				d.unnamed(s)
-			} else if after, err := alteration.Apply(before, s.Operations); err == nil {
-				delete(models, s.Key)
-				models[after.ModelKey()] = after
-			}
-		default:
+		if s, alters := run[i].statement.(*statement.AlterModel); alters && (refused[i] || !draft.Has(s.Key)) {
+			d.unnamed(s)
+		} else {
+			draft.Apply(run[i].statement)
 		}
 	}
-	if graph, err := registry.NewGraph(d.name, slices.Collect(maps.Values(models))); err == nil {
+	if graph, err := draft.Graph(); err == nil {
 		d.graph = graph
 	}
 }
@@ -345,17 +296,23 @@ func ofStatement(run []entry, v *violation.Violation) bool {
 	if v.Statement == 0 {
 		return false
 	}
-	path := v.Failure.Where().Path
-	switch run[v.Statement-1].statement.(type) {
-	case *statement.CreateModel:
-		_, duplicate := v.Failure.(*failure.DuplicateModel)
-		return duplicate
-	case *statement.AlterModel, *statement.DropModel:
-		return path == "key" || strings.HasPrefix(path, "operations[")
-	default:
-		return true
-	}
+	return statement.VisitModelStatement(run[v.Statement-1].statement.(statement.ModelStatement), ownMistake{v.Failure})
 }
+
+// ownMistake reports whether a statement itself has made a mistake.
+type ownMistake struct{ failure.Placed }
+
+func (m ownMistake) VisitCreateModel(*statement.CreateModel) bool {
+	return m.Code() == failure.CodeDuplicateModel
+}
+
+func (m ownMistake) VisitAlterModel(*statement.AlterModel) bool {
+	return m.Where().Path == "key" || strings.HasPrefix(m.Where().Path, "operations[")
+}
+
+func (m ownMistake) VisitDropModel(*statement.DropModel) bool { return m.Where().Path == "key" }
+
+func (ownMistake) VisitRebindResource(*statement.RebindResource) bool { return true }
 
 // culprit finds the statement of a run that made a mistake: the one in whose text it lies, or else
 // the first one whose change reaches the model.

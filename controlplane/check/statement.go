@@ -23,39 +23,20 @@ func (r *Rehearsal) domain(at *entry) *domain {
 // statement takes one statement of the script.
 func (r *Rehearsal) statement(at *entry) {
 	s := at.statement
-	if use, ok := s.(*statement.UseDomain); ok {
-		r.use(at, use)
-		return
-	}
-	if r.transaction && !queued(s) {
+	// USE never reaches the server's queue: the client asks for the domain.
+	_, uses := s.(*statement.UseDomain)
+	beside := uses || s.BesideTransaction()
+	if r.transaction && !beside && !s.Class().IsQueued() && s.Class() != statement.ClassTx {
 		r.report(at, &failure.NotQueueable{Form: s.Form(), Place: failure.AtSpan(0, at.end-at.start)})
 		return
 	}
 	if s.NeedsDomain() {
 		r.domain(at)
 	}
-	if s.Class() == statement.ClassModel {
-		r.modelStatement(at)
-		return
-	}
-	switch s.(type) {
-	case *statement.DescribeTransaction:
-	case *statement.Revert:
-		r.discard()
-	default:
+	if _, reverts := s.(*statement.Revert); !reverts && !beside && s.Class() != statement.ClassModel {
 		r.settle()
 	}
-	r.report(at, r.other(s))
-}
-
-// queued tells what a session takes while a transaction is open (grammar reference, 5.1).
-func queued(s statement.Statement) bool {
-	switch s.Class() {
-	case statement.ClassModel, statement.ClassEffect, statement.ClassTx, statement.ClassReadTx:
-		return true
-	default:
-		return false
-	}
+	r.report(at, statement.VisitStatement(s, effects{r, r.selected, at}))
 }
 
 // use selects a domain. While the script creates none, the first name that it uses is that of the
@@ -90,38 +71,6 @@ func (r *Rehearsal) use(at *entry, s *statement.UseDomain) {
 	r.domains[s.Name] = r.selected
 }
 
-// other takes a statement that is no model statement and gives what the server would answer, as
-// far as the script tells.
-func (r *Rehearsal) other(s statement.Statement) error {
-	switch s := s.(type) {
-	case *statement.CreateDomain:
-		return r.createDomain(s)
-	case *statement.CreateUser:
-		if r.users[s.Name] && !s.IfNotExists {
-			return &failure.DuplicateUser{User: s.Name, Place: failure.AtPath("name")}
-		}
-		r.users[s.Name] = true
-	case *statement.Begin, *statement.Commit, *statement.Revert, *statement.AttachTransaction:
-		return r.control(s)
-	case *statement.DescribeTransaction:
-		if s.Transaction == "" && !r.transaction {
-			return &failure.NoAttachedTransaction{}
-		}
-	case *statement.CreateSubscription:
-		return r.subscribe(s)
-	case *statement.DeleteSubscription:
-		if !r.subscriptions[s.Name] {
-			return &failure.UnknownSubscription{Subscription: s.Name, Place: failure.AtPath("name")}
-		}
-		delete(r.subscriptions, s.Name)
-	default:
-		if s.NeedsDomain() {
-			return r.selected.other(s)
-		}
-	}
-	return nil
-}
-
 func (r *Rehearsal) createDomain(s *statement.CreateDomain) error {
 	if known, exists := r.domains[s.Name]; exists {
 		if !s.IfNotExists && !known.lenient {
@@ -135,20 +84,19 @@ func (r *Rehearsal) createDomain(s *statement.CreateDomain) error {
 	return nil
 }
 
-// control opens or ends a transaction. The statements of a reverted one are not judged.
-func (r *Rehearsal) control(s statement.Statement) error {
-	switch s.(type) {
-	case *statement.Begin, *statement.AttachTransaction:
-		if r.transaction {
-			return &failure.TransactionActive{}
-		}
-		r.transaction = true
-	default:
-		if !r.transaction {
-			return &failure.NoTransaction{}
-		}
-		r.transaction = false
+func (r *Rehearsal) begin() error {
+	if r.transaction {
+		return &failure.TransactionActive{}
 	}
+	r.transaction = true
+	return nil
+}
+
+func (r *Rehearsal) end() error {
+	if !r.transaction {
+		return &failure.NoTransaction{}
+	}
+	r.transaction = false
 	return nil
 }
 
@@ -164,54 +112,6 @@ func (r *Rehearsal) subscribe(s *statement.CreateSubscription) error {
 	}
 	if _, err := contract.Subscription(d.graph, d.name, s.Relay, s.Where); err != nil {
 		return (&failure.SubscriptionInvalid{Subscription: s.Name, Place: failure.AtPath("where")}).WithCause(err)
-	}
-	return nil
-}
-
-// other takes a statement about the domain that is no model statement.
-func (d *domain) other(s statement.Statement) error {
-	switch s := s.(type) {
-	case *statement.StartDomain:
-		if d.created && d.running {
-			return &failure.DomainRunning{Domain: d.name}
-		}
-		d.running = true
-	case *statement.StopDomain:
-		if d.created && !d.running {
-			return &failure.DomainStopped{Domain: d.name}
-		}
-		d.running = false
-	case *statement.CreateResource:
-		if _, exists := d.resources[s.Name]; exists {
-			if !s.IfNotExists {
-				return &failure.DuplicateResource{Resource: s.Name, Place: failure.AtPath("name")}
-			}
-			return nil
-		}
-		d.resources[s.Name] = 0
-	case *statement.UploadResource:
-		if _, exists := d.resources[s.Name]; !exists && !d.doubtfulResources[s.Name] && !d.lenient {
-			d.misplaced()
-			return &failure.UnknownResource{Resource: s.Name, Domain: d.name, Place: failure.AtPath("name")}
-		}
-		d.resources[s.Name]++
-	case *statement.DescribeResource:
-		return d.describeResource(s)
-	case *statement.ResetState:
-		return d.reset(s)
-	case *statement.ShowCreate:
-		return d.addressed(s.Key, s.Entity)
-	case *statement.ShowState:
-		return d.showState(s)
-	case *statement.DescribeModel:
-		return d.describe(s)
-	case *statement.Lookup:
-		return d.lookup(s)
-	case *statement.Relocate:
-		return d.relocation(&s.Relocation)
-	case *statement.DescribeRelocation:
-		return d.relocation(&s.Relocation)
-	default:
 	}
 	return nil
 }

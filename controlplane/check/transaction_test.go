@@ -46,3 +46,9 @@ func TestMistakesOfTransactions(t *testing.T) {
 		require.Empty(t, found, script)
 	})
 }
+
+// A server answers these two beside a transaction, so they neither fail nor split its batch.
+func TestReadsBesideATransaction(t *testing.T) {
+	script := "BEGIN; CREATE RELAY r SCHEMA s UNBRANCHED; SHOW TRANSACTIONS; DESCRIBE TRANSACTION; CREATE SCHEMA s (a I64); COMMIT;"
+	require.Empty(t, check.New(check.Options{}).Script(script, unwatched))
+}

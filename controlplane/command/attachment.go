@@ -103,14 +103,11 @@ func (s *Service) Guard(session string, statements ...statement.Statement) error
 		return err
 	}
 	for _, found := range statements {
-		if _, shows := found.(*statement.ShowTransactions); shows && len(statements) == 1 {
+		if found.BesideTransaction() && len(statements) == 1 {
 			return nil
 		}
 		if found.Class() == statement.ClassReadTx {
-			if len(statements) > 1 {
-				return &failure.NotAlone{Form: found.Form()}
-			}
-			return nil
+			return &failure.NotAlone{Form: found.Form()}
 		}
 		if err := transaction.Queueable(found); err != nil {
 			return err

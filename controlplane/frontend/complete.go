@@ -10,7 +10,6 @@ import (
 	"nervix/generated/machine"
 	"nervix/generated/nspl"
 	wire "nervix/generated/session"
-	"nervix/generated/statement"
 	"nervix/grammar/completion"
 )
 
@@ -51,18 +50,9 @@ func (c *conversation) listing(domain string) (*listing.Listing, error) {
 	}
 	list.Resources = view.Resources(domain)
 	if bound := c.working(); bound != nil && bound.Domain == domain {
-		return list, list.Queue(queued(view, bound.ID))
+		return list, list.Queue(view.Statements(bound.ID))
 	}
 	return list, nil
-}
-
-// queued gives the statements of a transaction.
-func queued(view *state.View, id string) []statement.Statement {
-	var statements []statement.Statement
-	for _, operation := range view.Operations(id) {
-		statements = append(statements, operation.Statement)
-	}
-	return statements
 }
 
 // others lists what lies outside of the selected domain.

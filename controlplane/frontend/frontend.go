@@ -73,12 +73,7 @@ func withinBounds(statements []grammar.Parsed) error {
 // ordered tells whether all statements are ordered commands.
 func ordered(statements []grammar.Parsed) bool {
 	for _, parsed := range statements {
-		switch parsed.Statement.Class() {
-		case statement.ClassModel, statement.ClassEffect, statement.ClassAdmin, statement.ClassTx:
-		default:
-			return false
-		}
-		if _, attaches := parsed.Statement.(*statement.AttachTransaction); attaches {
+		if _, attaches := parsed.Statement.(*statement.AttachTransaction); attaches || !parsed.Statement.Class().IsOrdered() {
 			return false
 		}
 	}
@@ -194,7 +189,8 @@ func (c *conversation) single(ctx context.Context, request session.Request, pars
 	if parsed.Statement.NeedsDomain() && request.Domain == "" {
 		return wire.Result{}, &failure.NoSelectedDomain{}
 	}
-	return c.immediate(ctx, request.Domain, parsed.Statement)
+	a := statement.VisitClass(parsed.Statement, immediate{ctx, c, request.Domain})
+	return a.result, a.err
 }
 
 // attach binds a transaction; the session adopts its domain (CP-053).

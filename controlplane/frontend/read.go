@@ -12,75 +12,128 @@ import (
 	"nervix/grammar"
 )
 
-// immediate answers reads and session-local statements.
-func (c *conversation) immediate(ctx context.Context, domain string, s statement.Statement) (wire.Result, error) {
-	switch s := s.(type) {
-	case *statement.CreateSubscription:
-		return linesOf(c.subscribe(ctx, domain, s))
-	case *statement.DeleteSubscription:
-		return linesOf(c.unsubscribe(s))
-	case *statement.DescribeTransaction:
-		return c.describeTransaction(ctx, s)
-	case *statement.DescribeRelocation:
-		return wire.Result{}, c.server.Commands.Relocation(domain, s.Form(), &s.Relocation)
-	case *statement.ShowClusterStatus, *statement.ShowTransactions:
-		return linesOf(c.showCluster(ctx, s))
-	}
-	if s.Class() != statement.ClassRead {
-		return wire.Result{}, &failure.ClientStatement{Form: s.Form()}
-	}
-	subject, err := c.server.subject(ctx, domain)
-	if err != nil {
-		return wire.Result{}, err
-	}
-	return linesOf(c.readDomain(subject, s))
+// immediate answers one statement that is no ordered command.
+type immediate struct {
+	ctx context.Context
+	*conversation
+	domain string
 }
 
-func linesOf(lines []string, err error) (wire.Result, error) { return wire.Result{Lines: lines}, err }
-
-// showCluster answers the reads that are about no domain. The transactions are those that this node
-// knows of, so that any node can tell them without a leader (CP-173).
-func (c *conversation) showCluster(ctx context.Context, s statement.Statement) ([]string, error) {
-	if _, lists := s.(*statement.ShowTransactions); lists {
-		return transaction.Lines(c.server.Commands.View(), c.server.now()), nil
-	}
-	view, err := c.server.read(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return inspect.Status(c.server.Cluster(), view, c.server.Commands.Locks()), nil
+type answer struct {
+	result wire.Result
+	err    error
 }
 
-// readDomain answers the reads of one domain.
-func (c *conversation) readDomain(subject *inspect.Subject, s statement.Statement) ([]string, error) {
-	switch s := s.(type) {
-	case *statement.ShowCreate:
-		found, err := find(subject, s.Key)
+func linesOf(lines []string, err error) answer { return answer{wire.Result{Lines: lines}, err} }
+
+// misrouted refuses an ordered command, which Execute hands to the command service instead.
+func misrouted(s statement.Statement) answer {
+	return answer{err: &failure.NotExecutable{Form: s.Form()}}
+}
+
+// inDomain answers a read of the selected domain.
+func (i immediate) inDomain(read func(*inspect.Subject) ([]string, error)) answer {
+	subject, err := i.server.subject(i.ctx, i.domain)
+	if err != nil {
+		return answer{err: err}
+	}
+	return linesOf(read(subject))
+}
+
+func (immediate) VisitModel(s statement.ModelStatement) answer   { return misrouted(s) }
+func (immediate) VisitEffect(s statement.EffectStatement) answer { return misrouted(s) }
+func (immediate) VisitAdmin(s statement.AdminStatement) answer   { return misrouted(s) }
+func (immediate) VisitTx(s statement.TxStatement) answer         { return misrouted(s) }
+
+func (immediate) VisitClient(s statement.ClientStatement) answer {
+	return answer{err: &failure.ClientStatement{Form: s.Form()}}
+}
+
+func (i immediate) VisitRead(s statement.ReadStatement) answer {
+	return statement.VisitReadStatement(s, i)
+}
+
+func (i immediate) VisitReadTx(s statement.ReadTxStatement) answer {
+	return statement.VisitReadTxStatement(s, i)
+}
+
+func (i immediate) VisitSession(s statement.SessionStatement) answer {
+	return statement.VisitSessionStatement(s, i)
+}
+
+func (i immediate) VisitCreateSubscription(s *statement.CreateSubscription) answer {
+	return linesOf(i.subscribe(i.ctx, i.domain, s))
+}
+
+func (i immediate) VisitDeleteSubscription(s *statement.DeleteSubscription) answer {
+	return linesOf(i.unsubscribe(s))
+}
+
+func (i immediate) VisitDescribeTransaction(s *statement.DescribeTransaction) answer {
+	result, err := i.describeTransaction(i.ctx, s)
+	return answer{result, err}
+}
+
+func (i immediate) VisitDescribeRelocation(s *statement.DescribeRelocation) answer {
+	return answer{err: i.server.Commands.Relocation(i.domain, s.Form(), &s.Relocation)}
+}
+
+func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
+	// The local view is enough, so that any node can answer without a leader (CP-173).
+	return linesOf(transaction.Lines(i.server.Commands.View(), i.server.now()), nil)
+}
+
+func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
+	view, err := i.server.read(i.ctx)
+	if err != nil {
+		return answer{err: err}
+	}
+	return linesOf(inspect.Status(i.server.Cluster(), view, i.server.Commands.Locks()), nil)
+}
+
+func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
+		found, err := find(d, s.Key)
 		if err != nil {
 			return nil, err
 		}
 		return []string{grammar.Render(found)}, nil
-	case *statement.ShowPlacements:
-		return inspect.Placements(subject.Graph), nil
-	case *statement.ShowUDFs:
-		return inspect.Functions(subject.Graph), nil
-	case *statement.ShowState:
-		return subject.State(s)
-	case *statement.Lookup:
-		return subject.Lookup(s)
-	case *statement.DescribeDomain:
-		return subject.DomainLines(), nil
-	case *statement.DescribeModel:
-		return subject.Describe(s)
-	case *statement.DescribeResource:
-		view := c.server.Commands.View()
-		found, err := view.Resource(subject.Graph.Domain(), s.Name)
+	})
+}
+
+func (i immediate) VisitShowPlacements(*statement.ShowPlacements) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return inspect.Placements(d.Graph), nil })
+}
+
+func (i immediate) VisitShowUDFs(*statement.ShowUDFs) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return inspect.Functions(d.Graph), nil })
+}
+
+func (i immediate) VisitShowState(s *statement.ShowState) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.State(s) })
+}
+
+func (i immediate) VisitLookup(s *statement.Lookup) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.Lookup(s) })
+}
+
+func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.DomainLines(), nil })
+}
+
+func (i immediate) VisitDescribeModel(s *statement.DescribeModel) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.Describe(s) })
+}
+
+func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
+		view := i.server.Commands.View()
+		found, err := view.Resource(d.Graph.Domain(), s.Name)
 		if err != nil {
 			return nil, err
 		}
-		return inspect.Resource(found, s.Version, c.server.Resources, c.server.Cluster().Self)
-	}
-	return nil, &failure.NotExecutable{Form: s.Form()}
+		return inspect.Resource(found, s.Version, i.server.Resources, i.server.Cluster().Self)
+	})
 }
 
 // find gives a model of the domain that a statement names.

@@ -195,6 +195,12 @@ func description(area Area, failure Parsed) jen.Code {
 		jen.Id("Message"): jen.Lit(failure.Failure.Message),
 		jen.Id("New"):     jen.Func().Params().Id("Failure").Block(jen.Return(jen.Op("&").Id(failure.Name).Values())),
 	}
+	if failure.Local {
+		values[jen.Id("Local")] = jen.True()
+	}
+	if failure.OfParts {
+		values[jen.Id("OfParts")] = jen.True()
+	}
 	if failure.Failure.Hint != "" {
 		values[jen.Id("Hint")] = jen.Lit(failure.Failure.Hint)
 	}

@@ -49,6 +49,9 @@ type Failure struct {
 	Basis   []string `yaml:"basis"`
 	Placed  bool     `yaml:"placed"`
 	Fields  []Field  `yaml:"fields"`
+	// Local and OfParts are explained in Description.
+	Local   bool `yaml:"local"`
+	OfParts bool `yaml:"of_parts"`
 }
 
 // Field is one subject field of a failure.

@@ -18,7 +18,9 @@ func (s *structDef) methods() []string {
 		names = append(names, "ModelKind", "ModelName", "ModelKey")
 	}
 	if s.Class != "" {
-		names = append(names, "Class", "NeedsDomain", "Form")
+		for _, m := range statementMethods {
+			names = append(names, m.name)
+		}
 	}
 	if s.guarded {
 		names = append(names, "String", "GoString", "Format", "LogValue", "MarshalText")
@@ -35,10 +37,7 @@ func (p *pkg) annotate() (faults []error) {
 			faults = append(faults, p.checkModel(def)...)
 		}
 		if def.Class != "" {
-			faults = append(faults, p.member("Class", def.Class, def.at.Errorf)...)
-			if def.Form == "" {
-				faults = append(faults, def.at.Errorf("statement %s has no form", def.Name))
-			}
+			faults = append(faults, p.checkStatement(def)...)
 		}
 		for _, field := range def.fields {
 			faults = append(faults, p.checkField(def, field)...)

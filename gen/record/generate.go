@@ -289,7 +289,7 @@ func emitStructs(p *pkg) *jen.File {
 			}
 		})
 		emitModelMethods(file, p, def)
-		emitStatementMethods(file, p, def)
+		emitStatementMethods(file, def)
 	}
 	return file
 }
@@ -310,20 +310,4 @@ func emitModelMethods(file *jen.File, p *pkg, def *structDef) {
 	file.Func().Params(receiver.Clone()).Id("ModelKey").Params().Id("Key").Block(
 		jen.Return(jen.Id("Key").Values(jen.Dict{jen.Id("Kind"): jen.Id(constant), jen.Id("Name"): jen.Id("m").Dot("Name")})),
 	)
-}
-
-// emitStatementMethods gives a statement its classification.
-func emitStatementMethods(file *jen.File, p *pkg, def *structDef) {
-	classes := p.enumNamed("Class")
-	if def.Class == "" || classes == nil {
-		return
-	}
-	receiver := jen.Id("s").Op("*").Id(def.Name)
-	file.Add(emit.Doc("Class tells how this statement is admitted and routed."))
-	file.Func().Params(receiver.Clone()).Id("Class").Params().Id("Class").Block(
-		jen.Return(jen.Id(classes.constant(valueSpec{Name: def.Class}))))
-	file.Add(emit.Doc("NeedsDomain tells whether the session must have selected a domain."))
-	file.Func().Params(receiver.Clone()).Id("NeedsDomain").Params().Bool().Block(jen.Return(jen.Lit(def.NeedsDomain)))
-	file.Add(emit.Doc("Form names this statement by its keywords, without anything that it holds."))
-	file.Func().Params(receiver.Clone()).Id("Form").Params().String().Block(jen.Return(jen.Lit(def.Form)))
 }

@@ -55,6 +55,10 @@ func TestFaults(t *testing.T) {
 	for name, test := range map[string]struct{ content, want string }{
 		"unknown key": {"package: shape\ncolour: red\n", `spec/model/shape.yaml:2:1: unknown field "colour"`},
 		"no package":  {"enums: []\n", "spec/model/shape.yaml:1:6: package is missing"},
+		"statement without legacy": {
+			"package: shape\nenums: [{name: Class, doc: c, values: [{name: READ}]}, {name: Color, doc: c, values: [{name: RED}]}]\nstructs: [{name: Leaf, doc: a, form: ASK, class: READ, fields: []}]\n",
+			"statement Leaf must say what it leaves",
+		},
 		"traits not listed": {
 			"package: shape\nenums: [{name: Color, doc: c, traits: [{name: Warm, doc: w}], values: [{name: RED}]}]\n",
 			"value RED of Color must list its traits",

@@ -59,6 +59,12 @@ type structSpec struct {
 	NeedsDomain bool   `yaml:"needs_domain"`
 	// Form names the statement by its keywords.
 	Form string `yaml:"form"`
+	// Leaves is one of legacies. It has no default, so that the author of a statement decides.
+	Leaves            string `yaml:"leaves"`
+	BesideTransaction bool   `yaml:"beside_transaction"`
+	// Subject is the field that names what the statement is about: a Model, a key, or a name of SubjectKind.
+	Subject     string `yaml:"subject"`
+	SubjectKind string `yaml:"subject_kind"`
 	// Samples are the values that random generators draw, where fields depend on each other.
 	Samples []map[string]any `yaml:"samples"`
 }

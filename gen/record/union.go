@@ -20,6 +20,7 @@ func emitUnions(p *pkg) *jen.File {
 		p.emitSealed(file, union.Name, union.Doc, union.variants, union.shared)
 		if union.ofStatements() {
 			p.emitClasses(file, union)
+			emitCatalogue(file, union)
 		}
 	}
 	return file
@@ -93,8 +94,8 @@ func (u *unionDef) shared(group *jen.Group) {
 		group.Id("ModelKey").Params().Id("Key")
 	}
 	if u.ofStatements() {
-		group.Id("Class").Params().Id("Class")
-		group.Id("NeedsDomain").Params().Bool()
-		group.Id("Form").Params().String()
+		for _, m := range statementMethods {
+			group.Id(m.name).Params().Id(m.results)
+		}
 	}
 }

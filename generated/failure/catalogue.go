@@ -340,44 +340,52 @@ func All() []Description {
 			Class:   ClassExists,
 			Code:    CodePartExists,
 			Hint:    "{Advice}",
+			Local:   true,
 			Message: "{Owner} already has {Part}",
 			Name:    "PartExists",
 			New: func() Failure {
 				return &PartExists{}
 			},
+			OfParts: true,
 		},
 		{
 			Area:    "alteration",
 			Class:   ClassNotFound,
 			Code:    CodePartMissing,
 			Hint:    "it has {Present}",
+			Local:   true,
 			Message: "{Owner} has no {Part}",
 			Name:    "PartMissing",
 			New: func() Failure {
 				return &PartMissing{}
 			},
+			OfParts: true,
 		},
 		{
 			Area:    "alteration",
 			Class:   ClassValidation,
 			Code:    CodeAmbiguousRoute,
 			Hint:    "drop and create the model in one batch to change one of them",
+			Local:   true,
 			Message: "{Owner} has {Count} routes to '{Relay}'",
 			Name:    "AmbiguousRoute",
 			New: func() Failure {
 				return &AmbiguousRoute{}
 			},
+			OfParts: true,
 		},
 		{
 			Area:    "alteration",
 			Class:   ClassValidation,
 			Code:    CodeLastPart,
 			Hint:    "add another one first, or drop the model",
+			Local:   true,
 			Message: "{Owner} would be left without {Part}",
 			Name:    "LastPart",
 			New: func() Failure {
 				return &LastPart{}
 			},
+			OfParts: true,
 		},
 		{
 			Area:    "alteration",
@@ -1045,6 +1053,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeFaultyProgram,
+			Local:   true,
 			Message: "the jaq program does not compile: {Reason}",
 			Name:    "FaultyProgram",
 			New: func() Failure {
@@ -1392,6 +1401,7 @@ func All() []Description {
 			Class:   ClassExists,
 			Code:    CodeDuplicateModel,
 			Hint:    "use CREATE IF NOT EXISTS to accept an existing one",
+			Local:   true,
 			Message: "model '{Model}' already exists in domain '{Domain}'",
 			Name:    "DuplicateModel",
 			New: func() Failure {
@@ -1435,6 +1445,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeModelInUse,
 			Hint:    "drop the dependents first, or in the same batch",
+			Local:   true,
 			Message: "{Kind} '{Model}' in domain '{Domain}' is used by {Dependents}",
 			Name:    "ModelInUse",
 			New: func() Failure {
@@ -1623,6 +1634,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeMissingPart,
+			Local:   true,
 			Message: "at least one {Part} is needed",
 			Name:    "MissingPart",
 			New: func() Failure {
@@ -1633,6 +1645,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeOutOfRange,
+			Local:   true,
 			Message: "{Subject} {Requirement}",
 			Name:    "OutOfRange",
 			New: func() Failure {
@@ -1643,6 +1656,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeInvalidModelName,
+			Local:   true,
 			Message: "'{Name}' cannot name a {Kind}: {Reason}",
 			Name:    "InvalidModelName",
 			New: func() Failure {
@@ -1653,6 +1667,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeDuplicateItem,
+			Local:   true,
 			Message: "{Item} '{Name}' is named twice",
 			Name:    "DuplicateItem",
 			New: func() Failure {
@@ -1715,6 +1730,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedMode,
 			Hint:    "offered: {Offered}",
+			Local:   true,
 			Message: "{System} does not offer MODE {Mode}",
 			Name:    "UnsupportedMode",
 			New: func() Failure {
@@ -1726,6 +1742,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeMissingQuiesce,
 			Hint:    "{Source} offers: {Offered}",
+			Local:   true,
 			Message: "ON QUIESCE is missing",
 			Name:    "MissingQuiesce",
 			New: func() Failure {
@@ -1737,6 +1754,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedQuiesce,
 			Hint:    "{Source} offers: {Offered}",
+			Local:   true,
 			Message: "{Source} does not offer ON QUIESCE {Mode}",
 			Name:    "UnsupportedQuiesce",
 			New: func() Failure {
@@ -1747,6 +1765,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeQuiesceOverflow,
+			Local:   true,
 			Message: "ON OVERFLOW {Requirement} for {Source}",
 			Name:    "QuiesceOverflow",
 			New: func() Failure {

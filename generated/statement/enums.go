@@ -82,6 +82,28 @@ func ParseClass(name string) (Class, bool) {
 	return 0, false
 }
 
+var classIsOrdered = [classTotal]bool{
+	ClassModel:  true,
+	ClassEffect: true,
+	ClassAdmin:  true,
+	ClassTx:     true,
+}
+
+// IsOrdered reports whether statements of the class go through the consensus log.
+func (v Class) IsOrdered() bool {
+	return v.Valid() && classIsOrdered[v]
+}
+
+var classIsQueued = [classTotal]bool{
+	ClassModel:  true,
+	ClassEffect: true,
+}
+
+// IsQueued reports whether statements of the class become the content of an open transaction.
+func (v Class) IsQueued() bool {
+	return v.Valid() && classIsQueued[v]
+}
+
 // Delivery: How a subscription meets a slow session.
 type Delivery uint8
 

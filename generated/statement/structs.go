@@ -398,6 +398,21 @@ func (s *CreateModel) Form() string {
 	return "CREATE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *CreateModel) Leaves() Legacy {
+	return LeavesDeclaration
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CreateModel) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CreateModel) Subject() (kind, name string) {
+	return s.Model.ModelKind().String(), s.Model.ModelName()
+}
+
 // AlterModel: Changes a Model; all operations apply or none.
 type AlterModel struct {
 	// Entity: Entity prefix of an ingestor.
@@ -423,6 +438,21 @@ func (s *AlterModel) Form() string {
 	return "ALTER"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *AlterModel) Leaves() Legacy {
+	return LeavesChange
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *AlterModel) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *AlterModel) Subject() (kind, name string) {
+	return s.Key.Kind.String(), s.Key.Name
+}
+
 // DropModel: Removes a Model.
 type DropModel struct {
 	// Entity: Entity prefix of an ingestor.
@@ -444,6 +474,21 @@ func (s *DropModel) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DropModel) Form() string {
 	return "DROP"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DropModel) Leaves() Legacy {
+	return LeavesChange
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DropModel) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DropModel) Subject() (kind, name string) {
+	return s.Key.Kind.String(), s.Key.Name
 }
 
 // RebindResource: Moves users of a resource to another version.
@@ -469,6 +514,21 @@ func (s *RebindResource) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *RebindResource) Form() string {
 	return "REBIND RESOURCE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *RebindResource) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *RebindResource) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *RebindResource) Subject() (kind, name string) {
+	return "RESOURCE", s.Resource
 }
 
 // Pace: Clock steps of a paced domain.
@@ -506,6 +566,21 @@ func (s *CreateDomain) Form() string {
 	return "CREATE DOMAIN"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *CreateDomain) Leaves() Legacy {
+	return LeavesDeclaration
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CreateDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CreateDomain) Subject() (kind, name string) {
+	return "DOMAIN", s.Name
+}
+
 // AlterDomain: Changes the placement policy of the selected domain.
 type AlterDomain struct {
 	// Placement: The new policy.
@@ -525,6 +600,21 @@ func (s *AlterDomain) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *AlterDomain) Form() string {
 	return "ALTER DOMAIN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *AlterDomain) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *AlterDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *AlterDomain) Subject() (kind, name string) {
+	return "", ""
 }
 
 // CreateUser: Declares a user.
@@ -550,6 +640,21 @@ func (s *CreateUser) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *CreateUser) Form() string {
 	return "CREATE USER"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *CreateUser) Leaves() Legacy {
+	return LeavesDeclaration
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CreateUser) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CreateUser) Subject() (kind, name string) {
+	return "USER", s.Name
 }
 
 // StartPoint: Where a domain's clock starts.
@@ -585,6 +690,21 @@ func (s *StartDomain) Form() string {
 	return "START"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *StartDomain) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *StartDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *StartDomain) Subject() (kind, name string) {
+	return "", ""
+}
+
 // StopDomain: Stops the selected domain.
 type StopDomain struct{}
 
@@ -601,6 +721,21 @@ func (s *StopDomain) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *StopDomain) Form() string {
 	return "STOP"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *StopDomain) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *StopDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *StopDomain) Subject() (kind, name string) {
+	return "", ""
 }
 
 // CreateResource: Declares a resource without versions.
@@ -626,6 +761,21 @@ func (s *CreateResource) Form() string {
 	return "CREATE RESOURCE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *CreateResource) Leaves() Legacy {
+	return LeavesDeclaration
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CreateResource) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CreateResource) Subject() (kind, name string) {
+	return "RESOURCE", s.Name
+}
+
 // UploadResource: Uploads a directory as the next version.
 type UploadResource struct {
 	// Name: The resource.
@@ -647,6 +797,21 @@ func (s *UploadResource) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *UploadResource) Form() string {
 	return "UPLOAD RESOURCE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *UploadResource) Leaves() Legacy {
+	return LeavesChange
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *UploadResource) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *UploadResource) Subject() (kind, name string) {
+	return "", ""
 }
 
 // ResetUnbranched: The state of an unbranched processor.
@@ -686,6 +851,21 @@ func (s *ResetState) Form() string {
 	return "RESET WASM PROCESSOR"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *ResetState) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ResetState) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ResetState) Subject() (kind, name string) {
+	return "", ""
+}
+
 // ShowCreate: Renders a Model.
 type ShowCreate struct {
 	// Entity: Entity prefix of an ingestor.
@@ -709,6 +889,21 @@ func (s *ShowCreate) Form() string {
 	return "SHOW CREATE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *ShowCreate) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowCreate) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowCreate) Subject() (kind, name string) {
+	return s.Key.Kind.String(), s.Key.Name
+}
+
 // ShowState: Shows the materialized state of a relay.
 type ShowState struct {
 	// Relay: The relay.
@@ -730,6 +925,21 @@ func (s *ShowState) Form() string {
 	return "SHOW RELAY"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *ShowState) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowState) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowState) Subject() (kind, name string) {
+	return "", ""
+}
+
 // ShowClusterStatus: Shows the cluster.
 type ShowClusterStatus struct{}
 
@@ -746,6 +956,21 @@ func (s *ShowClusterStatus) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ShowClusterStatus) Form() string {
 	return "SHOW CLUSTER STATUS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowClusterStatus) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowClusterStatus) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowClusterStatus) Subject() (kind, name string) {
+	return "", ""
 }
 
 // ShowPlacements: Lists placements.
@@ -766,6 +991,21 @@ func (s *ShowPlacements) Form() string {
 	return "SHOW PLACEMENTS"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *ShowPlacements) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowPlacements) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowPlacements) Subject() (kind, name string) {
+	return "", ""
+}
+
 // ShowUDFs: Lists user-defined functions.
 type ShowUDFs struct{}
 
@@ -782,6 +1022,21 @@ func (s *ShowUDFs) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ShowUDFs) Form() string {
 	return "SHOW UDFS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowUDFs) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowUDFs) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowUDFs) Subject() (kind, name string) {
+	return "", ""
 }
 
 // ShowTransactions: Lists transactions.
@@ -802,6 +1057,21 @@ func (s *ShowTransactions) Form() string {
 	return "SHOW TRANSACTIONS"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *ShowTransactions) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowTransactions) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowTransactions) Subject() (kind, name string) {
+	return "", ""
+}
+
 // DescribeDomain: Describes the selected domain.
 type DescribeDomain struct{}
 
@@ -818,6 +1088,21 @@ func (s *DescribeDomain) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeDomain) Form() string {
 	return "DESCRIBE DOMAIN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DescribeDomain) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeDomain) Subject() (kind, name string) {
+	return "", ""
 }
 
 // DescribeModel: Describes a node or endpoint.
@@ -847,6 +1132,21 @@ func (s *DescribeModel) Form() string {
 	return "DESCRIBE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *DescribeModel) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeModel) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeModel) Subject() (kind, name string) {
+	return s.Key.Kind.String(), s.Key.Name
+}
+
 // DescribeResource: Describes a resource or one of its versions.
 type DescribeResource struct {
 	// Name: The resource.
@@ -868,6 +1168,21 @@ func (s *DescribeResource) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeResource) Form() string {
 	return "DESCRIBE RESOURCE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DescribeResource) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeResource) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeResource) Subject() (kind, name string) {
+	return "", ""
 }
 
 // DescribeTransaction: Describes a transaction or one of its operations.
@@ -895,6 +1210,21 @@ func (s *DescribeTransaction) Form() string {
 	return "DESCRIBE TRANSACTION"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *DescribeTransaction) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeTransaction) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeTransaction) Subject() (kind, name string) {
+	return "", ""
+}
+
 // DescribeRelocation: Previews a relocation.
 type DescribeRelocation struct {
 	// Relocation: What would move.
@@ -914,6 +1244,21 @@ func (s *DescribeRelocation) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeRelocation) Form() string {
 	return "DESCRIBE RELOCATION"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DescribeRelocation) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeRelocation) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeRelocation) Subject() (kind, name string) {
+	return "", ""
 }
 
 // Lookup: Reads a hash map.
@@ -937,6 +1282,21 @@ func (s *Lookup) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Lookup) Form() string {
 	return "LOOKUP"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *Lookup) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Lookup) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Lookup) Subject() (kind, name string) {
+	return "", ""
 }
 
 // BranchBinding: One key field of a concrete branch.
@@ -968,6 +1328,21 @@ func (s *CordonNode) Form() string {
 	return "CORDON NODE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *CordonNode) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CordonNode) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CordonNode) Subject() (kind, name string) {
+	return "", ""
+}
+
 // UncordonNode: Lets a node take work again.
 type UncordonNode struct {
 	// Node: The node id.
@@ -987,6 +1362,21 @@ func (s *UncordonNode) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *UncordonNode) Form() string {
 	return "UNCORDON NODE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *UncordonNode) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *UncordonNode) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *UncordonNode) Subject() (kind, name string) {
+	return "", ""
 }
 
 // DrainNode: Cordons a node and moves its work away.
@@ -1010,6 +1400,21 @@ func (s *DrainNode) Form() string {
 	return "DRAIN NODE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *DrainNode) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DrainNode) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DrainNode) Subject() (kind, name string) {
+	return "", ""
+}
+
 // DropNode: Removes a node from the cluster.
 type DropNode struct {
 	// Node: The node id.
@@ -1029,6 +1434,21 @@ func (s *DropNode) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DropNode) Form() string {
 	return "DROP NODE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DropNode) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DropNode) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DropNode) Subject() (kind, name string) {
+	return "", ""
 }
 
 // RelocationException: A member with a strategy of its own.
@@ -1076,6 +1496,21 @@ func (s *Relocate) Form() string {
 	return "RELOCATE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *Relocate) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Relocate) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Relocate) Subject() (kind, name string) {
+	return "", ""
+}
+
 // Begin: Opens a transaction.
 type Begin struct{}
 
@@ -1092,6 +1527,21 @@ func (s *Begin) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Begin) Form() string {
 	return "BEGIN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *Begin) Leaves() Legacy {
+	return LeavesSession
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Begin) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Begin) Subject() (kind, name string) {
+	return "", ""
 }
 
 // Commit: Applies the transaction.
@@ -1112,6 +1562,21 @@ func (s *Commit) Form() string {
 	return "COMMIT"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *Commit) Leaves() Legacy {
+	return LeavesSession
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Commit) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Commit) Subject() (kind, name string) {
+	return "", ""
+}
+
 // Revert: Discards the transaction.
 type Revert struct{}
 
@@ -1128,6 +1593,21 @@ func (s *Revert) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Revert) Form() string {
 	return "REVERT"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *Revert) Leaves() Legacy {
+	return LeavesSession
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Revert) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Revert) Subject() (kind, name string) {
+	return "", ""
 }
 
 // AttachTransaction: Binds a transaction of its owner to this session.
@@ -1149,6 +1629,21 @@ func (s *AttachTransaction) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *AttachTransaction) Form() string {
 	return "ATTACH TRANSACTION"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *AttachTransaction) Leaves() Legacy {
+	return LeavesSession
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *AttachTransaction) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *AttachTransaction) Subject() (kind, name string) {
+	return "", ""
 }
 
 // CreateSubscription: Delivers a relay's rows to this session.
@@ -1180,6 +1675,21 @@ func (s *CreateSubscription) Form() string {
 	return "CREATE SUBSCRIPTION"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *CreateSubscription) Leaves() Legacy {
+	return LeavesDeclaration
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CreateSubscription) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CreateSubscription) Subject() (kind, name string) {
+	return "SUBSCRIPTION", s.Name
+}
+
 // DeleteSubscription: Ends a subscription.
 type DeleteSubscription struct {
 	// Name: The subscription.
@@ -1199,6 +1709,21 @@ func (s *DeleteSubscription) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DeleteSubscription) Form() string {
 	return "DELETE SUBSCRIPTION"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DeleteSubscription) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DeleteSubscription) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DeleteSubscription) Subject() (kind, name string) {
+	return "", ""
 }
 
 // UseDomain: Selects a domain.
@@ -1222,6 +1747,21 @@ func (s *UseDomain) Form() string {
 	return "USE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *UseDomain) Leaves() Legacy {
+	return LeavesSession
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *UseDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *UseDomain) Subject() (kind, name string) {
+	return "", ""
+}
+
 // ListDomains: Lists the domains.
 type ListDomains struct{}
 
@@ -1238,6 +1778,21 @@ func (s *ListDomains) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ListDomains) Form() string {
 	return "LIST DOMAINS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ListDomains) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ListDomains) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ListDomains) Subject() (kind, name string) {
+	return "", ""
 }
 
 // Backup: Writes an archive.
@@ -1269,6 +1824,21 @@ func (s *Backup) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Backup) Form() string {
 	return "BACKUP"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *Backup) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Backup) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Backup) Subject() (kind, name string) {
+	return "", ""
 }
 
 // Restore: Reads an archive.
@@ -1306,6 +1876,21 @@ func (s *Restore) Form() string {
 	return "RESTORE"
 }
 
+// Leaves tells what later statements may depend on.
+func (s *Restore) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Restore) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Restore) Subject() (kind, name string) {
+	return "", ""
+}
+
 // DescribeBackup: Describes an archive offline.
 type DescribeBackup struct {
 	// Path: A file on the client's machine; not empty.
@@ -1327,4 +1912,19 @@ func (s *DescribeBackup) NeedsDomain() bool {
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeBackup) Form() string {
 	return "DESCRIBE BACKUP"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DescribeBackup) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeBackup) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeBackup) Subject() (kind, name string) {
+	return "", ""
 }

@@ -310,6 +310,9 @@ type Statement interface {
 	Class() Class
 	NeedsDomain() bool
 	Form() string
+	Leaves() Legacy
+	BesideTransaction() bool
+	Subject() (kind, name string)
 }
 
 func (*CreateModel) isStatement()         {}
@@ -847,4 +850,65 @@ func VisitClass[R any](value Statement, visitor ClassVisitor[R]) R {
 		return visitor.VisitClient(v)
 	}
 	panic("statement: nil Statement")
+}
+
+// Legacy is what a statement leaves for later ones to depend on.
+type Legacy uint8
+
+// Values of Legacy.
+const (
+	// No later statement names anything that it made.
+	LeavesNothing Legacy = 0
+	// It declares its subject.
+	LeavesDeclaration Legacy = 1
+	// It changes or removes something that later statements name.
+	LeavesChange Legacy = 2
+	// It changes how the session takes later statements.
+	LeavesSession Legacy = 3
+)
+
+// All returns an empty value of every statement.
+func All() []Statement {
+	return []Statement{
+		&CreateModel{},
+		&AlterModel{},
+		&DropModel{},
+		&RebindResource{},
+		&CreateDomain{},
+		&AlterDomain{},
+		&CreateUser{},
+		&StartDomain{},
+		&StopDomain{},
+		&CreateResource{},
+		&UploadResource{},
+		&ResetState{},
+		&ShowCreate{},
+		&ShowState{},
+		&ShowClusterStatus{},
+		&ShowPlacements{},
+		&ShowUDFs{},
+		&ShowTransactions{},
+		&DescribeDomain{},
+		&DescribeModel{},
+		&DescribeResource{},
+		&DescribeTransaction{},
+		&DescribeRelocation{},
+		&Lookup{},
+		&CordonNode{},
+		&UncordonNode{},
+		&DrainNode{},
+		&DropNode{},
+		&Relocate{},
+		&Begin{},
+		&Commit{},
+		&Revert{},
+		&AttachTransaction{},
+		&CreateSubscription{},
+		&DeleteSubscription{},
+		&UseDomain{},
+		&ListDomains{},
+		&Backup{},
+		&Restore{},
+		&DescribeBackup{},
+	}
 }

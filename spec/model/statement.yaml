@@ -6,15 +6,18 @@ doc: |
 enums:
   - name: Class
     doc: How a statement is admitted and routed (grammar reference, 5.1).
+    traits:
+      - {name: Ordered, doc: statements of the class go through the consensus log.}
+      - {name: Queued, doc: statements of the class become the content of an open transaction.}
     values:
-      - {name: MODEL, doc: Model mutation; consecutive ones form one atomic batch.}
-      - {name: EFFECT, doc: Other replicated effect of the selected domain.}
-      - {name: ADMIN, doc: Immediate command outside any domain's content.}
-      - {name: READ, doc: Changes nothing and records no execution.}
-      - {name: READ_TX, text: READ-TX, doc: A read that the session answers before queueing.}
-      - {name: TX, doc: Controls the session's transaction.}
-      - {name: SESSION, doc: State of this session only.}
-      - {name: CLIENT, doc: Executed by the client program.}
+      - {name: MODEL, is: [Ordered, Queued], doc: Model mutation; consecutive ones form one atomic batch.}
+      - {name: EFFECT, is: [Ordered, Queued], doc: Other replicated effect of the selected domain.}
+      - {name: ADMIN, is: [Ordered], doc: Immediate command outside any domain's content.}
+      - {name: READ, is: [], doc: Changes nothing and records no execution.}
+      - {name: READ_TX, text: READ-TX, is: [], doc: A read that the session answers before queueing.}
+      - {name: TX, is: [Ordered], doc: Controls the session's transaction.}
+      - {name: SESSION, is: [], doc: State of this session only.}
+      - {name: CLIENT, is: [], doc: Executed by the client program.}
   - name: Delivery
     doc: How a subscription meets a slow session.
     values: [{name: BLOCKING, doc: Waits for the session queue.}, {name: DROPPING, doc: Discards while the queue is full.}]
@@ -52,54 +55,54 @@ enums:
     doc: What a restore does with a user that exists.
     values: [{name: FAIL, doc: Refuse the restore.}, {name: SKIP, doc: Keep the user.}, {name: REPLACE, doc: Take the archived user.}]
 structs:
-  - {name: CreateModel, doc: Stores a new Model., form: CREATE, class: MODEL, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing key is a success.}, {name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Model, type: model.Model, doc: The new Model.}]}
-  - {name: AlterModel, doc: Changes a Model; all operations apply or none., form: ALTER, class: MODEL, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: Operations, type: "[]Operation", min: 1, doc: Operations in written order.}]}
-  - {name: DropModel, doc: Removes a Model., form: DROP, class: MODEL, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}]}
-  - {name: RebindResource, doc: Moves users of a resource to another version., form: REBIND RESOURCE, class: MODEL, needs_domain: true, fields: [{name: Resource, type: string, pattern: name, doc: The resource.}, {name: Version, type: u64, bound: Compared, doc: The version; 0 is LATEST.}, {name: Users, type: "[]model.Key", doc: The Models to move; all of them when empty.}]}
+  - {name: CreateModel, doc: Stores a new Model., form: CREATE, class: MODEL, leaves: DECLARATION, subject: Model, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing key is a success.}, {name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Model, type: model.Model, doc: The new Model.}]}
+  - {name: AlterModel, doc: Changes a Model; all operations apply or none., form: ALTER, class: MODEL, leaves: CHANGE, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: Operations, type: "[]Operation", min: 1, doc: Operations in written order.}]}
+  - {name: DropModel, doc: Removes a Model., form: DROP, class: MODEL, leaves: CHANGE, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}]}
+  - {name: RebindResource, doc: Moves users of a resource to another version., form: REBIND RESOURCE, class: MODEL, leaves: NOTHING, subject: Resource, subject_kind: RESOURCE, needs_domain: true, fields: [{name: Resource, type: string, pattern: name, doc: The resource.}, {name: Version, type: u64, bound: Compared, doc: The version; 0 is LATEST.}, {name: Users, type: "[]model.Key", doc: The Models to move; all of them when empty.}]}
   - {name: Pace, doc: Clock steps of a paced domain., fields: [{name: Period, type: model.Duration, doc: Length of a step.}, {name: Skew, type: model.Duration, doc: Tolerated lateness.}]}
-  - {name: CreateDomain, doc: Declares a domain., form: CREATE DOMAIN, class: ADMIN, fields: [{name: IfNotExists, type: bool, doc: An existing name is a success.}, {name: Name, type: string, pattern: name, doc: The domain.}, {name: Pace, type: "?Pace", doc: Present for PACED.}, {name: Placement, type: model.PlacementPolicy, doc: Policy of its nodes.}]}
-  - {name: AlterDomain, doc: Changes the placement policy of the selected domain., form: ALTER DOMAIN, class: EFFECT, needs_domain: true, fields: [{name: Placement, type: model.PlacementPolicy, doc: The new policy.}]}
-  - {name: CreateUser, doc: Declares a user., form: CREATE USER, class: ADMIN, fields: [{name: IfNotExists, type: bool, doc: An existing name is a success.}, {name: Name, type: string, pattern: name, doc: The user.}, {name: Password, type: string, sensitive: true, doc: Never stored or logged; hashed before replication.}]}
+  - {name: CreateDomain, doc: Declares a domain., form: CREATE DOMAIN, class: ADMIN, leaves: DECLARATION, subject: Name, subject_kind: DOMAIN, fields: [{name: IfNotExists, type: bool, doc: An existing name is a success.}, {name: Name, type: string, pattern: name, doc: The domain.}, {name: Pace, type: "?Pace", doc: Present for PACED.}, {name: Placement, type: model.PlacementPolicy, doc: Policy of its nodes.}]}
+  - {name: AlterDomain, doc: Changes the placement policy of the selected domain., form: ALTER DOMAIN, class: EFFECT, leaves: NOTHING, needs_domain: true, fields: [{name: Placement, type: model.PlacementPolicy, doc: The new policy.}]}
+  - {name: CreateUser, doc: Declares a user., form: CREATE USER, class: ADMIN, leaves: DECLARATION, subject: Name, subject_kind: USER, fields: [{name: IfNotExists, type: bool, doc: An existing name is a success.}, {name: Name, type: string, pattern: name, doc: The user.}, {name: Password, type: string, sensitive: true, doc: Never stored or logged; hashed before replication.}]}
   - {name: StartPoint, doc: Where a domain's clock starts., fields: [{name: Now, type: bool, doc: The current instant.}, {name: Text, type: string, doc: The written RFC 3339 instant; empty for NOW.}, {name: Instant, type: i64, bound: Value, doc: Nanoseconds since 1970 UTC; 0 for NOW.}, {name: Rate, type: f64, bound: TimeRate, min: 0, max: 8, doc: Clock speed; finite and above 0.}]}
-  - {name: StartDomain, doc: Starts the selected domain., form: START, class: EFFECT, needs_domain: true, fields: [{name: At, type: "?StartPoint", doc: Resumes where it stopped when absent.}]}
-  - {name: StopDomain, doc: Stops the selected domain., form: STOP, class: EFFECT, needs_domain: true, fields: []}
-  - {name: CreateResource, doc: Declares a resource without versions., form: CREATE RESOURCE, class: EFFECT, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing name is a success.}, {name: Name, type: string, pattern: name, doc: The resource.}]}
-  - {name: UploadResource, doc: Uploads a directory as the next version., form: UPLOAD RESOURCE, class: CLIENT, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: The resource.}, {name: Directory, type: string, doc: A directory on the client's machine.}]}
+  - {name: StartDomain, doc: Starts the selected domain., form: START, class: EFFECT, leaves: NOTHING, needs_domain: true, fields: [{name: At, type: "?StartPoint", doc: Resumes where it stopped when absent.}]}
+  - {name: StopDomain, doc: Stops the selected domain., form: STOP, class: EFFECT, leaves: NOTHING, needs_domain: true, fields: []}
+  - {name: CreateResource, doc: Declares a resource without versions., form: CREATE RESOURCE, class: EFFECT, leaves: DECLARATION, subject: Name, subject_kind: RESOURCE, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing name is a success.}, {name: Name, type: string, pattern: name, doc: The resource.}]}
+  - {name: UploadResource, doc: Uploads a directory as the next version., form: UPLOAD RESOURCE, class: CLIENT, leaves: CHANGE, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: The resource.}, {name: Directory, type: string, doc: A directory on the client's machine.}]}
   - {name: ResetUnbranched, doc: The state of an unbranched processor., fields: []}
   - {name: ResetAll, doc: The state of all concrete branches., fields: []}
   - {name: ResetBranch, doc: The state of one concrete branch., fields: [{name: Values, type: "[]BranchBinding", min: 1, doc: All key fields.}]}
-  - {name: ResetState, doc: Starts a WASM processor without its former state., form: RESET WASM PROCESSOR, class: EFFECT, needs_domain: true, fields: [{name: Processor, type: string, pattern: name, doc: The processor.}, {name: Domain, type: string, pattern: "(name)?", doc: Must be the selected domain; empty when not written.}, {name: Scope, type: ResetScope, doc: Whose state.}]}
-  - {name: ShowCreate, doc: Renders a Model., form: SHOW CREATE, class: READ, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}]}
-  - {name: ShowState, doc: Shows the materialized state of a relay., form: SHOW RELAY, class: READ, needs_domain: true, fields: [{name: Relay, type: string, pattern: relay, doc: The relay.}]}
-  - {name: ShowClusterStatus, doc: Shows the cluster., form: SHOW CLUSTER STATUS, class: READ, fields: []}
-  - {name: ShowPlacements, doc: Lists placements., form: SHOW PLACEMENTS, class: READ, needs_domain: true, fields: []}
-  - {name: ShowUDFs, doc: Lists user-defined functions., form: SHOW UDFS, class: READ, needs_domain: true, fields: []}
-  - {name: ShowTransactions, doc: Lists transactions., form: SHOW TRANSACTIONS, class: READ, fields: []}
-  - {name: DescribeDomain, doc: Describes the selected domain., form: DESCRIBE DOMAIN, class: READ, needs_domain: true, fields: []}
-  - {name: DescribeModel, doc: Describes a node or endpoint., form: DESCRIBE, class: READ, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: Bindings, type: "[]BranchBinding", doc: One concrete branch of a relay; empty for none.}, {name: Format, type: Format, doc: JSON for WASM processors only.}]}
-  - {name: DescribeResource, doc: Describes a resource or one of its versions., form: DESCRIBE RESOURCE, class: READ, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: The resource.}, {name: Version, type: u64, bound: Compared, doc: The version; 0 for all.}]}
-  - {name: DescribeTransaction, doc: Describes a transaction or one of its operations., form: DESCRIBE TRANSACTION, class: READ_TX, fields: [{name: Transaction, type: string, doc: Its id; empty for the attached one.}, {name: Operation, type: u64, bound: Compared, doc: Number of an operation from 1; 0 for all.}, {name: Format, type: Format, doc: Form of the answer.}]}
-  - {name: DescribeRelocation, doc: Previews a relocation., form: DESCRIBE RELOCATION, class: READ, needs_domain: true, fields: [{name: Relocation, type: Relocation, doc: What would move.}]}
-  - {name: Lookup, doc: Reads a hash map., form: LOOKUP, class: READ, needs_domain: true, fields: [{name: HashMap, type: string, pattern: name, doc: The hash map.}, {name: Key, type: model.Expression, doc: A literal.}]}
+  - {name: ResetState, doc: Starts a WASM processor without its former state., form: RESET WASM PROCESSOR, class: EFFECT, leaves: NOTHING, needs_domain: true, fields: [{name: Processor, type: string, pattern: name, doc: The processor.}, {name: Domain, type: string, pattern: "(name)?", doc: Must be the selected domain; empty when not written.}, {name: Scope, type: ResetScope, doc: Whose state.}]}
+  - {name: ShowCreate, doc: Renders a Model., form: SHOW CREATE, class: READ, leaves: NOTHING, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}]}
+  - {name: ShowState, doc: Shows the materialized state of a relay., form: SHOW RELAY, class: READ, leaves: NOTHING, needs_domain: true, fields: [{name: Relay, type: string, pattern: relay, doc: The relay.}]}
+  - {name: ShowClusterStatus, doc: Shows the cluster., form: SHOW CLUSTER STATUS, class: READ, leaves: NOTHING, fields: []}
+  - {name: ShowPlacements, doc: Lists placements., form: SHOW PLACEMENTS, class: READ, leaves: NOTHING, needs_domain: true, fields: []}
+  - {name: ShowUDFs, doc: Lists user-defined functions., form: SHOW UDFS, class: READ, leaves: NOTHING, needs_domain: true, fields: []}
+  - {name: ShowTransactions, doc: Lists transactions., form: SHOW TRANSACTIONS, class: READ, leaves: NOTHING, beside_transaction: true, fields: []}
+  - {name: DescribeDomain, doc: Describes the selected domain., form: DESCRIBE DOMAIN, class: READ, leaves: NOTHING, needs_domain: true, fields: []}
+  - {name: DescribeModel, doc: Describes a node or endpoint., form: DESCRIBE, class: READ, leaves: NOTHING, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: Bindings, type: "[]BranchBinding", doc: One concrete branch of a relay; empty for none.}, {name: Format, type: Format, doc: JSON for WASM processors only.}]}
+  - {name: DescribeResource, doc: Describes a resource or one of its versions., form: DESCRIBE RESOURCE, class: READ, leaves: NOTHING, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: The resource.}, {name: Version, type: u64, bound: Compared, doc: The version; 0 for all.}]}
+  - {name: DescribeTransaction, doc: Describes a transaction or one of its operations., form: DESCRIBE TRANSACTION, class: READ_TX, leaves: NOTHING, beside_transaction: true, fields: [{name: Transaction, type: string, doc: Its id; empty for the attached one.}, {name: Operation, type: u64, bound: Compared, doc: Number of an operation from 1; 0 for all.}, {name: Format, type: Format, doc: Form of the answer.}]}
+  - {name: DescribeRelocation, doc: Previews a relocation., form: DESCRIBE RELOCATION, class: READ, leaves: NOTHING, needs_domain: true, fields: [{name: Relocation, type: Relocation, doc: What would move.}]}
+  - {name: Lookup, doc: Reads a hash map., form: LOOKUP, class: READ, leaves: NOTHING, needs_domain: true, fields: [{name: HashMap, type: string, pattern: name, doc: The hash map.}, {name: Key, type: model.Expression, doc: A literal.}]}
   - {name: BranchBinding, doc: One key field of a concrete branch., fields: [{name: Field, type: string, pattern: name, doc: Key field.}, {name: Value, type: model.Expression, doc: "A literal, or one under a minus."}]}
-  - {name: CordonNode, doc: Keeps new work from a node., form: CORDON NODE, class: ADMIN, fields: [{name: Node, type: string, doc: The node id.}]}
-  - {name: UncordonNode, doc: Lets a node take work again., form: UNCORDON NODE, class: ADMIN, fields: [{name: Node, type: string, doc: The node id.}]}
-  - {name: DrainNode, doc: Cordons a node and moves its work away., form: DRAIN NODE, class: ADMIN, fields: [{name: Node, type: string, doc: The node id.}]}
-  - {name: DropNode, doc: Removes a node from the cluster., form: DROP NODE, class: ADMIN, fields: [{name: Node, type: string, doc: The node id.}]}
+  - {name: CordonNode, doc: Keeps new work from a node., form: CORDON NODE, class: ADMIN, leaves: NOTHING, fields: [{name: Node, type: string, doc: The node id.}]}
+  - {name: UncordonNode, doc: Lets a node take work again., form: UNCORDON NODE, class: ADMIN, leaves: NOTHING, fields: [{name: Node, type: string, doc: The node id.}]}
+  - {name: DrainNode, doc: Cordons a node and moves its work away., form: DRAIN NODE, class: ADMIN, leaves: NOTHING, fields: [{name: Node, type: string, doc: The node id.}]}
+  - {name: DropNode, doc: Removes a node from the cluster., form: DROP NODE, class: ADMIN, leaves: NOTHING, fields: [{name: Node, type: string, doc: The node id.}]}
   - {name: RelocationException, doc: A member with a strategy of its own., fields: [{name: Member, type: model.Key, doc: The member.}, {name: Follow, type: bool, doc: FOLLOW instead of IGNORE PREFERENCES.}]}
   - {name: Relocation, doc: A move of nodes to another server., fields: [{name: Members, type: "[]model.Key", doc: Named members; empty for a corridor.}, {name: From, type: "[]model.Key", doc: Where a corridor begins.}, {name: To, type: "[]model.Key", doc: Where a corridor ends.}, {name: Node, type: string, doc: The target node id.}, {name: Follow, type: bool, doc: FOLLOW instead of IGNORE PREFERENCES.}, {name: Exceptions, type: "[]RelocationException", doc: Members with a strategy of their own.}]}
-  - {name: Relocate, doc: Moves nodes to another server., form: RELOCATE, class: ADMIN, needs_domain: true, fields: [{name: Relocation, type: Relocation, doc: What moves.}]}
-  - {name: Begin, doc: Opens a transaction., form: BEGIN, class: TX, needs_domain: true, fields: []}
-  - {name: Commit, doc: Applies the transaction., form: COMMIT, class: TX, fields: []}
-  - {name: Revert, doc: Discards the transaction., form: REVERT, class: TX, fields: []}
-  - {name: AttachTransaction, doc: Binds a transaction of its owner to this session., form: ATTACH TRANSACTION, class: TX, fields: [{name: Transaction, type: string, doc: Its id; not empty.}]}
-  - {name: CreateSubscription, doc: Delivers a relay's rows to this session., form: CREATE SUBSCRIPTION, class: SESSION, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: Unique in the session.}, {name: Relay, type: string, pattern: relay, doc: The relay.}, {name: Delivery, type: Delivery, doc: Treatment of a slow session.}, {name: SampleRate, type: "?f64", bound: SampleRate, min: 0, max: 1, doc: "Share of batches kept, 0 to 1."}, {name: Where, type: "?model.Expression", doc: Row predicate.}]}
-  - {name: DeleteSubscription, doc: Ends a subscription., form: DELETE SUBSCRIPTION, class: SESSION, fields: [{name: Name, type: string, pattern: name, doc: The subscription.}]}
-  - {name: UseDomain, doc: Selects a domain., form: USE, class: CLIENT, fields: [{name: Name, type: string, pattern: name, doc: The domain.}]}
-  - {name: ListDomains, doc: Lists the domains., form: LIST DOMAINS, class: CLIENT, fields: []}
-  - {name: Backup, doc: Writes an archive., form: BACKUP, class: CLIENT, fields: [{name: Cluster, type: bool, doc: The whole cluster instead of a domain.}, {name: Domain, type: string, pattern: "(name)?", doc: The domain; empty for the selected one or the cluster.}, {name: Path, type: string, doc: A file on the client's machine; not empty.}, {name: WithoutResources, type: bool, doc: Leaves resource content out.}, {name: Mode, type: BackupMode, doc: Consistency.}, {name: Timeout, type: "?model.Duration", doc: Longest pause of a FULL backup.}]}
-  - {name: Restore, doc: Reads an archive., form: RESTORE, class: CLIENT, fields: [{name: Cluster, type: bool, doc: The whole cluster instead of a domain.}, {name: Domain, type: string, pattern: "(name)?", doc: The archived domain; empty for the cluster.}, {name: As, type: string, pattern: "(name)?", doc: Its new name; empty to keep it.}, {name: Path, type: string, doc: A file on the client's machine; not empty.}, {name: Resume, type: bool, doc: Starts the restored domains at the archived clock.}, {name: ExistingUser, type: ExistingUser, doc: Policy for users that exist; cluster only.}, {name: DryRun, type: bool, doc: Only checks.}, {name: Without, type: RestoreOmission, doc: What is left out.}]}
-  - {name: DescribeBackup, doc: Describes an archive offline., form: DESCRIBE BACKUP, class: CLIENT, fields: [{name: Path, type: string, doc: A file on the client's machine; not empty.}, {name: Format, type: Format, doc: Form of the answer.}]}
+  - {name: Relocate, doc: Moves nodes to another server., form: RELOCATE, class: ADMIN, leaves: NOTHING, needs_domain: true, fields: [{name: Relocation, type: Relocation, doc: What moves.}]}
+  - {name: Begin, doc: Opens a transaction., form: BEGIN, class: TX, leaves: SESSION, needs_domain: true, fields: []}
+  - {name: Commit, doc: Applies the transaction., form: COMMIT, class: TX, leaves: SESSION, fields: []}
+  - {name: Revert, doc: Discards the transaction., form: REVERT, class: TX, leaves: SESSION, fields: []}
+  - {name: AttachTransaction, doc: Binds a transaction of its owner to this session., form: ATTACH TRANSACTION, class: TX, leaves: SESSION, fields: [{name: Transaction, type: string, doc: Its id; not empty.}]}
+  - {name: CreateSubscription, doc: Delivers a relay's rows to this session., form: CREATE SUBSCRIPTION, class: SESSION, leaves: DECLARATION, subject: Name, subject_kind: SUBSCRIPTION, needs_domain: true, fields: [{name: Name, type: string, pattern: name, doc: Unique in the session.}, {name: Relay, type: string, pattern: relay, doc: The relay.}, {name: Delivery, type: Delivery, doc: Treatment of a slow session.}, {name: SampleRate, type: "?f64", bound: SampleRate, min: 0, max: 1, doc: "Share of batches kept, 0 to 1."}, {name: Where, type: "?model.Expression", doc: Row predicate.}]}
+  - {name: DeleteSubscription, doc: Ends a subscription., form: DELETE SUBSCRIPTION, class: SESSION, leaves: NOTHING, fields: [{name: Name, type: string, pattern: name, doc: The subscription.}]}
+  - {name: UseDomain, doc: Selects a domain., form: USE, class: CLIENT, leaves: SESSION, fields: [{name: Name, type: string, pattern: name, doc: The domain.}]}
+  - {name: ListDomains, doc: Lists the domains., form: LIST DOMAINS, class: CLIENT, leaves: NOTHING, fields: []}
+  - {name: Backup, doc: Writes an archive., form: BACKUP, class: CLIENT, leaves: NOTHING, fields: [{name: Cluster, type: bool, doc: The whole cluster instead of a domain.}, {name: Domain, type: string, pattern: "(name)?", doc: The domain; empty for the selected one or the cluster.}, {name: Path, type: string, doc: A file on the client's machine; not empty.}, {name: WithoutResources, type: bool, doc: Leaves resource content out.}, {name: Mode, type: BackupMode, doc: Consistency.}, {name: Timeout, type: "?model.Duration", doc: Longest pause of a FULL backup.}]}
+  - {name: Restore, doc: Reads an archive., form: RESTORE, class: CLIENT, leaves: NOTHING, fields: [{name: Cluster, type: bool, doc: The whole cluster instead of a domain.}, {name: Domain, type: string, pattern: "(name)?", doc: The archived domain; empty for the cluster.}, {name: As, type: string, pattern: "(name)?", doc: Its new name; empty to keep it.}, {name: Path, type: string, doc: A file on the client's machine; not empty.}, {name: Resume, type: bool, doc: Starts the restored domains at the archived clock.}, {name: ExistingUser, type: ExistingUser, doc: Policy for users that exist; cluster only.}, {name: DryRun, type: bool, doc: Only checks.}, {name: Without, type: RestoreOmission, doc: What is left out.}]}
+  - {name: DescribeBackup, doc: Describes an archive offline., form: DESCRIBE BACKUP, class: CLIENT, leaves: NOTHING, fields: [{name: Path, type: string, doc: A file on the client's machine; not empty.}, {name: Format, type: Format, doc: Form of the answer.}]}
 unions:
   - {name: ResetScope, doc: Whose state a reset discards., variants: [ResetUnbranched, ResetAll, ResetBranch]}
   - name: Statement

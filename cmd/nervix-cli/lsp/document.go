@@ -183,21 +183,13 @@ func newIndex(uri, text string) *index {
 // declares reads what a statement declares.
 func declares(piece grammar.Piece) (declaration, bool) {
 	d := declaration{start: piece.Start, end: piece.End}
-	switch s := piece.Statement.(type) {
-	case *statement.CreateModel:
-		if s.Model == nil {
-			return d, false
-		}
-		key := s.Model.ModelKey()
-		d.name, d.detail = name{slotOf(key.Kind), key.Name}, key.Kind.Text()
-	case *statement.CreateResource:
-		d.name, d.detail = name{nspl.SlotResource, s.Name}, "resource"
-	case *statement.CreateDomain:
-		d.name, d.detail = name{nspl.SlotDomain, s.Name}, "domain"
-	case *statement.CreateSubscription:
-		d.name, d.detail = name{nspl.SlotSubscription, s.Name}, "subscription"
-	default:
+	if piece.Statement == nil || piece.Statement.Leaves() != statement.LeavesDeclaration {
 		return d, false
+	}
+	kind, declared := piece.Statement.Subject()
+	d.name, d.detail = name{nspl.SlotKind(kind), declared}, strings.ToLower(kind)
+	if ofModel, is := model.ParseKind(kind); is {
+		d.detail = ofModel.Text()
 	}
 	d.nameStart, d.nameEnd = d.start, d.end
 	if piece.Spans != nil {

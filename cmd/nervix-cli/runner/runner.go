@@ -10,7 +10,6 @@ import (
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/client"
-	"nervix/generated/failure"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -62,20 +61,14 @@ func (c *Conversation) Statement(ctx context.Context, statement script.Statement
 	return c.printer.Result(result)
 }
 
-// answer asks the server. What only clients execute (grammar reference §5.1) has requests of its
+// answer asks the server. What only clients execute has requests of its
 // own, or none while nothing executes it; a text with mistakes is left to the server, which reports them all.
 func (c *Conversation) answer(ctx context.Context, text string) (*client.Result, error) {
 	request, err := grammar.Parse(text)
 	if err == nil && len(request.Statements) == 1 {
-		switch alone := request.Statements[0].Statement.(type) {
-		case *statement.UseDomain:
-			return c.client.SelectDomain(ctx, alone.Name)
-		case *statement.ListDomains:
-			return c.domains(ctx)
-		case *statement.UploadResource:
-			return c.client.Upload(ctx, alone.Name, alone.Directory)
-		case *statement.Backup, *statement.Restore, *statement.DescribeBackup:
-			return nil, &failure.MachineryMissing{Form: alone.Form(), Machinery: "the archive of backups"}
+		if alone, is := request.Statements[0].Statement.(statement.ClientStatement); is {
+			a := statement.VisitClientStatement(alone, local{ctx, c})
+			return a.result, a.err
 		}
 	}
 	return c.client.Run(ctx, client.Command{Text: text, Wait: c.wait})
