@@ -121,6 +121,9 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 func (r *stepRun) finish(ctx context.Context, e *record.Execution, o origin, cause error) error {
 	s := r.service
 	step := s.View().NextStep(e)
+	if step == nil || step.Number != r.step.Number {
+		return nil // Another leader has finished it.
+	}
 	restore := step.Replaced != nil && executed(step) == model.LevelDynamic && errors.Is(cause, failure.CodeCertificateInstallation)
 	c := &record.FinishStep{Transaction: step.Transaction, Number: step.Number, Outcome: o.outcome(e, step, cause), Restore: restore}
 	// A proposal that is repeated finds the plan gone.

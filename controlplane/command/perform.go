@@ -36,6 +36,10 @@ func undecided(ctx context.Context, err error) bool {
 
 // perform carries an execution to its terminal result. An error means that it stays applying.
 func (s *Service) perform(ctx context.Context, reference string, resumed bool) error {
+	// An interrupted run may have left a proposal behind. It must not land in the middle of this one.
+	if err := s.catchUp(ctx); err != nil {
+		return err
+	}
 	e := s.unfinished(reference)
 	if e == nil {
 		return nil
