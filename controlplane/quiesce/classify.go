@@ -2,7 +2,6 @@ package quiesce
 
 import (
 	"slices"
-	"strconv"
 
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
@@ -58,11 +57,6 @@ func (r *Result) Unchanged() bool {
 	return len(r.Created) == 0 && len(r.Changed) == 0 && len(r.Dropped) == 0
 }
 
-// Text gives the suffix of the results of model commands.
-func (r *Result) Text(relocations int) string {
-	return "quiesce level: " + r.Level.String() + "; planned relocations: " + strconv.Itoa(relocations)
-}
-
 // Classify compares the models of a domain before and after a change. The nodes that the schedule
 // of the candidate moves to another owner pause like nodes with a structural change (CP-248), and with
 // them the hard placement groups that they belong to.
@@ -84,8 +78,12 @@ func Classify(base, candidate *registry.Graph, running bool, moved ...model.Key)
 	}
 	r.Affected = r.affected(grouped(candidate, moved))
 	scope := entityScope(base, candidate, r.Affected)
-	if len(r.Affected) > 0 && touchesExisting(base, candidate, r.Affected) {
-		r.Net = max(r.Net, model.LevelEntityPause)
+	if len(moved) > 0 {
+		r.Net = model.LevelEntityPause
+	}
+	for _, key := range slices.Concat(base.Keys(), r.Created) {
+		level, _ := LevelOf(base, candidate, key)
+		r.Net = max(r.Net, level)
 	}
 	switch r.Net {
 	case model.LevelDomainPause:
@@ -135,7 +133,6 @@ func (r *Result) compare(key model.Key, before, after model.Model) {
 	}
 	for _, change := range changes {
 		r.Aspects = append(r.Aspects, Aspect{Key: key, Change: change})
-		r.Net = max(r.Net, change.Level)
 		if change.Purges && !slices.Contains(r.Purged, key) {
 			r.Purged = append(r.Purged, key)
 		}
@@ -173,24 +170,4 @@ func grouped(graph *registry.Graph, moved []model.Key) []model.Key {
 	}
 	slices.SortFunc(all, registry.CompareKeys)
 	return slices.Compact(all)
-}
-
-// touchesExisting tells whether pausing the affected nodes reaches a node that executes now: a
-// structural change always does, a node that comes or goes when a neighbour of it executes.
-// Creating nodes around new relays only, or dropping a relay that nothing uses, pauses nothing
-// (CP-263).
-func touchesExisting(base, candidate *registry.Graph, affected []model.Key) bool {
-	for _, key := range affected {
-		_, before := base.Find(key)
-		_, after := candidate.Find(key)
-		if before && after {
-			return true
-		}
-		for _, neighbour := range slices.Concat(neighbours(base, key), neighbours(candidate, key)) {
-			if _, executes := base.Find(neighbour); executes {
-				return true
-			}
-		}
-	}
-	return false
 }

@@ -34,14 +34,6 @@ func consumers(graph *registry.Graph, relay model.Key) []model.Key {
 	return found
 }
 
-// neighbours lists the nodes next to a node along edges that carry records.
-func neighbours(graph *registry.Graph, key model.Key) []model.Key {
-	if key.Kind != model.KindRelay {
-		return append(relays(graph, key, true), relays(graph, key, false)...)
-	}
-	return slices.DeleteFunc(graph.Dependents(key), func(node model.Key) bool { return !registry.IsNode(node.Kind) })
-}
-
 // entityScope collects what an entity pause engages: the affected nodes, the relays through which
 // they are paused, and everything downstream of them in both graphs (CP-255).
 func entityScope(base, candidate *registry.Graph, affected []model.Key) Scope {

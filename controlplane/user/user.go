@@ -95,11 +95,6 @@ func (h *Hasher) Check(ctx context.Context, u *record.User, name, password strin
 	return nil
 }
 
-// Matches tells whether a stored secret is that of a password.
-func (h *Hasher) Matches(ctx context.Context, secret *record.Secret, password string) bool {
-	return h.Check(ctx, &record.User{Secret: secret}, "", password) == nil
-}
-
 func (h *Hasher) derive(ctx context.Context, password string, s *record.Secret, size uint32) ([]byte, error) {
 	if err := h.slots.Acquire(ctx, 1); err != nil {
 		return nil, err
