@@ -4,7 +4,7 @@
 export CGO_ENABLED ?= 0
 BIN := bin
 
-.PHONY: build demo test race generate toolchain check compat bench microbench soak fuzz clean
+.PHONY: build demo test invariants race generate toolchain check compat bench microbench soak fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -o $(BIN)/ ./cmd/...
@@ -16,6 +16,9 @@ demo: build ## Send 20,000 flights through a running server and check every tota
 test: ## Run the whole test suite; vet is a gate of its own
 	go test -vet=off ./...
 	cd tools/bench && go test -vet=off . ./engine ./peers
+
+invariants: ## Run the data plane with the checks of its invariants compiled in
+	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay flush node execution connector/...) ./tools/search ./tools/commandsearch
 
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 go test -race ./controlplane/... ./runtime/... ./cmd/...

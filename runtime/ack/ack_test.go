@@ -69,7 +69,7 @@ func TestFailureDuringAbandonIsNoSuccess(t *testing.T) {
 func TestShareLiesWithinWhatItWasMadeFrom(t *testing.T) {
 	root := NewRoot(2, nil)
 	all := Records(root)
-	chained := Chain(all, 2, func(int, error) {})
+	chained := chain(all, 2, func(int, error) {})
 	joined := Join([][]Share{{chained.Row(0)}, {chained.Row(1)}})
 	require.True(t, joined.Row(0).Within(all.Row(0)))
 	require.True(t, joined.Row(0).Within(joined.Row(0)))
@@ -89,7 +89,7 @@ func TestEmptyGroupIsSettled(t *testing.T) {
 func TestChainSeesOutcomesBeforeTheParent(t *testing.T) {
 	root := NewRoot(2, nil)
 	var seen []error
-	chained := Chain(Records(root), 2, func(_ int, err error) {
+	chained := chain(Records(root), 2, func(_ int, err error) {
 		require.False(t, settled(root))
 		seen = append(seen, err)
 	})
@@ -225,7 +225,7 @@ func TestUniformSetsCountRows(t *testing.T) {
 func TestAbandoned(t *testing.T) {
 	first, second := Records(NewRoot(2, nil)), Records(NewRoot(1, nil))
 	set := Shares([]Share{first.Row(0), second.Row(0), Records(NewRoot(1, nil)).Row(0)})
-	chained := Chain(set.Clone(), 3, func(int, error) {})
+	chained := chain(set.Clone(), 3, func(int, error) {})
 	joined := Join([][]Share{{chained.Row(0), chained.Row(1)}, {chained.Row(2)}, {}})
 	require.False(t, joined.Row(0).Abandoned())
 	set.Fork(1)

@@ -1,20 +1,10 @@
 package ack
 
-// Chain gives a set of rows whose outcomes are seen before they reach the parent's rows: when a
-// row settles, settled is called with its index and failure, then the parent's share of that row
-// is resolved. The parent must not be used afterwards. Untracked parents are returned as they
-// are; settled is not called for them.
+// Intercept returns a set of rows whose outcomes are seen before they reach the parent's rows. When a row
+// settles, settled gets its index, its failure and the parent's share, which it resolves then or later.
+// The parent must not be used afterwards. An untracked parent is returned as it is.
 //
 // settled runs on whichever goroutine resolves the row and must not block.
-func Chain(parent Set, rows int, settled func(row int, err error)) Set {
-	return Intercept(parent, rows, func(row int, err error, share Share) {
-		settled(row, err)
-		share.Resolve(err)
-	})
-}
-
-// Intercept is Chain with a settled that takes over the parent's share of the row, which it may
-// resolve later.
 func Intercept(parent Set, rows int, settled func(row int, err error, share Share)) Set {
 	if !parent.Tracked() || rows == 0 {
 		return parent

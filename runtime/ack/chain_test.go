@@ -13,9 +13,9 @@ func TestCounterCoversUntrackedRows(t *testing.T) {
 	untracked, tracked := []int32{10, 11, 12, 13, 14}, []int32{0, 1, 2, 3, 4, 5, 6, 7, 8, 9}
 	first, second := joined.Copy(untracked), joined.Copy(tracked)
 	first.Resolve(nil)
-	second.ResolveRows([]int32{0, 1, 2, 3, 4}, nil)
+	second.Copy([]int32{0, 1, 2, 3, 4}).Resolve(nil)
 	require.Equal(t, 1, tracker.Outstanding(), "5 of the 10 rows are open")
-	second.ResolveRows([]int32{5, 6, 7, 8, 9}, nil)
+	second.Copy([]int32{5, 6, 7, 8, 9}).Resolve(nil)
 	require.Zero(t, tracker.Outstanding())
 }
 
@@ -26,5 +26,13 @@ func TestMixedResultCountsAsUnawaited(t *testing.T) {
 		{awaited.Row(0), awaited.Row(1)}, {awaited.Row(2), {}}, {awaited.Row(3), Uniform(NewRoot(1, nil), 1).Row(0)}, nil,
 	})
 	require.Equal(t, 3, results.Unawaited(4))
-	require.Equal(t, 3, Chain(results, 4, func(int, error) {}).Unawaited(4))
+	require.Equal(t, 3, chain(results, 4, func(int, error) {}).Unawaited(4))
+}
+
+// chain intercepts outcomes and passes them on at once.
+func chain(parent Set, rows int, settled func(row int, err error)) Set {
+	return Intercept(parent, rows, func(row int, err error, share Share) {
+		settled(row, err)
+		share.Resolve(err)
+	})
 }

@@ -5,6 +5,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"nervix/runtime/invariant"
 )
 
 // Root tracks the records of one source attempt.
@@ -15,7 +17,7 @@ type Root struct {
 	progress atomic.Int64 // monotonic nanoseconds of the last sign of life
 	tracker  *Tracker
 
-	// parents are kept alive by this root; settled observes each record once. See Chain and Join.
+	// parents are kept alive by this root; settled observes each record once. See Intercept and Join.
 	parents []Set
 	settled func(record int, err error)
 	// above gives the shares that a record of this root stands for; nil for the root of a source.
@@ -33,6 +35,9 @@ type Root struct {
 }
 
 // record packs the open shares and the outcome of one record.
+//
+// Invariant: every share is resolved once, so that shares never falls below zero. Only the holder of an open
+// share forks it, so that shares never rises from zero. Either breach would acknowledge a record too early.
 type record struct {
 	shares  atomic.Int64
 	outcome atomic.Uint32
@@ -157,14 +162,19 @@ func (r *Root) Abandon(err error) {
 }
 
 // add opens n more shares of a record.
-func (r *Root) add(i, n int) { r.records[i].shares.Add(int64(n)) }
+func (r *Root) add(i, n int) {
+	open := r.records[i].shares.Add(int64(n))
+	invariant.Check(n == 0 || open > int64(n), "only an open share is forked")
+}
 
 // resolve closes n shares of a record.
 func (r *Root) resolve(i, n int, err error) {
 	if err != nil {
 		r.settle(i, err)
 	}
-	if r.records[i].shares.Add(-int64(n)) <= 0 {
+	open := r.records[i].shares.Add(-int64(n))
+	invariant.Check(open >= 0, "a share is resolved once")
+	if open <= 0 {
 		r.settle(i, nil)
 	}
 }

@@ -140,22 +140,6 @@ func (s Set) Resolve(err error) {
 	}
 }
 
-// ResolveRows closes the shares of the given rows.
-func (s Set) ResolveRows(rows []int32, err error) {
-	if s.uniform.root != nil {
-		if len(rows) > 0 {
-			s.uniform.root.resolve(0, len(rows), err)
-		}
-		return
-	}
-	if s.shares == nil {
-		return
-	}
-	for _, row := range rows {
-		s.shares[row].Resolve(err)
-	}
-}
-
 // Alive reports progress of every record in the set.
 func (s Set) Alive() {
 	if s.uniform.root != nil {

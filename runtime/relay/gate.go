@@ -3,10 +3,16 @@ package relay
 import (
 	"context"
 	"sync"
+
+	"nervix/runtime/invariant"
 )
 
 // Gate admits publishers while it is open. Closing it waits for those inside to leave, so that
-// nothing is in flight while consumers are exchanged.
+// nothing is in flight while consumers are exchanged. A sync.RWMutex would do the same, but its waits
+// cannot end with a context.
+//
+// Invariant: every Leave follows an Enter, and the gate stays closed while Close waits. Otherwise Close
+// could return with a publisher inside.
 type Gate struct {
 	lock   sync.Mutex
 	inside int
@@ -25,6 +31,7 @@ func (g *Gate) Leave() {
 	g.lock.Lock()
 	defer g.lock.Unlock()
 	g.inside--
+	invariant.Check(g.inside >= 0, "a publisher leaves a gate once")
 	if g.inside == 0 && g.closed {
 		g.signal()
 	}
@@ -36,7 +43,7 @@ func (g *Gate) Close(ctx context.Context) error {
 	g.lock.Lock()
 	g.closed = true
 	g.lock.Unlock()
-	return g.await(ctx, func() bool { return g.inside == 0 }, func() {})
+	return g.await(ctx, func() bool { return g.inside == 0 }, func() { invariant.Check(g.closed, "a gate stays closed while Close waits") })
 }
 
 // Open admits publishers again.

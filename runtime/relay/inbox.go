@@ -8,13 +8,18 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
+	"nervix/runtime/invariant"
 )
 
 // ErrClosed reports a batch that met an inbox whose consumer has ended.
 var ErrClosed error = &failure.ConsumerEnded{}
 
 // Inbox is one consumer's queue on one relay. Per concrete branch it holds at most the relay's
-// capacity of batches.
+// capacity of batches. Any goroutine may put; one consumer takes. A channel would not do, because the bound
+// is per branch and changes while the relay runs.
+//
+// Invariant: a queued batch keeps its size and its keys, so that an empty queue has no bytes and no depths
+// left. Every Release follows a Hold. Otherwise the memory budget drifts, or a branch waits for ever.
 type Inbox struct {
 	lock sync.Mutex
 	// queue[head:] waits, oldest first.
@@ -28,6 +33,8 @@ type Inbox struct {
 	// they were queued.
 	holds  map[*branch.Key]int
 	closed bool
+	// bytes is what Account was told in sum; only builds that check invariants count it.
+	bytes int64
 	// space is closed and forgotten when a batch leaves; nil while no publisher waits.
 	space chan struct{}
 	// notify wakes the consumer; several inboxes of one node share it.
@@ -121,6 +128,7 @@ func (i *Inbox) Release(keys batch.Keys) {
 	i.lock.Lock()
 	defer i.lock.Unlock()
 	for _, key := range tableOf(keys) {
+		invariant.Check(i.holds[key] > 0, "an inbox releases only what it holds")
 		if i.holds[key]--; i.holds[key] <= 0 {
 			delete(i.holds, key)
 		}
@@ -135,9 +143,18 @@ func (i *Inbox) append(b *batch.Batch) {
 		i.queue, i.head = i.queue[:rest], 0
 	}
 	i.queue = append(i.queue, b)
-	i.Account.Add(b.Size)
+	i.charge(b.Size)
 	if i.counted {
 		i.count(b.Keys, 1)
+	}
+}
+
+const emptyInbox = "an empty inbox accounts for nothing"
+
+func (i *Inbox) charge(bytes int64) {
+	i.Account.Add(bytes)
+	if invariant.Enabled {
+		i.bytes += bytes
 	}
 }
 
@@ -164,7 +181,7 @@ func (i *Inbox) Take() *batch.Batch {
 		return nil
 	}
 	b := i.queue[i.head]
-	i.Account.Add(-b.Size)
+	i.charge(-b.Size)
 	i.queue[i.head] = nil
 	if i.head++; i.head == len(i.queue) {
 		i.queue, i.head = i.queue[:0], 0
@@ -173,6 +190,7 @@ func (i *Inbox) Take() *batch.Batch {
 		i.count(b.Keys, -1)
 		i.counted = len(i.queue) > 0
 	}
+	invariant.Check(len(i.queue) > 0 || i.bytes == 0 && len(i.depth) == 0, emptyInbox)
 	i.signal()
 	return b
 }
@@ -206,9 +224,10 @@ func (i *Inbox) Close() []*batch.Batch {
 	i.closed = true
 	rest := i.queue[i.head:]
 	for _, b := range rest {
-		i.Account.Add(-b.Size)
+		i.charge(-b.Size)
 	}
 	i.queue, i.head = nil, 0
+	invariant.Check(i.bytes == 0, emptyInbox)
 	i.signal()
 	return rest
 }
