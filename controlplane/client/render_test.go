@@ -12,7 +12,6 @@ import (
 	"pgregory.net/rapid"
 
 	"nervix/controlplane/client"
-	"nervix/controlplane/session"
 )
 
 // named is one column with its name.
@@ -99,12 +98,13 @@ func TestRenderNonFiniteFloats(t *testing.T) {
 func TestRenderOrderNullsBranchesAndMasks(t *testing.T) {
 	missing := array.NewInt64Builder(memory.DefaultAllocator)
 	missing.AppendNull()
-	rows := record(t,
+	hidden := array.NewStringBuilder(memory.DefaultAllocator)
+	hidden.Append("<masked>")
+	masked := record(t,
 		column("zeta", int64s(1)),
 		column("gone", missing.NewInt64Array()),
 		column("alpha", int64s(2)),
-		column("pin", int64s(1234)))
-	masked := session.Mask(rows, []bool{false, false, false, true})
+		column("pin", hidden.NewArray()))
 	renderer := client.NewRenderer(masked.Schema())
 	require.Equal(t, `{"alpha":2,"pin":"<masked>","zeta":1}`, string(renderer.Append(nil, masked, 0)))
 	require.Equal(t, `key={"a":1} payload={"alpha":2,"pin":"<masked>","zeta":1}`,

@@ -7,7 +7,7 @@
 //
 // It knows nothing about commands, users, domains or relays: a Handler answers for those. It
 // never decides the outcome of a command (CC-040) and never shows a row column that its handler
-// did not hand over; masking happens before (see Mask).
+// did not hand over; masking happens before (see columnar.Mask).
 //
 // Every session has five goroutines: the stream's own, a receiver, a sender, and one worker for
 // each of the two lanes. All end with the session and Server.Stop waits for them.

@@ -4,17 +4,12 @@ import (
 	"bytes"
 
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
-	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 	"nervix/runtime/columnar"
 )
-
-// Masked is what stands for a value of a sensitive field.
-const Masked = "<masked>"
 
 // frameOverhead bounds what a rows frame needs beside its Arrow bytes and branch keys, and
 // runOverhead what one branch run needs beside its key.
@@ -90,41 +85,4 @@ func encodeRecord(record arrow.RecordBatch) ([]byte, error) {
 		return nil, err
 	}
 	return buffer.Bytes(), nil
-}
-
-// Mask gives a record in which the columns marked sensitive are replaced by text columns whose
-// values are Masked and whose nulls stay null. Handlers mask before they hand rows to a session.
-func Mask(record arrow.RecordBatch, sensitive []bool) arrow.RecordBatch {
-	columns := append([]arrow.Array(nil), record.Columns()...)
-	fields := append([]arrow.Field(nil), record.Schema().Fields()...)
-	changed := false
-	for i, hide := range sensitive {
-		if !hide {
-			continue
-		}
-		changed = true
-		columns[i] = maskColumn(columns[i])
-		fields[i].Type = arrow.BinaryTypes.String
-	}
-	if !changed {
-		record.Retain()
-		return record
-	}
-	metadata := record.Schema().Metadata()
-	return array.NewRecordBatch(arrow.NewSchema(fields, &metadata), columns, record.NumRows())
-}
-
-func maskColumn(column arrow.Array) arrow.Array {
-	builder := array.NewStringBuilder(memory.DefaultAllocator)
-	defer builder.Release()
-	builder.Reserve(column.Len())
-	builder.ReserveData(column.Len() * len(Masked))
-	for i := range column.Len() {
-		if column.IsNull(i) {
-			builder.AppendNull()
-			continue
-		}
-		builder.Append(Masked)
-	}
-	return builder.NewStringArray()
 }

@@ -82,17 +82,3 @@ func TestOneRowBeyondTheFrameIsRefused(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, frames)
 }
-
-func TestMaskHidesValuesAndKeepsNulls(t *testing.T) {
-	record := texts("secret", "", "other")
-	masked := Mask(record, []bool{true})
-	column := masked.Column(0).(*array.String)
-	require.Equal(t, Masked, column.Value(0))
-	require.True(t, column.IsNull(1))
-	require.Equal(t, Masked, column.Value(2))
-	data, err := encodeRecord(masked)
-	require.NoError(t, err)
-	require.NotContains(t, string(data), "secret")
-	require.Equal(t, "secret", record.Column(0).(*array.String).Value(0))
-	require.Same(t, record, Mask(record, []bool{false}))
-}

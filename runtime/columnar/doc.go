@@ -6,6 +6,8 @@
 // joining batches (Concat), columns of nulls (Nulls), raw assembly (Fixed, Strings, and Shape for
 // columns that are made together) and the byte accounting of flush boundaries (Bytes, GroupBytes).
 //
+// Mask is the one place that hides sensitive columns.
+//
 // It computes no expression and holds no state. Columns that it makes live in ordinary memory:
 // releasing them is allowed, never needed. Columns that it shares are retained.
 package columnar

@@ -2,7 +2,6 @@ package execution
 
 import (
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
@@ -58,8 +57,7 @@ func (s *Snapshot) State(relay string) (arrow.RecordBatch, []*branch.Key, error)
 	if err != nil || len(keys) == 0 {
 		return nil, nil, err
 	}
-	schema, mask := masked(relaySchema(s.Revision, relay))
-	return array.NewRecordBatch(schema, maskColumns(mask, columns, len(keys)), int64(len(keys))), keys, nil
+	return columnar.NewMask(relaySchema(s.Revision, relay)).Record(columns, len(keys)), keys, nil
 }
 
 // Lookup gives the record of a hash map for a canonical key, with sensitive columns masked; nil when
@@ -78,6 +76,5 @@ func (s *Snapshot) Lookup(name, key string) arrow.RecordBatch {
 	for i := range columns {
 		columns[i] = columnar.Take(found.Table.Column(i), []int32{entry})
 	}
-	schema, mask := masked(found.Table.Schema())
-	return array.NewRecordBatch(schema, maskColumns(mask, columns, 1), 1)
+	return columnar.NewMask(found.Table.Schema()).Record(columns, 1)
 }

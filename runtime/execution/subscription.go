@@ -7,8 +7,6 @@ import (
 	"sync/atomic"
 
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
-	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/generated/failure"
 	"nervix/generated/metric"
@@ -63,8 +61,7 @@ type Subscription struct {
 	consumer *relay.Consumer
 	where    *program.Filter
 	rate     *float64
-	mask     []bool
-	schema   *arrow.Schema
+	mask     columnar.Mask
 	to       Subscriber
 	notify   chan struct{}
 	end      context.CancelCauseFunc
@@ -101,7 +98,7 @@ func (d *Domain) subscribe(snapshot *Snapshot, request Request, to Subscriber) (
 		}
 		s.where = compiled
 	}
-	s.schema, s.mask = masked(shape)
+	s.mask = columnar.NewMask(shape)
 	s.consumer = &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, s.notify), Dropping: request.Dropping}
 	s.consumer.Inbox.Account = d.config.Budget.Open(metric.HoldingSessions, request.Domain, "subscription of "+request.Relay)
 	ctx, end := context.WithCancelCause(context.Background())
@@ -139,18 +136,6 @@ func relaySchema(r *revision.ExecutionRevision, name string) *revision.Schema {
 		}
 	}
 	return &revision.Schema{}
-}
-
-// masked gives the delivered shape: sensitive columns become text.
-func masked(shape *revision.Schema) (*arrow.Schema, []bool) {
-	fields := columnar.ArrowSchema(shape).Fields()
-	mask := make([]bool, len(fields))
-	for i := range fields {
-		if mask[i] = shape.Fields[i].Sensitive; mask[i] {
-			fields[i].Type = arrow.BinaryTypes.String
-		}
-	}
-	return arrow.NewSchema(fields, nil), mask
 }
 
 // Dropped is the number of rows that were lost before they were delivered; DROPPING only.
@@ -214,26 +199,6 @@ func (s *Subscription) deliver(ctx context.Context, machine *program.Machine, b 
 	if count == 0 || s.rate != nil && rand.Float64() >= *s.rate {
 		return nil
 	}
-	record := array.NewRecordBatch(s.schema, maskColumns(s.mask, columns, count), int64(count))
+	record := s.mask.Record(columns, count)
 	return s.to.Deliver(ctx, Rows{Record: record, Keys: keys})
-}
-
-// maskColumns replaces the values of sensitive columns.
-func maskColumns(mask []bool, columns []arrow.Array, count int) []arrow.Array {
-	shown := append([]arrow.Array(nil), columns...)
-	for i, hidden := range mask {
-		if !hidden {
-			continue
-		}
-		builder := array.NewStringBuilder(memory.DefaultAllocator)
-		for row := range count {
-			if columns[i].IsNull(row) {
-				builder.AppendNull()
-			} else {
-				builder.Append("<masked>")
-			}
-		}
-		shown[i] = builder.NewArray()
-	}
-	return shown
 }
