@@ -6,7 +6,7 @@ import (
 
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/resource"
+	"nervix/controlplane/fileset"
 	"nervix/controlplane/session"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
@@ -39,7 +39,7 @@ type addresses struct{ sessions, intake, secure, observability string }
 type store struct {
 	root, state, consensus, resources, nodes string
 	cache                                    int64 // bytes of the block cache that the databases share
-	limits                                   resource.Limits
+	limits                                   fileset.Limits
 	uploads                                  int
 	minFree                                  uint64
 	rebuildLog                               bool
@@ -51,7 +51,7 @@ func configure(s *setting.Server) configuration {
 		store: store{
 			root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),
 			resources: filepath.Join(s.DBPath, "resources"), nodes: filepath.Join(s.DBPath, "nodes"), cache: int64(s.StoreCacheSize),
-			limits: resource.Limits{Files: uint64(s.ResourceMaxFiles), Bytes: uint64(s.ResourceMaxSize)}, uploads: s.ResourceMaxUploads,
+			limits: fileset.Limits{Files: uint64(s.ResourceMaxFiles), Bytes: uint64(s.ResourceMaxSize)}, uploads: s.ResourceMaxUploads,
 			minFree: uint64(s.StoreMinFree), rebuildLog: s.RebuildConsensusLog,
 		},
 		consensus: consensus.Config{

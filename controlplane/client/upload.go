@@ -7,7 +7,7 @@ import (
 
 	"github.com/google/uuid"
 
-	"nervix/controlplane/resource"
+	"nervix/controlplane/fileset"
 	wire "nervix/generated/session"
 )
 
@@ -27,7 +27,7 @@ var errRefused = errors.New("a part was refused")
 // failure.ReadFailed or failure.UploadRefused for a directory that cannot be uploaded.
 func (c *Client) Upload(ctx context.Context, name, directory string) (*Result, error) {
 	domain := c.Domain()
-	from, err := resource.Scan(directory, resource.Limits{Files: uploadFiles, Bytes: math.MaxInt64})
+	from, err := fileset.Scan(directory, fileset.Limits{Files: uploadFiles, Bytes: math.MaxInt64})
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (c *Client) Upload(ctx context.Context, name, directory string) (*Result, e
 }
 
 // upload sends the directory once. Everything goes over one connection, which holds the upload.
-func (c *Client) upload(ctx context.Context, connection *connection, begin *wire.BeginUpload, from *resource.Directory) (*Result, error) {
+func (c *Client) upload(ctx context.Context, connection *connection, begin *wire.BeginUpload, from *fileset.Directory) (*Result, error) {
 	begun, err := c.command(ctx, connection, begin)
 	if err != nil || !begun.WantsContent {
 		return begun, err
@@ -58,7 +58,7 @@ func (c *Client) upload(ctx context.Context, connection *connection, begin *wire
 }
 
 // parts sends the content, one part after the other. It gives the result of a part that was refused.
-func (c *Client) parts(ctx context.Context, connection *connection, from *resource.Directory) (*Result, error) {
+func (c *Client) parts(ctx context.Context, connection *connection, from *fileset.Directory) (*Result, error) {
 	var refused *Result
 	err := from.Each(uploadPart, func(part []byte) error {
 		result, err := c.command(ctx, connection, &wire.UploadPart{Bytes: part})

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"nervix/controlplane/command"
+	"nervix/controlplane/fileset"
 	"nervix/controlplane/resource"
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -31,7 +32,7 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 	if err := store.Limits().Check(manifest); err != nil {
 		return result, err
 	}
-	version, err := resource.Describe(manifest)
+	version, err := fileset.Describe(manifest)
 	if err != nil {
 		return result, err
 	}

@@ -1,8 +1,8 @@
 package inspect
 
 import (
-	"nervix/controlplane/client"
 	"nervix/controlplane/registry/target"
+	"nervix/controlplane/rowtext"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -31,5 +31,5 @@ func (s *Subject) Lookup(what *statement.Lookup) ([]string, error) {
 		}
 		return nil, &failure.UnknownLookupKey{HashMap: what.HashMap, Key: text, Place: failure.AtPath("key")}
 	}
-	return []string{string(client.NewRenderer(record.Schema()).Append(nil, record, 0))}, nil
+	return []string{string(rowtext.NewRenderer(record.Schema()).Append(nil, record, 0))}, nil
 }

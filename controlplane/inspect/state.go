@@ -1,7 +1,7 @@
 package inspect
 
 import (
-	"nervix/controlplane/client"
+	"nervix/controlplane/rowtext"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -33,7 +33,7 @@ func (s *Subject) State(what *statement.ShowState) ([]string, error) {
 	if len(keys) == 0 {
 		return append(d.lines, empty(relay)), nil
 	}
-	renderer := client.NewRenderer(record.Schema())
+	renderer := rowtext.NewRenderer(record.Schema())
 	for row, key := range keys {
 		if key == nil {
 			d.lines = append(d.lines, string(renderer.Append(nil, record, row)))

@@ -13,11 +13,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 )
 
-var bounds = Limits{Files: 8, Bytes: 1 << 20}
+var bounds = fileset.Limits{Files: 8, Bytes: 1 << 20}
 
 // directory makes a directory of files.
 func directory(t testing.TB, files map[string]string) string {
@@ -41,7 +42,7 @@ func open(t testing.TB) *Store {
 // send uploads a local directory in parts of a size.
 func send(t testing.TB, s *Store, from string, size int) record.ResourceVersion {
 	t.Helper()
-	d, err := Scan(from, bounds)
+	d, err := fileset.Scan(from, bounds)
 	require.NoError(t, err)
 	defer d.Close()
 	u, err := s.Begin(&d.Manifest)
@@ -95,7 +96,7 @@ func TestDirectoriesArriveWhole(t *testing.T) {
 // What is not complete is never visible, and nothing of it stays.
 func TestUnfinishedUploadsLeaveNothing(t *testing.T) {
 	s := open(t)
-	d, err := Scan(directory(t, map[string]string{"a": "content"}), bounds)
+	d, err := fileset.Scan(directory(t, map[string]string{"a": "content"}), bounds)
 	require.NoError(t, err)
 	defer d.Close()
 	for name, end := range map[string]func(*Upload) error{
@@ -119,7 +120,7 @@ func TestUnfinishedUploadsLeaveNothing(t *testing.T) {
 		if err := end(u); name != "given up" {
 			require.ErrorIs(t, err, failure.CodeUploadRefused, name)
 		}
-		require.False(t, s.Has(Root(&d.Manifest)), name)
+		require.False(t, s.Has(fileset.Root(&d.Manifest)), name)
 		u.Close()
 		u.Close()
 		require.Empty(t, entries(t, s.root), name)
@@ -131,7 +132,7 @@ func TestSweep(t *testing.T) {
 	s := open(t)
 	kept := send(t, s, directory(t, map[string]string{"a": "kept"}), 64)
 	gone := send(t, s, directory(t, map[string]string{"a": "gone"}), 64)
-	d, err := Scan(directory(t, map[string]string{"a": "interrupted"}), bounds)
+	d, err := fileset.Scan(directory(t, map[string]string{"a": "interrupted"}), bounds)
 	require.NoError(t, err)
 	defer d.Close()
 	_, err = s.Begin(&d.Manifest) // the process ends here
@@ -165,7 +166,7 @@ func TestDamagedContentIsReplaced(t *testing.T) {
 
 func TestUploadsAreBounded(t *testing.T) {
 	s := open(t)
-	d, err := Scan(directory(t, map[string]string{"a": "x"}), bounds)
+	d, err := fileset.Scan(directory(t, map[string]string{"a": "x"}), bounds)
 	require.NoError(t, err)
 	defer d.Close()
 	first, err := s.Begin(&d.Manifest)
@@ -191,7 +192,7 @@ func manifest(paths ...string) *record.Manifest {
 
 func TestManifestsAreJudged(t *testing.T) {
 	for _, accepted := range []*record.Manifest{manifest("a"), manifest("a-b", "a.b", "b"), manifest("a/b", "a-b"), manifest("ä/ö")} {
-		slices.SortFunc(accepted.Files, func(a, b record.ManifestFile) int { return ComparePaths(a.Path, b.Path) })
+		slices.SortFunc(accepted.Files, func(a, b record.ManifestFile) int { return fileset.ComparePaths(a.Path, b.Path) })
 		require.NoError(t, bounds.Check(accepted), accepted.Files)
 	}
 	for _, refused := range []*record.Manifest{
@@ -214,17 +215,17 @@ func TestManifestsAreJudged(t *testing.T) {
 func TestScanRefusesWhatIsNoFile(t *testing.T) {
 	root := directory(t, map[string]string{"a": "x"})
 	require.NoError(t, os.Symlink("/etc/passwd", filepath.Join(root, "link")))
-	_, err := Scan(root, bounds)
+	_, err := fileset.Scan(root, bounds)
 	require.ErrorIs(t, err, failure.CodeUploadRefused)
-	_, err = Scan(filepath.Join(root, "missing"), bounds)
+	_, err = fileset.Scan(filepath.Join(root, "missing"), bounds)
 	require.ErrorIs(t, err, failure.CodeReadFailed)
-	_, err = Scan(t.TempDir(), bounds)
+	_, err = fileset.Scan(t.TempDir(), bounds)
 	require.ErrorIs(t, err, failure.CodeUploadRefused)
 }
 
 func TestScanNoticesChanges(t *testing.T) {
 	root := directory(t, map[string]string{"a": "content"})
-	d, err := Scan(root, bounds)
+	d, err := fileset.Scan(root, bounds)
 	require.NoError(t, err)
 	defer d.Close()
 	require.NoError(t, os.WriteFile(filepath.Join(root, "a"), []byte("c"), 0o600))

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"sync"
 
+	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/runtime/database"
@@ -30,7 +31,7 @@ const maximumManifest = 16 << 20
 // Store is the content on this node. Its methods may be called from any goroutine.
 type Store struct {
 	root    string
-	limits  Limits
+	limits  fileset.Limits
 	uploads chan struct{} // one token per open upload
 	// sealing lets one upload become visible at a time, so that an equal one finds it.
 	sealing sync.Mutex
@@ -40,7 +41,7 @@ type Store struct {
 
 // Open opens or creates a store. At most uploads are open at a time. It fails with
 // failure.StoreUnavailable.
-func Open(root string, limits Limits, uploads int) (*Store, error) {
+func Open(root string, limits fileset.Limits, uploads int) (*Store, error) {
 	if err := os.MkdirAll(root, 0o700); err != nil {
 		return nil, database.Unavailable(root, err)
 	}
@@ -51,7 +52,7 @@ func Open(root string, limits Limits, uploads int) (*Store, error) {
 }
 
 // Limits gives the bounds of one version.
-func (s *Store) Limits() Limits { return s.limits }
+func (s *Store) Limits() fileset.Limits { return s.limits }
 
 func (s *Store) place(root []byte) string { return filepath.Join(s.root, hex.EncodeToString(root)) }
 
@@ -103,7 +104,7 @@ func decodeManifest(data, root []byte) (*record.Manifest, error) {
 	if err != nil {
 		return nil, new(failure.CorruptRecord{Record: "manifest", Reason: "it does not decode"}).WithCause(err)
 	}
-	if !matches(m, root) {
+	if !bytes.Equal(fileset.Root(m), root) {
 		return nil, &failure.CorruptRecord{Record: "manifest", Reason: "it is that of another content"}
 	}
 	return m, nil

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 )
@@ -28,7 +29,7 @@ type Upload struct {
 	closed   bool
 }
 
-// Begin opens an upload. It fails like Limits.Check, and with failure.UploadBusy or
+// Begin opens an upload. It fails like fileset.Limits.Check, and with failure.UploadBusy or
 // failure.StoreWrite.
 func (s *Store) Begin(manifest *record.Manifest) (*Upload, error) {
 	if err := s.limits.Check(manifest); err != nil {
@@ -39,7 +40,7 @@ func (s *Store) Begin(manifest *record.Manifest) (*Upload, error) {
 	default:
 		return nil, &failure.UploadBusy{Limit: uint64(cap(s.uploads))}
 	}
-	u := &Upload{store: s, manifest: manifest, root: Root(manifest)}
+	u := &Upload{store: s, manifest: manifest, root: fileset.Root(manifest)}
 	staging, err := os.MkdirTemp(s.root, stagingPrefix)
 	if err == nil {
 		u.staging = staging
@@ -93,7 +94,7 @@ func (u *Upload) finishFile() error {
 	}
 	entry := &u.manifest.Files[u.next]
 	if !bytes.Equal(u.hash.Sum(nil), entry.SHA256) {
-		return refused("the content of %q does not have its digest", entry.Path)
+		return fileset.Refused("the content of %q does not have its digest", entry.Path)
 	}
 	return nil
 }
@@ -107,7 +108,7 @@ func (u *Upload) Write(data []byte) (int, error) {
 	taken := 0
 	for len(data) > 0 && u.failed == nil {
 		if u.next == len(u.manifest.Files) {
-			u.fail(refused("it has more bytes than its files"))
+			u.fail(fileset.Refused("it has more bytes than its files"))
 			break
 		}
 		part := data[:min(uint64(len(data)), u.left)]
@@ -146,9 +147,9 @@ func (u *Upload) Complete() (record.ResourceVersion, error) {
 		return record.ResourceVersion{}, u.failed
 	}
 	if u.next < len(u.manifest.Files) {
-		return record.ResourceVersion{}, refused("it ends inside %q", u.manifest.Files[u.next].Path)
+		return record.ResourceVersion{}, fileset.Refused("it ends inside %q", u.manifest.Files[u.next].Path)
 	}
-	version, err := Describe(u.manifest)
+	version, err := fileset.Describe(u.manifest)
 	if err != nil {
 		return record.ResourceVersion{}, err
 	}

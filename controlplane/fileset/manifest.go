@@ -1,7 +1,6 @@
-package resource
+package fileset
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -29,7 +28,7 @@ type Limits struct {
 // digests, and no more than the limits. It fails with failure.UploadRefused or failure.UploadTooLarge.
 func (l Limits) Check(m *record.Manifest) error {
 	if len(m.Files) == 0 {
-		return refused("it holds no file")
+		return Refused("it holds no file")
 	}
 	if uint64(len(m.Files)) > l.Files {
 		return &failure.UploadTooLarge{Limit: l.Files, Unit: "files"}
@@ -38,15 +37,15 @@ func (l Limits) Check(m *record.Manifest) error {
 	for i := range m.Files {
 		file := &m.Files[i]
 		if reason := pathFault(file.Path); reason != "" {
-			return refused("the path %q %s", file.Path, reason)
+			return Refused("the path %q %s", file.Path, reason)
 		}
 		if i > 0 {
 			if reason := orderFault(m.Files[i-1].Path, file.Path); reason != "" {
-				return refused("the path %q %s", file.Path, reason)
+				return Refused("the path %q %s", file.Path, reason)
 			}
 		}
 		if len(file.SHA256) != sha256.Size {
-			return refused("the digest of %q is not one of SHA-256", file.Path)
+			return Refused("the digest of %q is not one of SHA-256", file.Path)
 		}
 		if file.Size > l.Bytes-total {
 			return &failure.UploadTooLarge{Limit: l.Bytes, Unit: "bytes"}
@@ -56,7 +55,8 @@ func (l Limits) Check(m *record.Manifest) error {
 	return nil
 }
 
-func refused(format string, arguments ...any) error {
+// Refused returns a failure.UploadRefused with a formatted reason.
+func Refused(format string, arguments ...any) error {
 	return &failure.UploadRefused{Reason: fmt.Sprintf(format, arguments...)}
 }
 
@@ -124,6 +124,3 @@ func Describe(m *record.Manifest) (record.ResourceVersion, error) {
 	}
 	return version, nil
 }
-
-// matches tells whether a manifest is the one that a version records.
-func matches(m *record.Manifest, root []byte) bool { return bytes.Equal(Root(m), root) }

@@ -1,4 +1,4 @@
-package resource
+package fileset
 
 import (
 	"crypto/sha256"
@@ -47,7 +47,7 @@ func (d *Directory) walk(limits Limits) error {
 		case entry.IsDir():
 			return nil
 		case !entry.Type().IsRegular():
-			return refused("%q is neither a file nor a directory", path)
+			return Refused("%q is neither a file nor a directory", path)
 		case uint64(len(d.Manifest.Files)) >= limits.Files:
 			return &failure.UploadTooLarge{Limit: limits.Files, Unit: "files"}
 		}
