@@ -57,7 +57,9 @@ func (b alterations) VisitAlterGenerator(alter nspl.IAlterGeneratorContext) stat
 }
 
 func (b alterations) VisitAlterEmitter(alter nspl.IAlterEmitterContext) statement.Statement {
-	return altered(b.builder, alter.EmitterRef(), alter.AllEmitterOperation(), b.emitterOperation)
+	result := altered(b.builder, alter.EmitterRef(), alter.AllEmitterOperation(), b.emitterOperation)
+	result.Force = alter.FORCE() != nil
+	return result
 }
 
 func (b alterations) VisitAlterPlacement(alter nspl.IAlterPlacementContext) statement.Statement {

@@ -43,7 +43,7 @@ func (r renderer) VisitCreateModel(s *statement.CreateModel) string {
 func (r renderer) VisitAlterModel(s *statement.AlterModel) string {
 	return "ALTER " + named(s.Key) + " " + each(s.Operations, ", ", func(o statement.Operation) string {
 		return statement.VisitOperation(o, r)
-	})
+	}) + when(s.Force, " FORCE")
 }
 
 // VisitDropModel renders DROP.

@@ -31,6 +31,8 @@ type Result struct {
 	// Affected lists the nodes that a pause is about: created, dropped, moved and structurally changed
 	// ones. What an entity pause engages is what they reach.
 	Affected []model.Key
+	// Forced lists the emitters that are replaced without draining. Statements say so, not models: the caller sets it.
+	Forced []model.Key
 	// Scope is what pauses.
 	Scope Scope
 	// Flushed lists the nodes that are force-flushed: the whole current execution graph once any

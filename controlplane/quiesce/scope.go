@@ -5,7 +5,20 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
+	"nervix/runtime/pause"
 )
+
+// Pause returns the scope that the participants engage for the change.
+func (r *Result) Pause(domain string) pause.Scope {
+	scope := pause.Scope{Domain: domain, Purpose: pause.Alteration, Whole: r.Level == model.LevelDomainPause, Relays: r.Scope.Relays}
+	for _, key := range r.Affected {
+		scope.Entities = append(scope.Entities, key.Kind.String()+" "+key.Name)
+	}
+	for _, key := range r.Forced {
+		scope.Forced = append(scope.Forced, key.Name)
+	}
+	return scope
+}
 
 // relays lists the relays that a node reads, their state included, or those that it writes, error
 // and timeout routes included.

@@ -264,9 +264,9 @@ func (f *DrainTimeout) Class() Class {
 	return ClassTimeout
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *DrainTimeout) Hint() string {
-	return ""
+	return "if a sink is down for good, first replace it with ALTER EMITTER ... FORCE"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -327,9 +327,9 @@ func (f *EntityDrainTimeout) Class() Class {
 	return ClassTimeout
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *EntityDrainTimeout) Hint() string {
-	return ""
+	return "if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -352,6 +352,233 @@ func (f *EntityDrainTimeout) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *EntityDrainTimeout) WithCause(cause error) *EntityDrainTimeout {
+	f.cause = cause
+	return f
+}
+
+// ForceWithDomainPause reports: FORCE hands rows over within a running graph; a domain pause
+// rebuilds the graph.
+//
+// Code force_with_domain_pause, class State.
+type ForceWithDomainPause struct {
+	Domain  string
+	Emitter string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *ForceWithDomainPause) Message() string {
+	return "emitter '" + f.Emitter + "' cannot be forced in a change that pauses all of domain '" + f.Domain + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ForceWithDomainPause) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives force_with_domain_pause.
+func (f *ForceWithDomainPause) Code() Code {
+	return CodeForceWithDomainPause
+}
+
+// Class gives State.
+func (f *ForceWithDomainPause) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *ForceWithDomainPause) Hint() string {
+	return "create a new client, set the emitter to it with FORCE, and make the other changes afterwards"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ForceWithDomainPause) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+		{"Emitter", f.Emitter},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ForceWithDomainPause) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ForceWithDomainPause) Is(target error) bool {
+	return target == CodeForceWithDomainPause || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ForceWithDomainPause) WithCause(cause error) *ForceWithDomainPause {
+	f.cause = cause
+	return f
+}
+
+// PauseScopeMismatch reports: an identity is bound to the scope of its first engagement.
+//
+// Code pause_scope_mismatch, class State.
+type PauseScopeMismatch struct {
+	Pause string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *PauseScopeMismatch) Message() string {
+	return "pause " + f.Pause + " was engaged with another scope"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *PauseScopeMismatch) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives pause_scope_mismatch.
+func (f *PauseScopeMismatch) Code() Code {
+	return CodePauseScopeMismatch
+}
+
+// Class gives State.
+func (f *PauseScopeMismatch) Class() Class {
+	return ClassState
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *PauseScopeMismatch) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *PauseScopeMismatch) Fields() []Field {
+	return []Field{
+		{"Pause", f.Pause},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *PauseScopeMismatch) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *PauseScopeMismatch) Is(target error) bool {
+	return target == CodePauseScopeMismatch || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *PauseScopeMismatch) WithCause(cause error) *PauseScopeMismatch {
+	f.cause = cause
+	return f
+}
+
+// PauseEnded reports: the pause was released, or its lease ran out.
+//
+// Code pause_ended, class State.
+type PauseEnded struct {
+	Pause string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *PauseEnded) Message() string {
+	return "pause " + f.Pause + " has ended"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *PauseEnded) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives pause_ended.
+func (f *PauseEnded) Code() Code {
+	return CodePauseEnded
+}
+
+// Class gives State.
+func (f *PauseEnded) Class() Class {
+	return ClassState
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *PauseEnded) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *PauseEnded) Fields() []Field {
+	return []Field{
+		{"Pause", f.Pause},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *PauseEnded) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *PauseEnded) Is(target error) bool {
+	return target == CodePauseEnded || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *PauseEnded) WithCause(cause error) *PauseEnded {
+	f.cause = cause
+	return f
+}
+
+// PauseBusy reports: a domain has one pause at a time.
+//
+// Code pause_busy, class State.
+type PauseBusy struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *PauseBusy) Message() string {
+	return "domain '" + f.Domain + "' is paused for another change"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *PauseBusy) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives pause_busy.
+func (f *PauseBusy) Code() Code {
+	return CodePauseBusy
+}
+
+// Class gives State.
+func (f *PauseBusy) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *PauseBusy) Hint() string {
+	return "try again when that change has ended"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *PauseBusy) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *PauseBusy) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *PauseBusy) Is(target error) bool {
+	return target == CodePauseBusy || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *PauseBusy) WithCause(cause error) *PauseBusy {
 	f.cause = cause
 	return f
 }

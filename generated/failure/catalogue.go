@@ -109,6 +109,10 @@ const (
 	CodeAlterationInProgress Code = "alteration_in_progress"
 	CodeDrainTimeout         Code = "drain_timeout"
 	CodeEntityDrainTimeout   Code = "entity_drain_timeout"
+	CodeForceWithDomainPause Code = "force_with_domain_pause"
+	CodePauseScopeMismatch   Code = "pause_scope_mismatch"
+	CodePauseEnded           Code = "pause_ended"
+	CodePauseBusy            Code = "pause_busy"
 	CodeActivationFailed     Code = "activation_failed"
 
 	// Area language.
@@ -1227,6 +1231,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassTimeout,
 			Code:    CodeDrainTimeout,
+			Hint:    "if a sink is down for good, first replace it with ALTER EMITTER ... FORCE",
 			Message: "timed out draining domain '{Domain}' on node '{Node}': {Outstanding} outstanding work item(s) ({Detail}){Emitters}",
 			Name:    "DrainTimeout",
 			New: func() Failure {
@@ -1237,10 +1242,53 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassTimeout,
 			Code:    CodeEntityDrainTimeout,
+			Hint:    "if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction",
 			Message: "timed out draining domain '{Domain}' for entity alteration: {Detail}",
 			Name:    "EntityDrainTimeout",
 			New: func() Failure {
 				return &EntityDrainTimeout{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodeForceWithDomainPause,
+			Hint:    "create a new client, set the emitter to it with FORCE, and make the other changes afterwards",
+			Message: "emitter '{Emitter}' cannot be forced in a change that pauses all of domain '{Domain}'",
+			Name:    "ForceWithDomainPause",
+			New: func() Failure {
+				return &ForceWithDomainPause{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodePauseScopeMismatch,
+			Message: "pause {Pause} was engaged with another scope",
+			Name:    "PauseScopeMismatch",
+			New: func() Failure {
+				return &PauseScopeMismatch{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodePauseEnded,
+			Message: "pause {Pause} has ended",
+			Name:    "PauseEnded",
+			New: func() Failure {
+				return &PauseEnded{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodePauseBusy,
+			Hint:    "try again when that change has ended",
+			Message: "domain '{Domain}' is paused for another change",
+			Name:    "PauseBusy",
+			New: func() Failure {
+				return &PauseBusy{}
 			},
 		},
 		{

@@ -63,7 +63,7 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'",
+		"", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'",
 		"':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'",
 		"'*'", "'/'", "'%'",
 	}
@@ -109,7 +109,7 @@ func nspllexerLexerInit() {
 		"VOLATILE", "WAIT", "WASM", "WEBSOCKETS", "WHERE", "WIDTH", "WINDOW",
 		"WIRE", "WITH", "XML", "YAML", "ZEROMQ", "AFTER", "ATTACH", "BACKUP",
 		"BODY", "BRANCHES", "BUFFER", "CONNECTION", "DRY", "EXISTING", "FOLLOW",
-		"IN", "LISTENER", "METHOD", "NAMED", "NEWEST", "OFFSETS", "OLDEST",
+		"FORCE", "IN", "LISTENER", "METHOD", "NAMED", "NEWEST", "OFFSETS", "OLDEST",
 		"ONTO", "OPERATION", "OVERFLOW", "PAUSE", "POLL", "PREFERENCES", "QUIESCE",
 		"REBIND", "REJECT", "REJECTED", "RELOCATE", "RELOCATION", "RESET", "RESOURCES",
 		"RESTORE", "RESUME", "RUN", "SOCKET", "SOURCE", "SUSPEND", "SYSLOG",
@@ -131,7 +131,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 380, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 381, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -149,10 +149,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		352, 3, 353, 5, 354, 7, 355, 9, 356, 11, 357, 13, 358, 15, 359, 17, 360,
-		19, 361, 21, 362, 23, 363, 25, 364, 27, 365, 29, 366, 31, 367, 33, 368,
-		35, 369, 37, 370, 39, 371, 41, 372, 43, 373, 45, 374, 47, 375, 49, 376,
-		51, 377, 53, 378, 55, 379, 57, 380, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		353, 3, 354, 5, 355, 7, 356, 9, 357, 11, 358, 13, 359, 15, 360, 17, 361,
+		19, 362, 21, 363, 23, 364, 25, 365, 27, 366, 29, 367, 31, 368, 33, 369,
+		35, 370, 37, 371, 39, 372, 41, 373, 43, 374, 45, 375, 47, 376, 49, 377,
+		51, 378, 53, 379, 55, 380, 57, 381, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -551,87 +551,88 @@ const (
 	NsplLexerDRY               = 297
 	NsplLexerEXISTING          = 298
 	NsplLexerFOLLOW            = 299
-	NsplLexerIN                = 300
-	NsplLexerLISTENER          = 301
-	NsplLexerMETHOD            = 302
-	NsplLexerNAMED             = 303
-	NsplLexerNEWEST            = 304
-	NsplLexerOFFSETS           = 305
-	NsplLexerOLDEST            = 306
-	NsplLexerONTO              = 307
-	NsplLexerOPERATION         = 308
-	NsplLexerOVERFLOW          = 309
-	NsplLexerPAUSE             = 310
-	NsplLexerPOLL              = 311
-	NsplLexerPREFERENCES       = 312
-	NsplLexerQUIESCE           = 313
-	NsplLexerREBIND            = 314
-	NsplLexerREJECT            = 315
-	NsplLexerREJECTED          = 316
-	NsplLexerRELOCATE          = 317
-	NsplLexerRELOCATION        = 318
-	NsplLexerRESET             = 319
-	NsplLexerRESOURCES         = 320
-	NsplLexerRESTORE           = 321
-	NsplLexerRESUME            = 322
-	NsplLexerRUN               = 323
-	NsplLexerSOCKET            = 324
-	NsplLexerSOURCE            = 325
-	NsplLexerSUSPEND           = 326
-	NsplLexerSYSLOG            = 327
-	NsplLexerTEXT              = 328
-	NsplLexerTRANSACTION       = 329
-	NsplLexerTRANSACTIONS      = 330
-	NsplLexerWITHOUT           = 331
-	NsplLexerCASE              = 332
-	NsplLexerWHEN              = 333
-	NsplLexerTHEN              = 334
-	NsplLexerELSE              = 335
-	NsplLexerEND               = 336
-	NsplLexerINPUT             = 337
-	NsplLexerMETADATA          = 338
-	NsplLexerPARTIAL_OUTPUT    = 339
-	NsplLexerRELAY_STATE       = 340
-	NsplLexerUINT8             = 341
-	NsplLexerINT8              = 342
-	NsplLexerUINT16            = 343
-	NsplLexerINT16             = 344
-	NsplLexerUINT32            = 345
-	NsplLexerINT32             = 346
-	NsplLexerUINT64            = 347
-	NsplLexerINT64             = 348
-	NsplLexerFLOAT32           = 349
-	NsplLexerFLOAT64           = 350
-	NsplLexerUTF8              = 351
-	NsplLexerWORD              = 352
-	NsplLexerNUMERAL           = 353
-	NsplLexerQUOTED            = 354
-	NsplLexerDOLLAR_QUOTED     = 355
-	NsplLexerSPACE             = 356
-	NsplLexerCOMMENT           = 357
-	NsplLexerLEFT_BRACE        = 358
-	NsplLexerRIGHT_BRACE       = 359
-	NsplLexerLEFT_BRACKET      = 360
-	NsplLexerRIGHT_BRACKET     = 361
-	NsplLexerLEFT_PARENTHESIS  = 362
-	NsplLexerRIGHT_PARENTHESIS = 363
-	NsplLexerCOMMA             = 364
-	NsplLexerSEMICOLON         = 365
-	NsplLexerSCOPE_MARK        = 366
-	NsplLexerCOLON             = 367
-	NsplLexerDOT               = 368
-	NsplLexerMINUS             = 369
-	NsplLexerEQUAL             = 370
-	NsplLexerNOT_EQUAL         = 371
-	NsplLexerGREATER           = 372
-	NsplLexerLESS              = 373
-	NsplLexerGREATER_OR_EQUAL  = 374
-	NsplLexerLESS_OR_EQUAL     = 375
-	NsplLexerPLUS              = 376
-	NsplLexerSTAR              = 377
-	NsplLexerSLASH             = 378
-	NsplLexerPERCENT           = 379
-	NsplLexerUNKNOWN           = 380
+	NsplLexerFORCE             = 300
+	NsplLexerIN                = 301
+	NsplLexerLISTENER          = 302
+	NsplLexerMETHOD            = 303
+	NsplLexerNAMED             = 304
+	NsplLexerNEWEST            = 305
+	NsplLexerOFFSETS           = 306
+	NsplLexerOLDEST            = 307
+	NsplLexerONTO              = 308
+	NsplLexerOPERATION         = 309
+	NsplLexerOVERFLOW          = 310
+	NsplLexerPAUSE             = 311
+	NsplLexerPOLL              = 312
+	NsplLexerPREFERENCES       = 313
+	NsplLexerQUIESCE           = 314
+	NsplLexerREBIND            = 315
+	NsplLexerREJECT            = 316
+	NsplLexerREJECTED          = 317
+	NsplLexerRELOCATE          = 318
+	NsplLexerRELOCATION        = 319
+	NsplLexerRESET             = 320
+	NsplLexerRESOURCES         = 321
+	NsplLexerRESTORE           = 322
+	NsplLexerRESUME            = 323
+	NsplLexerRUN               = 324
+	NsplLexerSOCKET            = 325
+	NsplLexerSOURCE            = 326
+	NsplLexerSUSPEND           = 327
+	NsplLexerSYSLOG            = 328
+	NsplLexerTEXT              = 329
+	NsplLexerTRANSACTION       = 330
+	NsplLexerTRANSACTIONS      = 331
+	NsplLexerWITHOUT           = 332
+	NsplLexerCASE              = 333
+	NsplLexerWHEN              = 334
+	NsplLexerTHEN              = 335
+	NsplLexerELSE              = 336
+	NsplLexerEND               = 337
+	NsplLexerINPUT             = 338
+	NsplLexerMETADATA          = 339
+	NsplLexerPARTIAL_OUTPUT    = 340
+	NsplLexerRELAY_STATE       = 341
+	NsplLexerUINT8             = 342
+	NsplLexerINT8              = 343
+	NsplLexerUINT16            = 344
+	NsplLexerINT16             = 345
+	NsplLexerUINT32            = 346
+	NsplLexerINT32             = 347
+	NsplLexerUINT64            = 348
+	NsplLexerINT64             = 349
+	NsplLexerFLOAT32           = 350
+	NsplLexerFLOAT64           = 351
+	NsplLexerUTF8              = 352
+	NsplLexerWORD              = 353
+	NsplLexerNUMERAL           = 354
+	NsplLexerQUOTED            = 355
+	NsplLexerDOLLAR_QUOTED     = 356
+	NsplLexerSPACE             = 357
+	NsplLexerCOMMENT           = 358
+	NsplLexerLEFT_BRACE        = 359
+	NsplLexerRIGHT_BRACE       = 360
+	NsplLexerLEFT_BRACKET      = 361
+	NsplLexerRIGHT_BRACKET     = 362
+	NsplLexerLEFT_PARENTHESIS  = 363
+	NsplLexerRIGHT_PARENTHESIS = 364
+	NsplLexerCOMMA             = 365
+	NsplLexerSEMICOLON         = 366
+	NsplLexerSCOPE_MARK        = 367
+	NsplLexerCOLON             = 368
+	NsplLexerDOT               = 369
+	NsplLexerMINUS             = 370
+	NsplLexerEQUAL             = 371
+	NsplLexerNOT_EQUAL         = 372
+	NsplLexerGREATER           = 373
+	NsplLexerLESS              = 374
+	NsplLexerGREATER_OR_EQUAL  = 375
+	NsplLexerLESS_OR_EQUAL     = 376
+	NsplLexerPLUS              = 377
+	NsplLexerSTAR              = 378
+	NsplLexerSLASH             = 379
+	NsplLexerPERCENT           = 380
+	NsplLexerUNKNOWN           = 381
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

@@ -352,22 +352,22 @@ var sets = [...][][2]int{
 	{{237, 237}}, // 17
 	{{11, 11}},   // 18
 	{{164, 164}}, // 19
-	{{354, 354}}, // 20
+	{{355, 355}}, // 20
 	{{249, 249}}, // 21
 	{{199, 199}}, // 22
-	{{353, 353}}, // 23
+	{{354, 354}}, // 23
 	{{241, 241}}, // 24
 	{{272, 272}}, // 25
 	{{178, 178}}, // 26
 	{{221, 221}}, // 27
-	{{362, 362}}, // 28
-	{{364, 364}}, // 29
-	{{363, 363}}, // 30
+	{{363, 363}}, // 28
+	{{365, 365}}, // 29
+	{{364, 364}}, // 30
 	{{172, 172}}, // 31
 	{{223, 223}}, // 32
 	{{9, 9}},     // 33
-	{{373, 373}}, // 34
-	{{372, 372}}, // 35
+	{{374, 374}}, // 34
+	{{373, 373}}, // 35
 	{{275, 275}}, // 36
 	{{19, 19}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}}, // 37
 	{{3, 3}},                 // 38
@@ -384,7 +384,7 @@ var sets = [...][][2]int{
 	{{154, 154}},             // 49
 	{{144, 144}, {242, 242}}, // 50
 	{{9, 9}, {20, 20}, {124, 124}, {166, 168}, {243, 243}}, // 51
-	{{303, 303}}, // 52
+	{{304, 304}}, // 52
 	{{9, 9}, {20, 20}, {25, 25}, {63, 63}, {76, 76}, {91, 92}, {123, 123}, {142, 142}, {146, 146}, {166, 166}, {201, 201}, {243, 243}}, // 53
 	{{130, 130}}, // 54
 	{{29, 29}},   // 55
@@ -394,7 +394,7 @@ var sets = [...][][2]int{
 	{{190, 190}},                       // 59
 	{{273, 273}},                       // 60
 	{{151, 151}},                       // 61
-	{{327, 327}},                       // 62
+	{{328, 328}},                       // 62
 	{{128, 128}},                       // 63
 	{{256, 256}},                       // 64
 	{{170, 170}},                       // 65
@@ -406,7 +406,7 @@ var sets = [...][][2]int{
 	{{210, 210}},                       // 71
 	{{270, 270}},                       // 72
 	{{276, 276}},                       // 73
-	{{314, 314}},                       // 74
+	{{315, 315}},                       // 74
 	{{94, 94}},                         // 75
 	{{277, 277}},                       // 76
 	{{230, 230}},                       // 77
@@ -486,7 +486,7 @@ var sets = [...][][2]int{
 	{{229, 229}},                       // 151
 	{{34, 34}},                         // 152
 	{{239, 239}},                       // 153
-	{{330, 330}},                       // 154
+	{{331, 331}},                       // 154
 	{{183, 183}},                       // 155
 	{{265, 265}},                       // 156
 	{{116, 116}},                       // 157
@@ -499,21 +499,21 @@ var sets = [...][][2]int{
 	{{48, 48}},                         // 164
 	{{100, 100}},                       // 165
 	{{58, 58}},                         // 166
-	{{318, 318}},                       // 167
+	{{319, 319}},                       // 167
 	{{292, 292}},                       // 168
 	{{282, 282}},                       // 169
-	{{370, 370}},                       // 170
-	{{329, 329}},                       // 171
-	{{308, 308}},                       // 172
-	{{130, 130}, {328, 328}},           // 173
+	{{371, 371}},                       // 170
+	{{330, 330}},                       // 171
+	{{309, 309}},                       // 172
+	{{130, 130}, {329, 329}},           // 173
 	{{45, 45}},                         // 174
 	{{161, 161}},                       // 175
 	{{267, 267}},                       // 176
 	{{64, 64}},                         // 177
-	{{317, 317}},                       // 178
-	{{307, 307}},                       // 179
+	{{318, 318}},                       // 178
+	{{308, 308}},                       // 179
 	{{112, 112}, {299, 299}},           // 180
-	{{312, 312}},                       // 181
+	{{313, 313}},                       // 181
 	{{271, 271}},                       // 182
 	{{139, 139}},                       // 183
 	{{62, 62}},                         // 184
@@ -521,48 +521,48 @@ var sets = [...][][2]int{
 	{{40, 40}},                         // 186
 	{{213, 213}},                       // 187
 	{{291, 291}},                       // 188
-	{{331, 331}},                       // 189
-	{{320, 320}},                       // 190
-	{{310, 310}},                       // 191
-	{{321, 321}},                       // 192
-	{{322, 322}},                       // 193
+	{{332, 332}},                       // 189
+	{{321, 321}},                       // 190
+	{{311, 311}},                       // 191
+	{{322, 322}},                       // 192
+	{{323, 323}},                       // 193
 	{{298, 298}},                       // 194
 	{{84, 84}, {207, 207}, {234, 234}}, // 195
 	{{297, 297}},                       // 196
-	{{323, 323}},                       // 197
-	{{325, 325}},                       // 198
-	{{305, 305}},                       // 199
-	{{162, 162}, {369, 369}},           // 200
-	{{377, 379}},                       // 201
-	{{369, 369}, {376, 376}},           // 202
-	{{370, 375}},                       // 203
+	{{324, 324}},                       // 197
+	{{326, 326}},                       // 198
+	{{306, 306}},                       // 199
+	{{162, 162}, {370, 370}},           // 200
+	{{378, 380}},                       // 201
+	{{370, 370}, {377, 377}},           // 202
+	{{371, 376}},                       // 203
 	{{7, 7}},                           // 204
 	{{173, 173}},                       // 205
-	{{85, 85}, {166, 166}, {257, 257}, {353, 354}}, // 206
-	{{366, 366}}, // 207
-	{{360, 360}}, // 208
-	{{361, 361}}, // 209
+	{{85, 85}, {166, 166}, {257, 257}, {354, 355}}, // 206
+	{{367, 367}}, // 207
+	{{361, 361}}, // 208
+	{{362, 362}}, // 209
 	{{111, 111}}, // 210
-	{{334, 334}}, // 211
-	{{335, 335}}, // 212
-	{{336, 336}}, // 213
-	{{332, 332}}, // 214
-	{{333, 333}}, // 215
-	{{368, 368}}, // 216
-	{{340, 340}}, // 217
-	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {337, 339}}, // 218
-	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {341, 351}},   // 219
+	{{335, 335}}, // 211
+	{{336, 336}}, // 212
+	{{337, 337}}, // 213
+	{{333, 333}}, // 214
+	{{334, 334}}, // 215
+	{{369, 369}}, // 216
+	{{341, 341}}, // 217
+	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {338, 340}}, // 218
+	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {342, 352}},   // 219
 	{{162, 162}},                         // 220
 	{{81, 81}},                           // 221
 	{{12, 12}, {59, 59}},                 // 222
-	{{153, 153}, {352, 352}},             // 223
-	{{352, 352}},                         // 224
-	{{85, 85}, {257, 257}, {353, 354}},   // 225
+	{{153, 153}, {353, 353}},             // 223
+	{{353, 353}},                         // 224
+	{{85, 85}, {257, 257}, {354, 355}},   // 225
 	{{136, 136}},                         // 226
-	{{369, 369}},                         // 227
+	{{370, 370}},                         // 227
 	{{41, 41}},                           // 228
-	{{358, 358}},                         // 229
-	{{359, 359}},                         // 230
+	{{359, 359}},                         // 229
+	{{360, 360}},                         // 230
 	{{37, 37}},                           // 231
 	{{232, 232}},                         // 232
 	{{89, 89}},                           // 233
@@ -612,10 +612,10 @@ var sets = [...][][2]int{
 	{{68, 68}},                           // 277
 	{{97, 97}},                           // 278
 	{{150, 150}},                         // 279
-	{{316, 316}},                         // 280
-	{{319, 319}},                         // 281
+	{{317, 317}},                         // 280
+	{{320, 320}},                         // 281
 	{{101, 101}},                         // 282
-	{{300, 300}},                         // 283
+	{{301, 301}},                         // 283
 	{{294, 294}},                         // 284
 	{{274, 274}},                         // 285
 	{{255, 255}},                         // 286
@@ -632,19 +632,19 @@ var sets = [...][][2]int{
 	{{31, 31}, {181, 181}},               // 297
 	{{194, 194}},                         // 298
 	{{165, 165}},                         // 299
-	{{313, 313}},                         // 300
-	{{326, 326}},                         // 301
+	{{314, 314}},                         // 300
+	{{327, 327}},                         // 301
 	{{295, 295}},                         // 302
-	{{309, 309}},                         // 303
-	{{304, 304}, {306, 306}},             // 304
-	{{315, 315}},                         // 305
+	{{310, 310}},                         // 303
+	{{305, 305}, {307, 307}},             // 304
+	{{316, 316}},                         // 305
 	{{290, 290}},                         // 306
 	{{132, 132}, {157, 157}, {193, 193}}, // 307
 	{{197, 197}, {236, 236}},             // 308
-	{{324, 324}},                         // 309
-	{{75, 75}, {311, 311}},               // 310
+	{{325, 325}},                         // 309
+	{{75, 75}, {312, 312}},               // 310
 	{{75, 75}, {296, 296}},               // 311
-	{{301, 301}},                         // 312
+	{{302, 302}},                         // 312
 	{{293, 293}},                         // 313
 	{{87, 87}},                           // 314
 	{{16, 16}, {231, 231}},               // 315
@@ -659,11 +659,12 @@ var sets = [...][][2]int{
 	{{28, 28}},                           // 324
 	{{60, 60}},                           // 325
 	{{163, 163}, {269, 269}},             // 326
-	{{302, 302}},                         // 327
-	{{353, 354}, {358, 380}},             // 328
-	{{21, 21}, {151, 151}, {353, 354}, {358, 380}}, // 329
-	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {332, 336}, {353, 354}, {358, 380}}, // 330
-	{{164, 164}, {353, 354}, {358, 380}}, // 331
+	{{303, 303}},                         // 327
+	{{300, 300}},                         // 328
+	{{354, 355}, {359, 381}},             // 329
+	{{21, 21}, {151, 151}, {354, 355}, {359, 381}}, // 330
+	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {333, 337}, {354, 355}, {359, 381}}, // 331
+	{{164, 164}, {354, 355}, {359, 381}}, // 332
 }
 
 // states is the rule network; the comments name each state's rule.
@@ -1234,87 +1235,87 @@ var states = [...]State{
 	{Rule: 281, Stop: true},                                          // 563 clientBatch
 	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3511}}},           // 564 alterEmitter
 	{Rule: 282, Stop: true},                                          // 565 alterEmitter
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3549}}},           // 566 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3552}}},           // 566 emitterOperation
 	{Rule: 283, Stop: true},                                          // 567 emitterOperation
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3557}}},           // 568 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3560}}},           // 568 anySinkMode
 	{Rule: 284, Stop: true},                                          // 569 anySinkMode
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3559}}},           // 570 word
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3562}}},           // 570 word
 	{Rule: 285, Stop: true},                                          // 571 word
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3561}}},           // 572 name
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3564}}},           // 572 name
 	{Rule: 286, Stop: true},                                          // 573 name
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3563}}},           // 574 relayName
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3566}}},           // 574 relayName
 	{Rule: 287, Stop: true},                                          // 575 relayName
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3565}}},           // 576 ident
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3568}}},           // 576 ident
 	{Rule: 288, Stop: true},                                          // 577 ident
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3567}}},           // 578 instantWord
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3570}}},           // 578 instantWord
 	{Rule: 289, Stop: true},                                          // 579 instantWord
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3569}}},           // 580 freshName
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3572}}},           // 580 freshName
 	{Rule: 290, Stop: true},                                          // 581 freshName
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3571}}},           // 582 freshRelay
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3574}}},           // 582 freshRelay
 	{Rule: 291, Stop: true},                                          // 583 freshRelay
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3573}}},           // 584 freshField
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3576}}},           // 584 freshField
 	{Rule: 292, Stop: true},                                          // 585 freshField
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3575}}},           // 586 field
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3578}}},           // 586 field
 	{Rule: 293, Stop: true},                                          // 587 field
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3577}}},           // 588 schemaRef
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3580}}},           // 588 schemaRef
 	{Rule: 294, Stop: true},                                          // 589 schemaRef
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3579}}},           // 590 jsonWireSchemaRef
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3582}}},           // 590 jsonWireSchemaRef
 	{Rule: 295, Stop: true},                                          // 591 jsonWireSchemaRef
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3581}}},           // 592 cborWireSchemaRef
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3584}}},           // 592 cborWireSchemaRef
 	{Rule: 296, Stop: true},                                          // 593 cborWireSchemaRef
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3583}}},           // 594 avroWireSchemaRef
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3586}}},           // 594 avroWireSchemaRef
 	{Rule: 297, Stop: true},                                          // 595 avroWireSchemaRef
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3585}}},           // 596 codecRef
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3588}}},           // 596 codecRef
 	{Rule: 298, Stop: true},                                          // 597 codecRef
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3587}}},           // 598 resourceRef
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3590}}},           // 598 resourceRef
 	{Rule: 299, Stop: true},                                          // 599 resourceRef
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3589}}},           // 600 clientRef
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3592}}},           // 600 clientRef
 	{Rule: 300, Stop: true},                                          // 601 clientRef
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3591}}},           // 602 vhostRef
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3594}}},           // 602 vhostRef
 	{Rule: 301, Stop: true},                                          // 603 vhostRef
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3593}}},           // 604 endpointRef
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3596}}},           // 604 endpointRef
 	{Rule: 302, Stop: true},                                          // 605 endpointRef
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3595}}},           // 606 signalingRef
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3598}}},           // 606 signalingRef
 	{Rule: 303, Stop: true},                                          // 607 signalingRef
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3597}}},           // 608 branchRef
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3600}}},           // 608 branchRef
 	{Rule: 304, Stop: true},                                          // 609 branchRef
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3599}}},           // 610 relayRef
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3602}}},           // 610 relayRef
 	{Rule: 305, Stop: true},                                          // 611 relayRef
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3601}}},           // 612 ingestorRef
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3604}}},           // 612 ingestorRef
 	{Rule: 306, Stop: true},                                          // 613 ingestorRef
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3603}}},           // 614 reingestorRef
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3606}}},           // 614 reingestorRef
 	{Rule: 307, Stop: true},                                          // 615 reingestorRef
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3605}}},           // 616 junctionRef
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3608}}},           // 616 junctionRef
 	{Rule: 308, Stop: true},                                          // 617 junctionRef
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3607}}},           // 618 deduplicatorRef
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3610}}},           // 618 deduplicatorRef
 	{Rule: 309, Stop: true},                                          // 619 deduplicatorRef
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3609}}},           // 620 reordererRef
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3612}}},           // 620 reordererRef
 	{Rule: 310, Stop: true},                                          // 621 reordererRef
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3611}}},           // 622 windowRef
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3614}}},           // 622 windowRef
 	{Rule: 311, Stop: true},                                          // 623 windowRef
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3613}}},           // 624 correlatorRef
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3616}}},           // 624 correlatorRef
 	{Rule: 312, Stop: true},                                          // 625 correlatorRef
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3615}}},           // 626 inferencerRef
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3618}}},           // 626 inferencerRef
 	{Rule: 313, Stop: true},                                          // 627 inferencerRef
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3617}}},           // 628 wasmRef
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3620}}},           // 628 wasmRef
 	{Rule: 314, Stop: true},                                          // 629 wasmRef
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3619}}},           // 630 generatorRef
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3622}}},           // 630 generatorRef
 	{Rule: 315, Stop: true},                                          // 631 generatorRef
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3621}}},           // 632 emitterRef
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3624}}},           // 632 emitterRef
 	{Rule: 316, Stop: true},                                          // 633 emitterRef
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3623}}},           // 634 placementRef
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3626}}},           // 634 placementRef
 	{Rule: 317, Stop: true},                                          // 635 placementRef
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3625}}},           // 636 hashMapRef
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3628}}},           // 636 hashMapRef
 	{Rule: 318, Stop: true},                                          // 637 hashMapRef
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3627}}},           // 638 udfRef
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3630}}},           // 638 udfRef
 	{Rule: 319, Stop: true},                                          // 639 udfRef
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3629}}},           // 640 nodeMember
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3632}}},           // 640 nodeMember
 	{Rule: 320, Stop: true},                                          // 641 nodeMember
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3631}}},           // 642 domainRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3634}}},           // 642 domainRef
 	{Rule: 321, Stop: true},                                          // 643 domainRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3633}}},           // 644 subscriptionRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3636}}},           // 644 subscriptionRef
 	{Rule: 322, Stop: true},                                          // 645 subscriptionRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3635}}},           // 646 nodeRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3638}}},           // 646 nodeRef
 	{Rule: 323, Stop: true},                                          // 647 nodeRef
 	{Rule: 0, Edges: []Edge{{Kind: Call, Target: 649, Callee: 2}}},   // 648 statementText
 	{Rule: 0, Edges: []Edge{{Kind: Accept, Target: 650, Set: 0}}},    // 649 statementText
@@ -4187,123 +4188,126 @@ var states = [...]State{
 	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3514}}},                                                                                     // 3516 alterEmitter
 	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3520}}},                                                                                     // 3517 alterEmitter
 	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3516}, {Kind: Step, Target: 3519}}},                                                         // 3518 alterEmitter
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                                                                                      // 3519 alterEmitter
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3522}}},                                                                                     // 3519 alterEmitter
 	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3518}}},                                                                                     // 3520 alterEmitter
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 182}}},                                                                        // 3521 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3523, Set: 16}}},                                                                          // 3522 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3531, Set: 42}}},                                                                          // 3523 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3532, Callee: 247}}},                                                                        // 3524 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3526, Callee: 266}}},                                                                        // 3525 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 49}}},                                                                          // 3526 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3528, Callee: 279}}},                                                                        // 3527 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3532}}},                                                                                     // 3528 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3532, Callee: 278}}},                                                                        // 3529 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3532, Callee: 280}}},                                                                        // 3530 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3524}, {Kind: Step, Target: 3525}, {Kind: Step, Target: 3529}, {Kind: Step, Target: 3530}}}, // 3531 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3550}}},                                                                                     // 3532 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3534, Set: 16}}},                                                                          // 3533 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3535, Set: 49}}},                                                                          // 3534 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 284}}},                                                                        // 3535 emitterOperation
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3523, Set: 328}}},                                                                         // 3521 alterEmitter
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3521}, {Kind: Step, Target: 3523}}},                                                         // 3522 alterEmitter
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                                                                                      // 3523 alterEmitter
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3553, Callee: 182}}},                                                                        // 3524 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3526, Set: 16}}},                                                                          // 3525 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3534, Set: 42}}},                                                                          // 3526 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3535, Callee: 247}}},                                                                        // 3527 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3529, Callee: 266}}},                                                                        // 3528 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3530, Set: 49}}},                                                                          // 3529 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3531, Callee: 279}}},                                                                        // 3530 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3535}}},                                                                                     // 3531 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3535, Callee: 278}}},                                                                        // 3532 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3535, Callee: 280}}},                                                                        // 3533 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3527}, {Kind: Step, Target: 3528}, {Kind: Step, Target: 3532}, {Kind: Step, Target: 3533}}}, // 3534 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3553}}},                                                                                     // 3535 emitterOperation
 	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3537, Set: 16}}},                                                                          // 3536 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3538, Set: 84}}},                                                                          // 3537 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 300}}},                                                                        // 3538 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3538, Set: 49}}},                                                                          // 3537 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3553, Callee: 284}}},                                                                        // 3538 emitterOperation
 	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3540, Set: 16}}},                                                                          // 3539 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3541, Set: 68}}},                                                                          // 3540 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3542, Set: 60}}},                                                                          // 3541 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 298}}},                                                                        // 3542 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3544, Set: 40}}},                                                                          // 3543 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3550, Set: 68}}},                                                                          // 3544 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3546, Set: 16}}},                                                                          // 3545 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 164}}},                                                                        // 3546 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3548, Set: 16}}},                                                                          // 3547 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 277}}},                                                                        // 3548 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3521}, {Kind: Step, Target: 3522}, {Kind: Step, Target: 3533}, {Kind: Step, Target: 3536}, {Kind: Step, Target: 3539}, {Kind: Step, Target: 3543}, {Kind: Step, Target: 3545}, {Kind: Step, Target: 3547}}}, // 3549 emitterOperation
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},               // 3550 emitterOperation
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3558, Callee: 263}}}, // 3551 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3558, Callee: 264}}}, // 3552 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 316}}},  // 3553 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3558, Callee: 262}}}, // 3554 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3558, Callee: 257}}}, // 3555 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3558, Callee: 279}}}, // 3556 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3551}, {Kind: Step, Target: 3552}, {Kind: Step, Target: 3553}, {Kind: Step, Target: 3555}, {Kind: Step, Target: 3556}}}, // 3557 anySinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},               // 3558 anySinkMode
-	{Rule: 285, Edges: []Edge{{Kind: Refuse, Target: 3560, Set: 328}}},  // 3559 word
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},               // 3560 word
-	{Rule: 286, Edges: []Edge{{Kind: Refuse, Target: 3562, Set: 328}}},  // 3561 name
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},               // 3562 name
-	{Rule: 287, Edges: []Edge{{Kind: Refuse, Target: 3564, Set: 329}}},  // 3563 relayName
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},               // 3564 relayName
-	{Rule: 288, Edges: []Edge{{Kind: Refuse, Target: 3566, Set: 330}}},  // 3565 ident
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},               // 3566 ident
-	{Rule: 289, Edges: []Edge{{Kind: Refuse, Target: 3568, Set: 331}}},  // 3567 instantWord
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},               // 3568 instantWord
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3570, Callee: 286}}}, // 3569 freshName
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},               // 3570 freshName
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3572, Callee: 287}}}, // 3571 freshRelay
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},               // 3572 freshRelay
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3574, Callee: 286}}}, // 3573 freshField
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},               // 3574 freshField
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3576, Callee: 286}}}, // 3575 field
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},               // 3576 field
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3578, Callee: 286}}}, // 3577 schemaRef
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},               // 3578 schemaRef
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 286}}}, // 3579 jsonWireSchemaRef
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},               // 3580 jsonWireSchemaRef
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3582, Callee: 286}}}, // 3581 cborWireSchemaRef
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},               // 3582 cborWireSchemaRef
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3584, Callee: 286}}}, // 3583 avroWireSchemaRef
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},               // 3584 avroWireSchemaRef
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3586, Callee: 286}}}, // 3585 codecRef
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},               // 3586 codecRef
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3588, Callee: 286}}}, // 3587 resourceRef
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},               // 3588 resourceRef
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 3590, Callee: 286}}}, // 3589 clientRef
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},               // 3590 clientRef
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 3592, Callee: 286}}}, // 3591 vhostRef
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},               // 3592 vhostRef
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3594, Callee: 286}}}, // 3593 endpointRef
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},               // 3594 endpointRef
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3596, Callee: 286}}}, // 3595 signalingRef
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},               // 3596 signalingRef
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3598, Callee: 286}}}, // 3597 branchRef
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},               // 3598 branchRef
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3600, Callee: 287}}}, // 3599 relayRef
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},               // 3600 relayRef
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3602, Callee: 286}}}, // 3601 ingestorRef
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},               // 3602 ingestorRef
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3604, Callee: 286}}}, // 3603 reingestorRef
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},               // 3604 reingestorRef
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3606, Callee: 286}}}, // 3605 junctionRef
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},               // 3606 junctionRef
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3608, Callee: 286}}}, // 3607 deduplicatorRef
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3608 deduplicatorRef
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3610, Callee: 286}}}, // 3609 reordererRef
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3610 reordererRef
-	{Rule: 311, Edges: []Edge{{Kind: Call, Target: 3612, Callee: 286}}}, // 3611 windowRef
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3612 windowRef
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 3614, Callee: 286}}}, // 3613 correlatorRef
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3614 correlatorRef
-	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 3616, Callee: 286}}}, // 3615 inferencerRef
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3616 inferencerRef
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 3618, Callee: 286}}}, // 3617 wasmRef
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3618 wasmRef
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 3620, Callee: 286}}}, // 3619 generatorRef
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3620 generatorRef
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3622, Callee: 286}}}, // 3621 emitterRef
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3622 emitterRef
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 286}}}, // 3623 placementRef
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3624 placementRef
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3626, Callee: 286}}}, // 3625 hashMapRef
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3626 hashMapRef
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3628, Callee: 286}}}, // 3627 udfRef
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3628 udfRef
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3630, Callee: 286}}}, // 3629 nodeMember
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3630 nodeMember
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3632, Callee: 286}}}, // 3631 domainRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3632 domainRef
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3634, Callee: 286}}}, // 3633 subscriptionRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3634 subscriptionRef
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3636, Callee: 141}}}, // 3635 nodeRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3636 nodeRef
-	{Rule: 323}, // 3637 nodeRef
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3541, Set: 84}}},                                                                          // 3540 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3553, Callee: 300}}},                                                                        // 3541 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3543, Set: 16}}},                                                                          // 3542 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3544, Set: 68}}},                                                                          // 3543 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3545, Set: 60}}},                                                                          // 3544 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3553, Callee: 298}}},                                                                        // 3545 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3547, Set: 40}}},                                                                          // 3546 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3553, Set: 68}}},                                                                          // 3547 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3549, Set: 16}}},                                                                          // 3548 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3553, Callee: 164}}},                                                                        // 3549 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3551, Set: 16}}},                                                                          // 3550 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3553, Callee: 277}}},                                                                        // 3551 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3524}, {Kind: Step, Target: 3525}, {Kind: Step, Target: 3536}, {Kind: Step, Target: 3539}, {Kind: Step, Target: 3542}, {Kind: Step, Target: 3546}, {Kind: Step, Target: 3548}, {Kind: Step, Target: 3550}}}, // 3552 emitterOperation
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},               // 3553 emitterOperation
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3561, Callee: 263}}}, // 3554 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3561, Callee: 264}}}, // 3555 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 316}}},  // 3556 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3561, Callee: 262}}}, // 3557 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3561, Callee: 257}}}, // 3558 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3561, Callee: 279}}}, // 3559 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3554}, {Kind: Step, Target: 3555}, {Kind: Step, Target: 3556}, {Kind: Step, Target: 3558}, {Kind: Step, Target: 3559}}}, // 3560 anySinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},               // 3561 anySinkMode
+	{Rule: 285, Edges: []Edge{{Kind: Refuse, Target: 3563, Set: 329}}},  // 3562 word
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},               // 3563 word
+	{Rule: 286, Edges: []Edge{{Kind: Refuse, Target: 3565, Set: 329}}},  // 3564 name
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},               // 3565 name
+	{Rule: 287, Edges: []Edge{{Kind: Refuse, Target: 3567, Set: 330}}},  // 3566 relayName
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},               // 3567 relayName
+	{Rule: 288, Edges: []Edge{{Kind: Refuse, Target: 3569, Set: 331}}},  // 3568 ident
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},               // 3569 ident
+	{Rule: 289, Edges: []Edge{{Kind: Refuse, Target: 3571, Set: 332}}},  // 3570 instantWord
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},               // 3571 instantWord
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3573, Callee: 286}}}, // 3572 freshName
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},               // 3573 freshName
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3575, Callee: 287}}}, // 3574 freshRelay
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},               // 3575 freshRelay
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 286}}}, // 3576 freshField
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},               // 3577 freshField
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3579, Callee: 286}}}, // 3578 field
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},               // 3579 field
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3581, Callee: 286}}}, // 3580 schemaRef
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},               // 3581 schemaRef
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3583, Callee: 286}}}, // 3582 jsonWireSchemaRef
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},               // 3583 jsonWireSchemaRef
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3585, Callee: 286}}}, // 3584 cborWireSchemaRef
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},               // 3585 cborWireSchemaRef
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3587, Callee: 286}}}, // 3586 avroWireSchemaRef
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},               // 3587 avroWireSchemaRef
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 286}}}, // 3588 codecRef
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},               // 3589 codecRef
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3591, Callee: 286}}}, // 3590 resourceRef
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},               // 3591 resourceRef
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 3593, Callee: 286}}}, // 3592 clientRef
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},               // 3593 clientRef
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 3595, Callee: 286}}}, // 3594 vhostRef
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},               // 3595 vhostRef
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3597, Callee: 286}}}, // 3596 endpointRef
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},               // 3597 endpointRef
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3599, Callee: 286}}}, // 3598 signalingRef
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},               // 3599 signalingRef
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3601, Callee: 286}}}, // 3600 branchRef
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},               // 3601 branchRef
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3603, Callee: 287}}}, // 3602 relayRef
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},               // 3603 relayRef
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3605, Callee: 286}}}, // 3604 ingestorRef
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},               // 3605 ingestorRef
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3607, Callee: 286}}}, // 3606 reingestorRef
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},               // 3607 reingestorRef
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3609, Callee: 286}}}, // 3608 junctionRef
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},               // 3609 junctionRef
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3611, Callee: 286}}}, // 3610 deduplicatorRef
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3611 deduplicatorRef
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3613, Callee: 286}}}, // 3612 reordererRef
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3613 reordererRef
+	{Rule: 311, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 286}}}, // 3614 windowRef
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3615 windowRef
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 3617, Callee: 286}}}, // 3616 correlatorRef
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3617 correlatorRef
+	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 3619, Callee: 286}}}, // 3618 inferencerRef
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3619 inferencerRef
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 3621, Callee: 286}}}, // 3620 wasmRef
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3621 wasmRef
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 3623, Callee: 286}}}, // 3622 generatorRef
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3623 generatorRef
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3625, Callee: 286}}}, // 3624 emitterRef
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3625 emitterRef
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3627, Callee: 286}}}, // 3626 placementRef
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3627 placementRef
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3629, Callee: 286}}}, // 3628 hashMapRef
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3629 hashMapRef
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3631, Callee: 286}}}, // 3630 udfRef
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3631 udfRef
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 286}}}, // 3632 nodeMember
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3633 nodeMember
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 286}}}, // 3634 domainRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3635 domainRef
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3637, Callee: 286}}}, // 3636 subscriptionRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3637 subscriptionRef
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3639, Callee: 141}}}, // 3638 nodeRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3639 nodeRef
+	{Rule: 323}, // 3640 nodeRef
 }

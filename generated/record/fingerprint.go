@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "091bd4869e54762e1c6fb256464773346a8525fd120968ae05c34233f02bfc75"
+const Fingerprint = "e6b2451b4c5e39defab71bcc16773b6e59c55033878067ed788795a18900d929"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

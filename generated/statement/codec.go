@@ -1109,9 +1109,19 @@ func (v *CreateModel) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *AlterModel) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Force {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *AlterModel) Encode() ([]byte, error) {
-	return canonical.Encode("AlterModel", statementwire.NewRootAlterModel, v.ToWire)
+	return canonical.Encode("AlterModel", canonical.Root[statementwire.AlterModel](v.WireSize()), v.ToWire)
 }
 
 // DecodeAlterModel reads canonical bytes and refuses any others with a *canonical.Error.

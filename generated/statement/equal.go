@@ -499,7 +499,8 @@ func (a *AlterModel) Equal(b *AlterModel) bool {
 		a.Key.Equal(&b.Key) &&
 		slices.EqualFunc(a.Operations, b.Operations, func(x, y Operation) bool {
 			return EqualOperation(x, y)
-		})
+		}) &&
+		a.Force == b.Force
 }
 
 // Equal compares all fields deeply.

@@ -421,6 +421,8 @@ type AlterModel struct {
 	Key model.Key
 	// Operations: Operations in written order.
 	Operations []Operation
+	// Force: An emitter is replaced without draining; its unconfirmed rows go to its successor.
+	Force bool
 }
 
 // Class tells how this statement is admitted and routed.

@@ -644,6 +644,9 @@ func (v *AlterModel) ToWire(w statementwire.AlterModel, e *canonical.Encoder) {
 	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
 	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
 	canonical.PutUnions(e, "operations", v.Operations, w.NewOperations, OperationToWire)
+	if v.Force {
+		w.SetForce(v.Force)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -651,6 +654,7 @@ func (v *AlterModel) FromWire(w statementwire.AlterModel, d *canonical.Decoder) 
 	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
 	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
 	v.Operations = canonical.Unions(d, "operations", w.Operations, OperationFromWire)
+	v.Force = w.Force()
 }
 
 // ToWire fills the wire form of the record.
@@ -1600,7 +1604,7 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 	case *CreateModel:
 		canonical.PutVariant(e, w.NewCreateModel, v.ToWire)
 	case *AlterModel:
-		canonical.PutVariant(e, w.NewAlterModel, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetAlterModel), v.ToWire)
 	case *DropModel:
 		canonical.PutVariant(e, w.NewDropModel, v.ToWire)
 	case *RebindResource:

@@ -150,19 +150,19 @@ func (r *rig) insist(ctx context.Context, source int, tenant string, id, first i
 		attempt, err := admission.Admit(ctx, connector.Payloads{Lines: []byte(row.text()), Arrived: time.Now().UnixNano()})
 		if err != nil {
 			try-- // the ingestor is being replaced
-			pause(ctx)
+			dawdle(ctx)
 			continue
 		}
 		if settled, _ := attempt.Wait(ctx, 0); settled && attempt.Err(0) == nil {
 			return try + 1
 		}
-		pause(ctx)
+		dawdle(ctx)
 	}
 	return -1
 }
 
-// pause is the backoff of a source.
-func pause(ctx context.Context) {
+// dawdle is the backoff of a source.
+func dawdle(ctx context.Context) {
 	select {
 	case <-time.After(time.Millisecond):
 	case <-ctx.Done():

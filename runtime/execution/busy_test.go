@@ -23,11 +23,12 @@ func rest() {
 }
 
 // pause engages an entity pause until a swap or the test ends it.
-func (b *bench) pause(relays ...string) {
+func (b *bench) pause(relays ...string) (release func()) {
 	b.t.Helper()
-	resume, err := b.host.Pause(b.t.Context(), "shop", relays, false)
+	resume, err := b.engage(b.t.Context(), relays, false)
 	require.NoError(b.t, err)
 	b.t.Cleanup(resume)
+	return resume
 }
 
 // inPlace applies a change in a bubble. It must neither wait nor rebuild the domain.
@@ -113,7 +114,7 @@ func TestBrokenSinkIsReplacedAcrossAStop(t *testing.T) {
 		b.run(r)
 		attempts := b.jam()
 		began := time.Now()
-		_, err := b.host.Pause(t.Context(), "shop", []string{"out"}, false)
+		_, err := b.engage(t.Context(), []string{"out"}, false)
 		require.ErrorIs(t, err, failure.CodeEntityDrainTimeout)
 		require.Equal(t, len(attempts), b.move(1, passive(r), &revision.Lifecycle{Mode: revision.BuildModePassive}).Abandoned)
 		require.Equal(t, b.host.config.GateTimeout+b.host.config.DrainTimeout, time.Since(began))

@@ -271,7 +271,7 @@ func TestDomainPauseDrainsEverything(t *testing.T) {
 		Relay: 1, Construction: inherit(0, 1), Flush: &revision.Flush{Interval: int64(time.Hour), MaxBytes: 1 << 30}, OnError: logged,
 	}))
 	attempt := b.feed(`{"tenant":"a","amount":1}`)
-	resume, err := b.host.Pause(t.Context(), "shop", nil, true)
+	resume, err := b.engage(t.Context(), nil, true)
 	require.NoError(t, err)
 	require.Zero(t, b.host.Domain("shop").outstanding().items())
 	require.Equal(t, []string{`{"tenant":"a","amount":1}`}, b.await("delivery", count(1)))

@@ -374,6 +374,9 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	for _, r := range d.snapshot.Load().Relays {
 		r.Gate().Open()
 	}
+	for _, emitter := range d.emitters {
+		emitter.Divert(false)
+	}
 	_, _ = hold(drain, d.snapshot.Load().Tasks) // a generator that cannot be held ends with its task
 	d.drain(drain, d.snapshot.Load().Tasks)
 	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.

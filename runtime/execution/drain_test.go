@@ -98,7 +98,7 @@ func TestPauseIgnoresOpenInputs(t *testing.T) {
 	sink.publish.Store(&publish)
 	publish()
 	b.await("traffic", func(_ []string, calls int) bool { return calls > 10 })
-	resume, err := b.host.Pause(t.Context(), "shop", []string{"in", "out"}, false)
+	resume, err := b.engage(t.Context(), []string{"in", "out"}, false)
 	sink.publish.Store(nil)
 	require.NoError(t, err)
 	resume()
@@ -112,10 +112,10 @@ func TestLateDrainTellsWhatIsLeft(t *testing.T) {
 	b.sink.fail(errBroken)
 	attempt := b.feed(`{"tenant":"a","amount":1}`)
 	b.await("retries", func(_ []string, calls int) bool { return calls >= 2 })
-	_, err := b.host.Pause(t.Context(), "shop", []string{"in", "out"}, false)
+	_, err := b.engage(t.Context(), []string{"in", "out"}, false)
 	require.ErrorIs(t, err, failure.CodeEntityDrainTimeout)
 	require.ErrorContains(t, err, "timed out draining domain 'shop' for entity alteration: relay_buffers=0, node_work_items=1, emitter 'sink': retrying_infrastructure")
-	_, err = b.host.Pause(t.Context(), "shop", nil, true)
+	_, err = b.engage(t.Context(), nil, true)
 	require.ErrorIs(t, err, failure.CodeDrainTimeout)
 	require.ErrorContains(t, err, "timed out draining domain 'shop' on node 'node-1': 2 outstanding work item(s) (ingestors=0, generators=0, "+
 		"acknowledgements=1, emitter_buffers=1, relay_buffers=0, node_work_items=0), emitter 'sink': retrying_infrastructure")
@@ -138,7 +138,7 @@ func TestPauseEmptiesItsIngestors(t *testing.T) {
 	}
 	paused := make(chan error, 1)
 	go func() {
-		resume, err := b.host.Pause(t.Context(), "shop", []string{"in", "out"}, false)
+		resume, err := b.engage(t.Context(), []string{"in", "out"}, false)
 		if err == nil {
 			defer resume()
 			for _, task := range b.host.Domain("shop").Snapshot().Tasks {
@@ -238,7 +238,7 @@ func TestStopDuringPauseDelivers(t *testing.T) {
 	r.Nodes[0].Plan.(*revision.Ingestor).Routes[0].Flush = &revision.Flush{Interval: int64(time.Hour), MaxBytes: 1 << 30}
 	b.run(r)
 	attempt := b.feed(`{"tenant":"a","amount":1}`)
-	_, err := b.host.Pause(t.Context(), "shop", []string{"in", "out"}, false)
+	_, err := b.engage(t.Context(), []string{"in", "out"}, false)
 	require.NoError(t, err)
 	b.move(1, passive(r), &revision.Lifecycle{Mode: revision.BuildModePassive})
 	settled(t, attempt)
@@ -302,7 +302,7 @@ func TestPauseDoesNotWaitForState(t *testing.T) {
 	r := b.waiting(revision.AckModeParallel)
 	b.run(r)
 	attempts := b.queue(r)
-	resume, err := b.host.Pause(t.Context(), "shop", []string{"in"}, false)
+	resume, err := b.engage(t.Context(), []string{"in"}, false)
 	require.NoError(t, err)
 	resume()
 	for _, attempt := range attempts {
@@ -316,7 +316,7 @@ func TestPauseDoesNotWaitForState(t *testing.T) {
 		require.NoError(t, attempt.Err(0))
 	}
 	other := b.feed(`{"tenant":"b","amount":3}`)
-	resume, err = b.host.Pause(t.Context(), "shop", nil, true)
+	resume, err = b.engage(t.Context(), nil, true)
 	require.NoError(t, err)
 	resume()
 	settled(t, other)

@@ -18,6 +18,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
 	"nervix/runtime/nodestate"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -33,6 +34,7 @@ type bench struct {
 	series *prometheus.Registry
 	budget *budget.Budget
 	intake *listeners
+	pauses uint64
 }
 
 func newBench(t *testing.T) *bench { return newBenchOn(t, nil) }
@@ -62,6 +64,14 @@ func (b *bench) run(r *revision.ExecutionRevision) {
 	_, err := b.host.Prepare(b.t.Context(), r, &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.NoError(b.t, err)
 	require.NoError(b.t, b.host.Activate(b.t.Context(), r.Domain))
+}
+
+// engage pauses the domain under a new identity.
+func (b *bench) engage(ctx context.Context, relays []string, whole bool) (release func(), err error) {
+	b.pauses++
+	id := pause.Identity{Node: "bench", Number: b.pauses}
+	release = func() { require.NoError(b.t, b.host.Release(context.Background(), id)) }
+	return release, b.host.Engage(ctx, id, pause.Scope{Domain: "shop", Relays: relays, Whole: whole}, 24*time.Hour)
 }
 
 type noEndpoints struct{}

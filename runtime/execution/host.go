@@ -16,6 +16,7 @@ import (
 	"nervix/runtime/content"
 	"nervix/runtime/node"
 	"nervix/runtime/nodestate"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -62,6 +63,7 @@ type Config struct {
 type Host struct {
 	config Config
 	alarm  clock.Alarm
+	pauses *pause.Table
 	lock   sync.Mutex
 	slots  map[string]*slot
 	closed bool
@@ -91,6 +93,7 @@ func NewHost(config Config) *Host {
 	}
 	h := &Host{config: config, slots: map[string]*slot{}}
 	h.config.alarm = &h.alarm
+	h.pauses = pause.NewTable(h.drain)
 	h.overdue, h.abort = context.WithCancel(context.Background())
 	return h
 }
@@ -123,10 +126,7 @@ func (h *Host) change(ctx context.Context, domain string, run func(context.Conte
 // inTurn runs a change and ends its turn. It is not decided when Close kept it from running or succeeding.
 func (h *Host) inTurn(ctx context.Context, s *slot, run func(context.Context, *slot) error) (decided bool, err error) {
 	defer func() { <-s.turn }()
-	h.lock.Lock()
-	closed := h.closed
-	h.lock.Unlock()
-	if closed {
+	if h.isClosed() {
 		return false, nil
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -134,6 +134,12 @@ func (h *Host) inTurn(ctx context.Context, s *slot, run func(context.Context, *s
 	defer context.AfterFunc(h.overdue, cancel)()
 	err = run(ctx, s)
 	return err == nil || h.overdue.Err() == nil, err
+}
+
+func (h *Host) isClosed() bool {
+	h.lock.Lock()
+	defer h.lock.Unlock()
+	return h.closed
 }
 
 // Domain gives the installed execution of a domain; nil when there is none.
@@ -215,7 +221,8 @@ func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRe
 			return current.dynamic(desired, nodes)
 		})
 	case *revision.EntitySwap:
-		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change) })
+		emitters, record := h.pauses.Forced(s.domain)
+		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change, forced{emitters, record}) })
 	case *revision.Teardown:
 		return h.teardown(ctx, s), nil
 	}
@@ -319,6 +326,7 @@ func (h *Host) Close(ctx context.Context) int {
 		})
 	}
 	wait.Wait()
+	h.pauses.Close()
 	h.alarm.Close()
 	return abandoned
 }

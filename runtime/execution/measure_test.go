@@ -85,7 +85,7 @@ func TestSeriesFollowTheGraphAndEndWithIt(t *testing.T) {
 func TestHeldIngestorsAndFailingConnectionsShow(t *testing.T) {
 	b := newBench(t)
 	b.run(b.with(base(), "pass", &revision.Junction{}, revision.Route{Relay: 1, Construction: inherit(0, 1), Flush: immediate, OnError: logged}))
-	resume, err := b.host.Pause(t.Context(), "shop", nil, true)
+	resume, err := b.engage(t.Context(), nil, true)
 	require.NoError(t, err)
 	held := "hold=domain_pause,target=source,target_kind=INGESTOR"
 	require.Equal(t, map[string]float64{held: 1}, b.measured("nervix_ingestor_held"))
@@ -119,7 +119,7 @@ func TestPauseLimits(t *testing.T) {
 			attempt := b.feed(`{"tenant":"a","amount":1}`)
 			b.await("retries", func(_ []string, calls int) bool { return calls >= 1 })
 			started := time.Now()
-			_, err := b.host.Pause(t.Context(), "shop", []string{r.Relays[1].Name}, whole)
+			_, err := b.engage(t.Context(), []string{r.Relays[1].Name}, whole)
 			require.Error(t, err)
 			require.Less(t, time.Since(started), 30*time.Second)
 			b.sink.fail(nil)

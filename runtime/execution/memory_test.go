@@ -125,7 +125,7 @@ func TestPressureAndPauseHoldApart(t *testing.T) {
 	require.True(t, ingestor.ingestor.Pressed())
 	pressed := held()
 	require.False(t, pressed.Over())
-	resume, err := b.host.Pause(t.Context(), "shop", nil, true)
+	resume, err := b.engage(t.Context(), nil, true)
 	require.NoError(t, err)
 	source.Resume()
 	require.False(t, ingestor.ingestor.Pressed())

@@ -11,40 +11,6 @@ import (
 	"nervix/runtime/node"
 )
 
-// Pause engages what a change asks for before it is recorded, and returns once the affected work
-// is drained: the gates of the named relays with everything behind them, or, for a domain pause,
-// the whole intake and graph. The returned function ends the pause, with whatever graph is then
-// installed. With failure.DrainTimeout or failure.EntityDrainTimeout the old graph has resumed.
-func (h *Host) Pause(ctx context.Context, domain string, relays []string, whole bool) (resume func(), err error) {
-	err = h.change(ctx, domain, func(ctx context.Context, s *slot) (err error) {
-		resume, err = h.pause(ctx, s.current, relays, whole)
-		return err
-	})
-	return resume, err
-}
-
-func (h *Host) pause(ctx context.Context, d *Domain, relays []string, whole bool) (resume func(), err error) {
-	if d == nil || d.revision.Mode != revision.BuildModeRunning {
-		return func() {}, nil
-	}
-	limit := h.config.GateTimeout
-	if whole {
-		limit = h.config.DrainTimeout
-	}
-	drain, cancel := context.WithTimeout(ctx, limit)
-	defer cancel()
-	if whole {
-		resume, err = d.pauseAll(drain)
-	} else {
-		resume, err = d.pause(drain, relays)
-	}
-	if err != nil {
-		resume()
-		return nil, d.late(whole, err)
-	}
-	return resume, nil
-}
-
 // pauseAll holds every ingestor and drains the graph. Timers stand still, so that it stays empty until its rebuild.
 func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	held := make([]*node.Ingestor, 0, len(d.ingestors))
@@ -83,7 +49,8 @@ func (p *entityPause) covers(relays []string) bool {
 
 // pause holds what feeds the relays and closes their gates. A swap takes over the pause that was engaged for it:
 // a second drain would wait for nodes that have come to the closed gates since, with rows of inputs that stay open.
-func (d *Domain) pause(ctx context.Context, relays []string) (resume func(), err error) {
+// Forced emitters take rows without publishing them, so that the backlog in front of them drains.
+func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume func(), err error) {
 	if engaged := d.paused; engaged != nil {
 		if engaged.covers(relays) {
 			return engaged.end, nil
@@ -93,6 +60,7 @@ func (d *Domain) pause(ctx context.Context, relays []string) (resume func(), err
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
+	restore := d.divert(forced)
 	defer during(current.consumersOf(current.reached(relays)...), (*node.Task).MakeRoom)()
 	// What nodes retain stays with them: it would meet a gate.
 	proceed := during(current.consumersOf(relays...), (*node.Task).Keep)
@@ -101,6 +69,7 @@ func (d *Domain) pause(ctx context.Context, relays []string) (resume func(), err
 	p := &entityPause{relays: relays}
 	p.end = sync.OnceFunc(func() {
 		p.ended.Store(true)
+		restore()
 		proceed()
 		thaw()
 		generate()

@@ -28,7 +28,7 @@ func TestPauseWaitsForDecoding(t *testing.T) {
 			const rows = 2000 // so many are decoded outside the lock of the ingestor
 			go b.feed(strings.Repeat(`{"tenant":"a","amount":1}`+"\n", rows) + "broken")
 			synctest.Wait()
-			resume, err := b.host.Pause(t.Context(), "shop", []string{"in", "out"}, whole)
+			resume, err := b.engage(t.Context(), []string{"in", "out"}, whole)
 			require.NoError(t, err)
 			defer resume()
 			require.Len(t, b.await("nothing", count(0)), rows)
@@ -67,10 +67,11 @@ func TestExchangesUnderLoad(t *testing.T) {
 	b.run(b.passing("pass"))
 	for i := range byte(60) {
 		<-admitting
-		b.pause("in", "out")
+		release := b.pause("in", "out")
 		require.Zero(t, b.host.Domain("shop").Outstanding())
 		next := b.passing("pass")
 		require.NoError(t, b.move(i+1, next, exchange(next.Nodes[i%3], "in", "out")).Cause)
+		release()
 	}
 }
 
@@ -166,7 +167,7 @@ func TestWindowBecomesDueDuringADomainPause(t *testing.T) {
 	inBubble(t, func(t *testing.T, b *bench) {
 		b.run(b.bySecond())
 		b.feed(`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":2}`)
-		resume, err := b.host.Pause(t.Context(), "shop", nil, true)
+		resume, err := b.engage(t.Context(), nil, true)
 		require.NoError(t, err)
 		time.Sleep(2 * time.Second)
 		require.Empty(t, b.settle())

@@ -11,7 +11,7 @@ import (
 
 // rebuild installs a revision under a domain pause.
 func (b *bench) rebuild(r *revision.ExecutionRevision) {
-	resume, err := b.host.Pause(b.t.Context(), "shop", nil, true)
+	resume, err := b.engage(b.t.Context(), nil, true)
 	require.NoError(b.t, err)
 	b.run(r)
 	resume()

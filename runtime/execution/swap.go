@@ -78,11 +78,11 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 // new nodes, lets the leaving ones finish what they hold, installs the new ones, publishes the
 // routing snapshot and opens the gates. With an error the domain must be rebuilt; it is still
 // complete then and can be drained, because no relay has lost a consumer.
-func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, change *revision.EntitySwap) error {
+func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, change *revision.EntitySwap, force forced) error {
 	drain, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
 	defer cancel()
 	current := d.snapshot.Load()
-	resume, err := d.pause(drain, change.GateRelays)
+	resume, err := d.pause(drain, change.GateRelays, force.emitters)
 	defer resume()
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 		err = d.adoptNodes(env, change.Dynamic)
 	}
 	if err == nil {
-		err = d.retire(ctx, leaving, made)
+		err = d.retire(ctx, leaving, made, force)
 	}
 	if err != nil {
 		made.closeSinks(drain)
@@ -123,8 +123,8 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 }
 
 // retire ends nodes after they finished what they hold; rows that wait for state go to their successors.
-// With an error none has ended.
-func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, successors nodes) error {
+// So do the rows of forced emitters. With an error none has ended.
+func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, successors nodes, force forced) error {
 	var closing sync.WaitGroup
 	for _, identity := range leaving {
 		if ingestor := d.ingestors[identity]; ingestor != nil {
@@ -145,6 +145,9 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		if !exists {
 			continue
 		}
+		if force.has(identity) {
+			force.record(d.emitters[identity].HandOver(successors.emitters[identity]))
+		}
 		if next, exists := successors.status(identity); exists {
 			next.task.Inherit(found.task)
 		}
@@ -155,7 +158,7 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		}
 		d.kept.keepNode(identity, found.task)
 		if emitter := d.emitters[identity]; emitter != nil {
-			_ = emitter.CloseSink(ctx)
+			force.closeSink(ctx, emitter)
 		}
 		delete(d.ingestors, identity)
 		delete(d.processors, identity)

@@ -28,7 +28,7 @@ func TestRunningChangeHoldsNobodyBeyondTheirTime(t *testing.T) {
 		ctx, cancel := context.WithCancel(t.Context())
 		paused := make(chan error, 1)
 		go func() {
-			_, err := b.host.Pause(ctx, "shop", []string{"out"}, false)
+			_, err := b.engage(ctx, []string{"out"}, false)
 			paused <- err
 		}()
 		synctest.Wait()

@@ -15,8 +15,8 @@ import (
 
 // Buffer is the pending output of one route. It is owned by one goroutine.
 type Buffer struct {
-	// Width is the number of leading columns whose bytes count; 0 counts all. It is set before the
-	// first rows.
+	// Width is the number of leading columns whose bytes count towards the bound; 0 counts all.
+	// It is set before the first rows.
 	Width int
 
 	policy revision.Flush
@@ -94,7 +94,7 @@ func (b *Buffer) Add(chunk *batch.Batch, now int64) {
 	}
 	b.chunks = append(b.chunks, chunk)
 	b.rows += chunk.Rows
-	b.bytes += size
+	b.bytes += size + columnar.Bytes(chunk.Columns[len(b.counted(chunk)):])
 }
 
 // mayWait tells whether the branches of a chunk need not be told apart yet.
@@ -329,7 +329,7 @@ func (b *Buffer) divide() (removed []*batch.Batch) {
 			removed, chunk = append(removed, parts[0]), parts[1]
 		}
 		kept = append(kept, chunk)
-		b.bytes += columnar.Bytes(b.counted(chunk))
+		b.bytes += columnar.Bytes(chunk.Columns)
 	}
 	clear(b.chunks[len(kept):])
 	b.chunks = kept

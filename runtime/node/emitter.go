@@ -51,9 +51,21 @@ type emitter struct {
 	times    []int64 // of the records of a try that were confirmed; reused too
 	// publishing are the bytes that left the buffer and are not settled.
 	publishing int64
+	origin     origin
+	diversion  diversion
 }
 
+// recordWidth returns the number of buffered columns that are published: the fields and the headers.
+func (e *emitter) recordWidth() int { return e.width + 2*len(e.plan.Construction.Headers) }
+
 func (e *emitter) consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
+	if e.diversion.active() {
+		for _, older := range e.buffer.TakeAll() {
+			e.diversion.add(e.origin.restore(older)...)
+		}
+		e.diversion.add(inherited{input, b})
+		return
+	}
 	e.add(ctx, input, b, state)
 	e.publishDue(ctx)
 }
@@ -84,6 +96,7 @@ func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []ar
 		columns = append(columns, inputs...)
 		columns = append(columns, everyRow(r.frame.State, r.frame.Rows, result.Selected, result.Rows(&r.frame))...)
 	}
+	columns = e.origin.carry(columns, input, b, result.Selected)
 	e.buffer.Add(r.gather(e.schema, columns, result.Selected), e.task.clock.Now())
 }
 
@@ -112,6 +125,11 @@ func (e *emitter) publishParts(ctx context.Context, parts []*batch.Batch) {
 
 // publish encodes a batch and brings every record to an end.
 func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
+	sending, allowed := e.diversion.begin(ctx)
+	if !allowed {
+		e.diversion.add(e.origin.restore(b)...)
+		return
+	}
 	text, ends, broken := e.encoder.Encode(b.Columns[:e.width], b.Rows, nil)
 	e.messages, e.headers, e.outcomes, e.open = e.messages[:0], e.headers[:0], e.outcomes[:0], e.open[:0]
 	var failed []failedRow
@@ -131,7 +149,7 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 	e.outcomes = append(e.outcomes, make([]error, len(e.messages))...)
 	e.publishing = columnar.Bytes(b.Columns) + int64(len(text))
 	e.task.account()
-	failed = append(failed, e.deliver(ctx, b)...)
+	failed = append(failed, e.deliver(ctx, sending, b)...)
 	e.publishing = 0
 	if len(failed) > 0 {
 		e.failed.apply(ctx, e.inputRows(b), failed, e.partial(b, failed))
@@ -139,15 +157,15 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 }
 
 // deliver publishes the open rows, retrying those that were not confirmed, and gives the rows
-// that no retry can cure.
-func (e *emitter) deliver(ctx context.Context, b *batch.Batch) []failedRow {
+// that no retry can cure. When sending ends before ctx, the unconfirmed rows are set aside.
+func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failedRow {
 	var failed []failedRow
 	backoff := e.plan.Delivery.Retry.Backoff
 	open, messages := e.open, e.messages
 	for len(open) > 0 {
 		outcomes := e.outcomes[:len(messages)]
 		clear(outcomes)
-		e.sink.Publish(ctx, messages, outcomes)
+		e.sink.Publish(sending, messages, outcomes)
 		if len(open) == b.Rows && !slices.ContainsFunc(outcomes, isFailure) {
 			// The rule: everything was confirmed in one try.
 			b.Acks.Resolve(nil)
@@ -180,16 +198,22 @@ func (e *emitter) deliver(ctx context.Context, b *batch.Batch) []failedRow {
 			e.ready()
 			return failed
 		}
-		if !e.await(ctx, transient, backoff, kept) {
-			e.task.lose(b.Acks.Copy(open).Unawaited(kept), ack.ErrStopped)
-			for _, row := range open {
-				b.Acks.Remove(int(row)).Resolve(ack.ErrStopped)
-			}
+		if sending.Err() != nil || !e.await(sending, transient, backoff, kept) {
+			e.leave(ctx, b.Split(open)[0])
 			return failed
 		}
 		backoff = min(backoff*2, e.plan.Delivery.Retry.Max)
 	}
 	return failed
+}
+
+// leave disposes of rows whose publication ended without a confirmation.
+func (e *emitter) leave(ctx context.Context, b *batch.Batch) {
+	if ctx.Err() != nil {
+		e.task.giveUp(b, ack.ErrStopped)
+		return
+	}
+	e.interrupted(b)
 }
 
 func isFailure(outcome error) bool { return outcome != nil }
@@ -202,7 +226,7 @@ func payloadBytes(messages []connector.Message) int {
 	return bytes
 }
 
-// await reports an infrastructure failure and waits for the next try; false when the node ends.
+// await reports an infrastructure failure and waits for the next try; false when the context ends.
 func (e *emitter) await(ctx context.Context, err error, backoff int64, count int) bool {
 	e.unready(err, time.Duration(backoff), count)
 	timer := time.NewTimer(time.Duration(backoff))
@@ -251,7 +275,7 @@ func (e *emitter) inputRows(b *batch.Batch) *rows {
 	r := &rows{low: b.Low, high: b.High, keys: b.Keys}
 	r.frame.Rows, r.frame.Now = b.Rows, e.task.env.Clock.Now()
 	if e.keepsInput {
-		kept := b.Columns[e.width+2*len(e.plan.Construction.Headers):]
+		kept := b.Columns[e.recordWidth():e.buffer.Width]
 		r.frame.Input, r.frame.State = kept[:e.inputs], kept[e.inputs:]
 	}
 	return r
@@ -266,9 +290,17 @@ func (e *emitter) partial(b *batch.Batch, failed []failedRow) []arrow.Array {
 }
 
 // deadline is given in wall time, which is the clock of the task.
-func (e *emitter) deadline() (int64, bool) { return e.buffer.Deadline() }
+func (e *emitter) deadline() (int64, bool) {
+	if e.diversion.due() {
+		return 0, true
+	}
+	return e.buffer.Deadline()
+}
 
-func (e *emitter) tick(ctx context.Context, _ int64) { e.publishDue(ctx) }
+func (e *emitter) tick(ctx context.Context, _ int64) {
+	e.replay(ctx)
+	e.publishDue(ctx)
+}
 
 func (e *emitter) drop(keys []*branch.Key) {
 	for _, b := range e.buffer.Drop(keys) {
@@ -277,10 +309,16 @@ func (e *emitter) drop(keys []*branch.Key) {
 }
 
 func (e *emitter) flush(ctx context.Context) {
+	e.replay(ctx)
+	e.publishAll(ctx)
+}
+
+func (e *emitter) publishAll(ctx context.Context) {
 	e.publishParts(ctx, e.buffer.TakeAll())
 }
 
 func (e *emitter) stop(err error) {
+	e.diversion.take(func(_ int, b *batch.Batch) { e.task.giveUp(b, err) })
 	for _, b := range e.buffer.TakeAll() {
 		e.task.giveUp(b, err)
 	}
@@ -290,6 +328,11 @@ func (e *emitter) stop(err error) {
 }
 
 // held is the number of rows that wait to be published.
-func (e *emitter) held() int { return e.buffer.Rows() }
+func (e *emitter) held() int {
+	if e.diversion.on.Load() {
+		return e.buffer.Rows()
+	}
+	return e.buffer.Rows() + e.diversion.rows
+}
 
-func (e *emitter) unpublished() int64 { return e.buffer.Bytes() + e.publishing }
+func (e *emitter) unpublished() int64 { return e.buffer.Bytes() + e.publishing + e.diversion.bytes }

@@ -51,6 +51,14 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	if builder.err != nil {
 		return nil, builder.err
 	}
+	work.buffer.Width = work.recordWidth()
+	if work.keepsInput {
+		work.buffer.Width += work.inputs
+		if builder.state != nil {
+			work.buffer.Width += len(builder.state.Fields)
+		}
+	}
+	work.origin = newOrigin(work, work.buffer.Width)
 	sink, fault, err := openSink(ctx, env, planned.Identity.Name, plan)
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)

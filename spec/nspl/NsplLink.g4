@@ -164,7 +164,7 @@ requestMode : ACK retry ;
 clientSink : CLIENT SCHEMA schemaRef MODE ackMode ;
 clientBatch : BATCH MAX MESSAGES count MAX SIZE byteSize ;
 
-alterEmitter : EMITTER emitterRef emitterOperation ( ',' emitterOperation )* ;
+alterEmitter : EMITTER emitterRef emitterOperation ( ',' emitterOperation )* FORCE? ;
 emitterOperation
     : inputOperation
     | SET TO ( codecSink | rowSink MODE requestMode | httpSink | clientSink )

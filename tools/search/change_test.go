@@ -14,6 +14,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/runtime/pause"
 )
 
 // must fails on an error that no injected fault explains.
@@ -83,16 +84,19 @@ func (s *server) pause(change *quiesce.Result) (resume func()) {
 	if whole {
 		bound = drainTimeout
 	}
+	s.pauses++
+	id := pause.Identity{Number: s.pauses}
 	var err error
-	s.within(bound, "a pause", func() { resume, err = s.host.Pause(s.t.Context(), domain, change.Scope.Relays, whole) })
+	s.within(bound, "a pause", func() { err = s.host.Engage(s.t.Context(), id, change.Pause(domain), time.Hour) })
 	if err != nil {
 		if !s.faults.blocked() {
 			s.fail("refusal: all sinks work, but %v", err)
 		}
 		s.say("refused: %v", err)
 		s.reach("pause timed out")
+		return nil
 	}
-	return resume
+	return func() { s.must(s.host.Release(s.t.Context(), id)) }
 }
 
 func (s *server) stopAndStart() {

@@ -49,6 +49,7 @@ type server struct {
 	schedule  *stored.DomainSchedule
 	applied   *revision.ExecutionRevision
 	revisions uint64
+	pauses    uint64 // engaged so far
 }
 
 func newServer(r *run) *server {

@@ -870,6 +870,7 @@ func DrawAlterModel(t *rapid.T, depth int) *statement.AlterModel {
 		Operations: canonicaltest.List(t, "Operations", 1, max(1, min(3, depth)), func() statement.Operation {
 			return DrawOperation(t, depth-1)
 		}),
+		Force: rapid.Bool().Draw(t, "Force"),
 	}
 }
 

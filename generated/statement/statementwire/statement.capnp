@@ -499,6 +499,8 @@ struct AlterModel {
   # The Model.
   operations @2 :List(Operation);
   # Operations in written order.
+  force @3 :Bool;
+  # An emitter is replaced without draining; its unconfirmed rows go to its successor.
 }
 
 struct DropModel {

@@ -4857,6 +4857,13 @@ func (s AlterModel) NewOperations(n int32) (Operation_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s AlterModel) Force() bool {
+	return capnp.Struct(s).Bit(16)
+}
+
+func (s AlterModel) SetForce(v bool) {
+	capnp.Struct(s).SetBit(16, v)
+}
 
 // AlterModel_List is a list of AlterModel.
 type AlterModel_List = capnp.StructList[AlterModel]

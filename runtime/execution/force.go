@@ -1,0 +1,50 @@
+package execution
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"nervix/generated/revision"
+	"nervix/runtime/node"
+	"nervix/runtime/pause"
+)
+
+// forcedClose bounds the wait for the sink of a forced emitter to close. Its broker may never answer.
+const forcedClose = time.Second
+
+// forced names the emitters that a swap replaces without draining them.
+type forced struct {
+	emitters []string
+	record   func(pause.Handover)
+}
+
+func (f forced) has(identity revision.Identity) bool {
+	return identity.Kind == revision.NodeKindEmitter && slices.Contains(f.emitters, identity.Name)
+}
+
+// closeSink closes the sink of an emitter that has stopped.
+func (f forced) closeSink(ctx context.Context, emitter *node.Emitter) {
+	if f.has(emitter.Identity()) {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, forcedClose)
+		defer cancel()
+	}
+	_ = emitter.CloseSink(ctx)
+}
+
+// divert makes the named emitters set their rows aside until the returned function is called.
+func (d *Domain) divert(names []string) (restore func()) {
+	var diverted []*node.Emitter
+	for identity, emitter := range d.emitters {
+		if slices.Contains(names, identity.Name) {
+			emitter.Divert(true)
+			diverted = append(diverted, emitter)
+		}
+	}
+	return func() {
+		for _, emitter := range diverted {
+			emitter.Divert(false)
+		}
+	}
+}

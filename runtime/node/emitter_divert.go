@@ -1,0 +1,130 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/columnar"
+	"nervix/runtime/pause"
+)
+
+// diversion holds the rows that an emitter sets aside instead of publishing them, as they came from its relays.
+// While any row is aside, every later row goes behind it, so that the order holds.
+type diversion struct {
+	on atomic.Bool
+
+	lock      sync.Mutex
+	sending   context.Context // of the sink's calls
+	interrupt context.CancelFunc
+
+	// The rest belongs to the goroutine of the task. The counts include rows that are being replayed.
+	aside []inherited
+	rows  int
+	bytes int64
+	// unconfirmed rows were sent before they were set aside; from and to bound their watermarks.
+	unconfirmed int
+	from, to    int64
+}
+
+// Divert interrupts the emitter's publication and makes it set all rows aside, so that a drain does not wait
+// for its sink. When it is switched off, the emitter publishes what no successor has taken. It does not wait.
+func (e *Emitter) Divert(on bool) {
+	d := &e.work.diversion
+	d.lock.Lock()
+	defer d.lock.Unlock()
+	if d.on.Store(on); on && d.interrupt != nil {
+		d.interrupt()
+	}
+	e.wakeUp()
+}
+
+// HandOver moves the rows of a diverted and halted emitter to a successor that has not started, with their
+// acknowledgements. Rows of relays that the successor does not read fail. Without a successor all do.
+func (e *Emitter) HandOver(next *Emitter) pause.Handover {
+	d := &e.work.diversion
+	h := pause.Handover{Emitter: e.identity.Name}
+	if d.unconfirmed > 0 {
+		h.Unconfirmed, h.From, h.To = min(d.unconfirmed, d.rows), time.Unix(0, d.from), time.Unix(0, d.to)
+	}
+	d.take(func(from int, b *batch.Batch) {
+		to := -1
+		if next != nil {
+			to = slices.IndexFunc(next.inputs, func(in *input) bool { return in.relay == e.inputs[from].relay })
+		}
+		if to < 0 {
+			h.Dropped += b.Rows
+			e.giveUp(b, ack.ErrStopped)
+			return
+		}
+		h.Rows += b.Rows
+		next.work.diversion.add(inherited{to, b})
+		next.pending.Add(int64(b.Rows))
+	})
+	return h
+}
+
+// active reports whether rows go aside.
+func (d *diversion) active() bool { return len(d.aside) > 0 || d.on.Load() }
+
+// due reports whether rows are aside that may be published.
+func (d *diversion) due() bool { return len(d.aside) > 0 && !d.on.Load() }
+
+// begin returns the context for a publication, which Divert ends. It returns false when rows go aside.
+func (d *diversion) begin(task context.Context) (context.Context, bool) {
+	d.lock.Lock()
+	defer d.lock.Unlock()
+	if d.active() {
+		return nil, false
+	}
+	if d.sending == nil || d.sending.Err() != nil {
+		d.sending, d.interrupt = context.WithCancel(task)
+	}
+	return d.sending, true
+}
+
+func (d *diversion) add(list ...inherited) {
+	for _, each := range list {
+		d.rows, d.bytes = d.rows+each.batch.Rows, d.bytes+columnar.Bytes(each.batch.Columns)
+	}
+	d.aside = append(d.aside, list...)
+}
+
+// take passes the rows to a function in order, which may set them aside again.
+func (d *diversion) take(use func(input int, b *batch.Batch)) {
+	list := d.aside
+	d.aside = nil
+	for i, each := range list {
+		list[i] = inherited{}
+		d.rows, d.bytes = d.rows-each.batch.Rows, d.bytes-columnar.Bytes(each.batch.Columns)
+		use(each.input, each.batch)
+	}
+}
+
+// interrupted sets the rows aside whose publication Divert has ended. After an earlier interruption they
+// begin with the same rows, so the counts do not add up.
+func (e *emitter) interrupted(b *batch.Batch) {
+	d := &e.diversion
+	from, to := slices.Min(b.Low), slices.Max(b.High)
+	if d.unconfirmed > 0 {
+		from, to = min(from, d.from), max(to, d.to)
+	}
+	d.unconfirmed, d.from, d.to = max(d.unconfirmed, b.Rows), from, to
+	d.add(e.origin.restore(b)...)
+}
+
+// replay publishes the rows that are aside, unless the emitter is diverted.
+func (e *emitter) replay(ctx context.Context) {
+	for d := &e.diversion; d.due(); {
+		e.publishAll(ctx) // buffered rows are younger, and go behind the others
+		e.task.measure()
+		d.take(func(input int, b *batch.Batch) { e.task.resume(ctx, input, b) })
+		if e.publishAll(ctx); len(d.aside) == 0 {
+			d.unconfirmed = 0
+		}
+	}
+}

@@ -1,0 +1,200 @@
+package pause
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"nervix/generated/failure"
+)
+
+// remembered bounds the ended pauses that a table keeps.
+const remembered = 1024
+
+// Drain pauses a scope and returns once its work has left. After an error nothing is paused.
+type Drain func(context.Context, Scope) (resume func(), err error)
+
+// Table holds the pauses of one participant. It is safe for concurrent use.
+type Table struct {
+	drain   Drain
+	running sync.WaitGroup
+
+	lock   sync.Mutex
+	closed bool
+	known  map[Identity]*operation
+	latest map[string]*operation // by domain, until it is released or has failed
+	ended  []Identity            // oldest first
+	// forgotten is the latest identity of each node that left known. No earlier one may begin.
+	forgotten map[string]Identity
+}
+
+// operation is one pause. One that was released before it was engaged has only a status.
+type operation struct {
+	scope   Scope
+	status  Status
+	err     error // why it failed
+	cancel  context.CancelFunc
+	decided chan struct{} // closed when the state has left Draining
+	resumed chan struct{} // closed when nothing is paused any more
+}
+
+// NewTable returns an empty table.
+func NewTable(drain Drain) *Table {
+	return &Table{drain: drain, known: map[Identity]*operation{}, latest: map[string]*operation{}, forgotten: map[string]Identity{}}
+}
+
+// Engage begins or joins a pause and returns once it is drained. The context bounds only the wait.
+// The lease counts from the first call.
+func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time.Duration) error {
+	op, err := t.admit(id, scope.canonical(), lease)
+	if err != nil {
+		return err
+	}
+	if err := await(ctx, op.decided); err != nil {
+		return err
+	}
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	if op.status.State > Failed {
+		return &failure.PauseEnded{Pause: id.String()}
+	}
+	return op.err
+}
+
+func (t *Table) admit(id Identity, scope Scope, lease time.Duration) (*operation, error) {
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	op := t.known[id]
+	if op != nil && op.cancel != nil {
+		if !op.scope.equal(scope) {
+			return nil, &failure.PauseScopeMismatch{Pause: id.String()}
+		}
+		return op, nil
+	}
+	if floor, has := t.forgotten[id.Node]; op != nil || t.closed || has && !id.after(floor) {
+		return nil, &failure.PauseEnded{Pause: id.String()}
+	}
+	if other := t.latest[scope.Domain]; other != nil && other.status.State != Expired {
+		return nil, &failure.PauseBusy{Domain: scope.Domain}
+	}
+	leased, cancel := context.WithTimeout(context.Background(), lease)
+	op = &operation{scope: scope, status: Status{State: Draining}, cancel: cancel, decided: make(chan struct{}), resumed: make(chan struct{})}
+	t.known[id], t.latest[scope.Domain] = op, op
+	t.running.Go(func() { t.run(leased, id, op) })
+	return op, nil
+}
+
+// run owns a pause from its drain to its end.
+func (t *Table) run(leased context.Context, id Identity, op *operation) {
+	defer op.cancel()
+	defer close(op.resumed)
+	resume, err := t.drain(leased, op.scope)
+	if err != nil {
+		t.end(leased, id, op, err)
+		close(op.decided)
+		return
+	}
+	t.lock.Lock()
+	op.status.State = Drained
+	t.lock.Unlock()
+	close(op.decided)
+	<-leased.Done()
+	resume()
+	t.end(leased, id, op, nil)
+}
+
+func (t *Table) end(leased context.Context, id Identity, op *operation, err error) {
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	t.remember(id)
+	switch {
+	case errors.Is(leased.Err(), context.DeadlineExceeded):
+		op.status.State = Expired
+		return // it stays the latest: its change may still be installed
+	case leased.Err() != nil:
+		op.status.State = Released
+	default:
+		op.status.State, op.err = Failed, err
+	}
+	delete(t.latest, op.scope.Domain)
+}
+
+// remember lists an identity as ended, and forgets the oldest one beyond the bound.
+func (t *Table) remember(id Identity) {
+	if t.ended = append(t.ended, id); len(t.ended) <= remembered {
+		return
+	}
+	oldest := t.ended[0]
+	t.ended = t.ended[1:]
+	delete(t.known, oldest)
+	if !t.forgotten[oldest.Node].after(oldest) {
+		t.forgotten[oldest.Node] = oldest
+	}
+}
+
+// Status returns what is known of a pause.
+func (t *Table) Status(id Identity) Status {
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	if op := t.known[id]; op != nil {
+		return Status{State: op.status.State, Handovers: slices.Clone(op.status.Handovers)}
+	}
+	return Status{}
+}
+
+// Release ends a pause and returns once the graph has resumed. The context bounds only the wait.
+// It may be repeated, and it may overtake the engagement.
+func (t *Table) Release(ctx context.Context, id Identity) error {
+	t.lock.Lock()
+	op := t.known[id]
+	if op == nil {
+		t.known[id] = &operation{status: Status{State: Released}}
+		t.remember(id)
+	} else if op.status.State == Expired && t.latest[op.scope.Domain] == op {
+		delete(t.latest, op.scope.Domain)
+	}
+	t.lock.Unlock()
+	if op == nil || op.cancel == nil {
+		return nil
+	}
+	op.cancel()
+	return await(ctx, op.resumed)
+}
+
+// Forced returns the forced emitters of the change that a domain installs next, and a function that
+// records their handovers. They outlast the lease, so that a late installation loses no rows.
+func (t *Table) Forced(domain string) (emitters []string, record func(Handover)) {
+	t.lock.Lock()
+	defer t.lock.Unlock()
+	op := t.latest[domain]
+	if op == nil {
+		return nil, nil
+	}
+	return op.scope.Forced, func(h Handover) {
+		t.lock.Lock()
+		defer t.lock.Unlock()
+		op.status.Handovers = append(op.status.Handovers, h)
+	}
+}
+
+// Close releases every pause, waits for that, and refuses new ones.
+func (t *Table) Close() {
+	t.lock.Lock()
+	t.closed = true
+	for _, op := range t.latest {
+		op.cancel()
+	}
+	t.lock.Unlock()
+	t.running.Wait()
+}
+
+func await(ctx context.Context, done <-chan struct{}) error {
+	select {
+	case <-done:
+		return nil
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
