@@ -147,7 +147,7 @@ func (n *node) assemble(password string) {
 	applied := application.New(n.state.View, n.host, n.metrics, n.log)
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, applied, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
-	c.commands.Writable = n.directories.Check
+	c.commands.Node, c.commands.Writable = n.settings.NodeID, n.directories.Check
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.sessions = session.New(c.sessions, &frontend.Server{

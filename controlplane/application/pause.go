@@ -27,13 +27,3 @@ func (a *Application) Status(_ context.Context, id pause.Identity) (pause.Status
 func (a *Application) Release(ctx context.Context, id pause.Identity) error {
 	return a.host.Release(ctx, id)
 }
-
-// Pause engages a pause under an identity of its own, and returns the function that releases it.
-func (a *Application) Pause(ctx context.Context, domain string, change *quiesce.Result) (resume func(), err error) {
-	id := pause.Identity{Node: domain, Number: uint64(time.Now().UnixNano())}
-	resume = func() { _ = a.Release(context.WithoutCancel(ctx), id) }
-	if err = a.Engage(ctx, id, domain, change); err != nil {
-		resume()
-	}
-	return resume, err
-}

@@ -112,5 +112,8 @@ func (c commit) outcome(e *record.Execution, step *record.Step, cause error) rec
 	if cause != nil {
 		outcome.Lines, outcome.Faults = nil, state.Faults(new(failure.StepFailed{Statement: uint32(step.First)}).WithCause(cause))
 	}
+	for _, s := range steps {
+		outcome.Lines = append(outcome.Lines, s.Notes...)
+	}
 	return outcome
 }

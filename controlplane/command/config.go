@@ -13,6 +13,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/record"
 	"nervix/generated/setting"
+	"nervix/runtime/pause"
 )
 
 // Log makes commands durable. *consensus.Node implements it.
@@ -27,12 +28,15 @@ type Log interface {
 // was interrupted is applied again, and is called for one change of a domain at a time. Failures are
 // definitive unless the context has ended.
 type Runtime interface {
-	// Pause engages the gates that a model change asks for and returns once the affected work is
-	// drained, before anything is recorded. It is called for running domains and levels above
-	// DYNAMIC only. The returned function ends the pause, with whatever graph is then installed; it
-	// is called exactly once. On failure, such as failure.DrainTimeout, the old graph has resumed; unless
-	// the failure is a timeout, nothing had paused.
-	Pause(ctx context.Context, domain string, change *quiesce.Result) (resume func(), err error)
+	// Engage pauses what a model change asks for and returns once the affected work is drained. It is
+	// called before anything is recorded, for running domains and levels above DYNAMIC only. On failure
+	// the old graph has resumed; unless the failure is a timeout, nothing had paused.
+	Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error
+	// Status returns what the participants know of a pause.
+	Status(ctx context.Context, id pause.Identity) (pause.Status, error)
+	// Release ends a pause, with whatever graph is then installed. It follows every Engage, also a failed
+	// one, and takes effect even if the context has ended.
+	Release(ctx context.Context, id pause.Identity) error
 	// Prepare brings every live node to the committed state of a domain, running or passive, with
 	// no source started that did not run before. A stopped domain has no running source or task
 	// afterwards. Widened tells that a change could not be applied in place and that the domain was
@@ -45,6 +49,8 @@ type Runtime interface {
 
 // Config says how a Service runs.
 type Config struct {
+	// Node is the name of this cluster node; pauses are engaged under it.
+	Node string
 	// Log, State and Runtime are what commands go through.
 	Log     Log
 	State   *state.Machine

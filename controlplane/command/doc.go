@@ -15,7 +15,7 @@
 // Every change of a domain is a frozen plan that one engine runs (engine.go). COMMIT freezes the steps of
 // its transaction (commit.go); an ordinary command freezes one step (ordinary.go). For each step the
 // engine pauses, records the effect, installs it, releases the pause and records the end. It records each
-// attempt to pause before making it (engage.go). The plan of a COMMIT fences its domain. That of an
+// attempt to pause before making it (pause.go, history.go). The plan of a COMMIT fences its domain. That of an
 // ordinary command does not, so that commands of different domains never refuse each other; it is frozen
 // again under the same reference when its inputs have changed. After a restart Recover runs the same loop
 // from the same records, and nothing recorded is done twice.

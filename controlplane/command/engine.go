@@ -11,6 +11,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
+	"nervix/runtime/pause"
 )
 
 // An origin is where a frozen plan comes from: an ordinary command or a COMMIT. Origins differ in how
@@ -69,6 +70,8 @@ type stepRun struct {
 	domain  string
 	lock    *lifecycle.Lock
 	step    *record.Step
+	pause   *pause.Identity // nil unless this run has engaged one
+	notes   []string        // for the result
 }
 
 // run applies the step and records its end. A stale step has no end: its command is frozen again.
@@ -90,11 +93,10 @@ func (r *stepRun) run(ctx context.Context, e *record.Execution, o origin) error 
 func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 	before, _ := r.service.View().Domain(r.domain) // nil for CREATE DOMAIN, which pauses and rebuilds nothing
 	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
-		resume, err := r.pause(ctx, before)
-		if err != nil {
+		defer r.release(ctx)
+		if err := r.engage(ctx, before); err != nil {
 			return false, err
 		}
-		defer resume()
 		stale, err := r.service.try(ctx, &record.RecordStep{Transaction: r.step.Transaction, Number: r.step.Number})
 		if undecided(ctx, err) {
 			return false, err
@@ -104,6 +106,7 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 		}
 	}
 	widened, cause := r.service.install(ctx, r.domain)
+	r.notes = r.handovers(ctx, widened)
 	if widened && before != nil {
 		if err := r.widened(ctx, before); err != nil {
 			return false, err
@@ -125,7 +128,8 @@ func (r *stepRun) finish(ctx context.Context, e *record.Execution, o origin, cau
 		return nil // Another leader has finished it.
 	}
 	restore := step.Replaced != nil && executed(step) == model.LevelDynamic && errors.Is(cause, failure.CodeCertificateInstallation)
-	c := &record.FinishStep{Transaction: step.Transaction, Number: step.Number, Outcome: o.outcome(e, step, cause), Restore: restore}
+	c := &record.FinishStep{Transaction: step.Transaction, Number: step.Number, Outcome: o.outcome(e, step, cause), Restore: restore, Notes: r.notes}
+	c.Outcome.Lines = append(c.Outcome.Lines, r.notes...)
 	// A proposal that is repeated finds the plan gone.
 	if err := s.progress(ctx, c); err != nil && s.unfinished(e.Reference) != nil {
 		return err

@@ -23,6 +23,7 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/setting"
 	"nervix/grammar"
+	"nervix/runtime/pause"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -38,6 +39,8 @@ type fakeRuntime struct {
 	widens bool
 	// paused are the changes that it was asked to pause for.
 	paused []*quiesce.Result
+	// engaged has the domains of the pauses that are not released.
+	engaged sync.Map
 }
 
 func (f *fakeRuntime) call(ctx context.Context, text string) error {
@@ -58,10 +61,30 @@ func (f *fakeRuntime) call(ctx context.Context, text string) error {
 	return err
 }
 
-func (f *fakeRuntime) Pause(ctx context.Context, domain string, change *quiesce.Result) (func(), error) {
+func (f *fakeRuntime) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
 	f.set(func(f *fakeRuntime) { f.paused = append(f.paused, change) })
 	err := f.call(ctx, fmt.Sprintf("pause %s %s", domain, change.Level))
-	return func() { _ = f.call(ctx, "resume "+domain) }, err
+	if err == nil {
+		f.engaged.Store(id, domain)
+	}
+	return err
+}
+
+// Status lets every forced emitter of the latest pause hand over seven rows.
+func (f *fakeRuntime) Status(context.Context, pause.Identity) (status pause.Status, _ error) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, key := range f.paused[len(f.paused)-1].Forced {
+		status.Handovers = append(status.Handovers, pause.Handover{Emitter: key.Name, Rows: 7})
+	}
+	return status, nil
+}
+
+func (f *fakeRuntime) Release(ctx context.Context, id pause.Identity) error {
+	if domain, engaged := f.engaged.LoadAndDelete(id); engaged {
+		return f.call(ctx, fmt.Sprint("resume ", domain))
+	}
+	return nil
 }
 
 func (f *fakeRuntime) Prepare(ctx context.Context, domain string) (bool, error) {

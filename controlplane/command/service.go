@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"nervix/controlplane/lifecycle"
@@ -23,7 +24,8 @@ type Service struct {
 	locks    lifecycle.Locks
 	sessions transaction.Sessions
 	barrier  barrier
-	drafts   sync.Map // of *transaction.Draft, by transaction
+	pauses   atomic.Uint64 // numbers the pauses of this run
+	drafts   sync.Map      // of *transaction.Draft, by transaction
 
 	measures measures
 

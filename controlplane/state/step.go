@@ -113,7 +113,7 @@ func (w *work) finishStep(c *record.FinishStep) (Answer, error) {
 	if t == nil {
 		return w.finish(&record.Finish{Reference: c.Transaction[len(commandPlan):], Outcome: c.Outcome})
 	}
-	s.Replaced = nil
+	s.Replaced, s.Notes = nil, c.Notes
 	if err := w.putStep(s); err != nil {
 		return Answer{}, err
 	}

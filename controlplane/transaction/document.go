@@ -149,6 +149,7 @@ type (
 		Rebuilt   []keyDocument    `json:"rebuilt"`
 		Purged    []keyDocument    `json:"state_reset"`
 		Refreshed []keyDocument    `json:"https_listener_refresh"`
+		Forced    []keyDocument    `json:"forced,omitempty"`
 	}
 	errorDocument struct {
 		Code    string          `json:"code"`
@@ -166,7 +167,7 @@ func impactOf(i record.Impact) impactDocument {
 	return impactDocument{
 		Created: keysOf(i.Created), Dropped: keysOf(i.Dropped), Changed: changed, Moved: keysOf(i.Moved), Gates: gatesOf(i.Gates),
 		Ingestors: orEmpty(i.Ingestors), Paused: keysOf(i.Paused), Flushed: keysOf(i.Flushed), Activated: keysOf(i.Activated),
-		Rebuilt: keysOf(i.Rebuilt), Purged: keysOf(i.Purged), Refreshed: keysOf(i.Refreshed),
+		Rebuilt: keysOf(i.Rebuilt), Purged: keysOf(i.Purged), Refreshed: keysOf(i.Refreshed), Forced: keysOf(i.Forced),
 	}
 }
 

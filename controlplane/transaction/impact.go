@@ -90,7 +90,7 @@ func (s *Step) Impact() record.Impact {
 		impact.Gates = append(impact.Gates, s.gate(name))
 	}
 	impact.Flushed, impact.Purged, impact.Refreshed = s.Change.Flushed, s.Change.Purged, s.Change.Refreshed
-	impact.Activated, impact.Rebuilt = s.Change.Activated, s.Change.Rebuilt
+	impact.Activated, impact.Rebuilt, impact.Forced = s.Change.Activated, s.Change.Rebuilt, s.Change.Forced
 	return impact
 }
 
@@ -162,7 +162,7 @@ func contribution(impact *record.Impact, key model.Key) record.Impact {
 	}
 	return record.Impact{
 		Kind: impact.Kind, Created: own(impact.Created), Dropped: own(impact.Dropped), Moved: own(impact.Moved), Purged: own(impact.Purged),
-		Activated: own(impact.Activated), Rebuilt: own(impact.Rebuilt), Refreshed: own(impact.Refreshed),
+		Activated: own(impact.Activated), Rebuilt: own(impact.Rebuilt), Refreshed: own(impact.Refreshed), Forced: own(impact.Forced),
 		Changed: slices.DeleteFunc(slices.Clone(impact.Changed), func(c record.ChangedAspect) bool { return c.Key != key }),
 	}
 }

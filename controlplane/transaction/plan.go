@@ -228,6 +228,12 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 	running := s.domain.Status == record.DomainStatusRunning
 	step := Step{First: first, Last: first + len(run) - 1, Change: quiesce.Classify(s.graph, candidate.Graph, running, moved...), Moved: moved}
 	step.Level = step.Change.Level
+	if err := s.force(step.Change, run); err != nil {
+		if !final || !s.in.Provisional {
+			return err
+		}
+		s.plan.Incomplete = firstLine(err)
+	}
 	s.found(&step, candidate.Graph, operations(first, candidate.Outcomes)...)
 	if running && !step.Change.Unchanged() {
 		if err := s.executable(candidate.Graph); err != nil {
@@ -249,6 +255,23 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 	next.Nodes = placed.Nodes
 	s.graph = candidate.Graph
 	s.advance(next, registry.Changed(s.schedule.Models, change))
+	return nil
+}
+
+// force notes the running emitters that a pausing run alters with FORCE. It fails with
+// failure.ForceWithDomainPause.
+func (s *simulation) force(change *quiesce.Result, run []statement.Statement) error {
+	for _, each := range run {
+		if alter, is := each.(*statement.AlterModel); is && alter.Force && change.Level != model.LevelDynamic {
+			if _, runs := s.graph.Find(alter.Key); runs {
+				change.Forced = append(change.Forced, alter.Key)
+			}
+		}
+	}
+	slices.SortFunc(change.Forced, registry.CompareKeys)
+	if change.Forced = slices.Compact(change.Forced); len(change.Forced) > 0 && change.Level == model.LevelDomainPause {
+		return &failure.ForceWithDomainPause{Domain: s.domain.Name, Emitter: change.Forced[0].Name}
+	}
 	return nil
 }
 

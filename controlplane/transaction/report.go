@@ -233,6 +233,7 @@ func (t *text) reasons(i *record.Impact) {
 	for _, c := range i.Changed {
 		t.line("  changed", fmt.Sprintf("%s %s (%s)", keyText(c.Key), c.Aspect, c.Level))
 	}
+	t.listed("  forced", keysText(i.Forced))
 	t.listed("  state-reset", keysText(i.Purged))
 	t.listed("  ownership-moved", keysText(i.Moved))
 	t.listed("  activated", refreshText(i.Refreshed))

@@ -228,6 +228,7 @@ func (v *Step) Clone() *Step {
 	c.Impact = *v.Impact.Clone()
 	c.Before = slices.Clone(v.Before)
 	c.After = slices.Clone(v.After)
+	c.Notes = slices.Clone(v.Notes)
 	return &c
 }
 
@@ -356,6 +357,10 @@ func (v *Impact) Clone() *Impact {
 	c.Refreshed = slices.Clone(v.Refreshed)
 	for i := range c.Refreshed {
 		c.Refreshed[i] = *v.Refreshed[i].Clone()
+	}
+	c.Forced = slices.Clone(v.Forced)
+	for i := range c.Forced {
+		c.Forced[i] = *v.Forced[i].Clone()
 	}
 	return &c
 }
@@ -629,6 +634,7 @@ func (v *FinishStep) Clone() *FinishStep {
 	}
 	c := *v
 	c.Outcome = *v.Outcome.Clone()
+	c.Notes = slices.Clone(v.Notes)
 	return &c
 }
 

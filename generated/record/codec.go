@@ -311,9 +311,19 @@ func (v *Operation) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Step) WireSize() canonical.Size {
+	size := canonical.SizeOf(4, 6)
+	if len(v.Notes) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Step) Encode() ([]byte, error) {
-	return canonical.Encode("Step", recordwire.NewRootStep, v.ToWire)
+	return canonical.Encode("Step", canonical.Root[recordwire.Step](v.WireSize()), v.ToWire)
 }
 
 // DecodeStep reads canonical bytes and refuses any others with a *canonical.Error.
@@ -425,9 +435,19 @@ func (v *TopologyEdge) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Impact) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 13)
+	if len(v.Forced) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 14))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Impact) Encode() ([]byte, error) {
-	return canonical.Encode("Impact", recordwire.NewRootImpact, v.ToWire)
+	return canonical.Encode("Impact", canonical.Root[recordwire.Impact](v.WireSize()), v.ToWire)
 }
 
 // DecodeImpact reads canonical bytes and refuses any others with a *canonical.Error.
@@ -881,9 +901,19 @@ func (v *RecordStep) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *FinishStep) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 2)
+	if len(v.Notes) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *FinishStep) Encode() ([]byte, error) {
-	return canonical.Encode("FinishStep", recordwire.NewRootFinishStep, v.ToWire)
+	return canonical.Encode("FinishStep", canonical.Root[recordwire.FinishStep](v.WireSize()), v.ToWire)
 }
 
 // DecodeFinishStep reads canonical bytes and refuses any others with a *canonical.Error.

@@ -260,7 +260,8 @@ func (a *Step) Equal(b *Step) bool {
 		a.Replaced.Equal(b.Replaced) &&
 		a.Impact.Equal(&b.Impact) &&
 		bytes.Equal(a.Before, b.Before) &&
-		bytes.Equal(a.After, b.After)
+		bytes.Equal(a.After, b.After) &&
+		slices.Equal(a.Notes, b.Notes)
 }
 
 // Equal compares all fields deeply.
@@ -374,6 +375,9 @@ func (a *Impact) Equal(b *Impact) bool {
 			return x.Equal(&y)
 		}) &&
 		slices.EqualFunc(a.Refreshed, b.Refreshed, func(x, y model.Key) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Forced, b.Forced, func(x, y model.Key) bool {
 			return x.Equal(&y)
 		})
 }
@@ -638,7 +642,8 @@ func (a *FinishStep) Equal(b *FinishStep) bool {
 	return a.Transaction == b.Transaction &&
 		a.Number == b.Number &&
 		a.Outcome.Equal(&b.Outcome) &&
-		a.Restore == b.Restore
+		a.Restore == b.Restore &&
+		slices.Equal(a.Notes, b.Notes)
 }
 
 // Equal compares all fields deeply.

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e6b2451b4c5e39defab71bcc16773b6e59c55033878067ed788795a18900d929"
+const Fingerprint = "df4c265d1686103802cefe342d6bc98081795cb791ac05281edf67bc2206f261"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

@@ -102,7 +102,7 @@ func (v Operation) MarshalText() ([]byte, error) {
 
 // String gives the record without its sensitive values.
 func (v Step) String() string {
-	return fmt.Sprintf("Step{Transaction:%+v Number:%+v First:%+v Last:%+v State:%+v Level:%+v Actual:%+v Effect:%+v Replaced:%+v Impact:%+v Before:%+v After:%+v}", v.Transaction, v.Number, v.First, v.Last, v.State, v.Level, v.Actual, v.Effect, v.Replaced, v.Impact, v.Before, v.After)
+	return fmt.Sprintf("Step{Transaction:%+v Number:%+v First:%+v Last:%+v State:%+v Level:%+v Actual:%+v Effect:%+v Replaced:%+v Impact:%+v Before:%+v After:%+v Notes:%+v}", v.Transaction, v.Number, v.First, v.Last, v.State, v.Level, v.Actual, v.Effect, v.Replaced, v.Impact, v.Before, v.After, v.Notes)
 }
 
 // GoString gives the same text as String.

@@ -321,6 +321,8 @@ type Step struct {
 	Before []byte
 	// After: Digest of the affected topology that its activation installs; empty for none.
 	After []byte
+	// Notes: Lines that the finished step adds to the result.
+	Notes []string
 }
 
 // Engagement: One attempt to pause for a step (S3). It is stored apart from the plan, which it
@@ -432,6 +434,8 @@ type Impact struct {
 	Purged []model.Key
 	// Refreshed: Virtual hosts for which the HTTPS listener presents another version.
 	Refreshed []model.Key
+	// Forced: Emitters that hand their rows to a successor instead of draining.
+	Forced []model.Key
 }
 
 // Gate: A relay whose admission is closed, with what it covers (CP-100).
@@ -685,6 +689,8 @@ type FinishStep struct {
 	Outcome Outcome
 	// Restore: Puts back what the recorded effect of the step replaced.
 	Restore bool
+	// Notes: Lines that the step adds to the result.
+	Notes []string
 }
 
 // Sweep: Advances the retry fence and removes what its instant makes due, in a bounded number.

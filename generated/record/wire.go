@@ -470,9 +470,10 @@ func (v *Step) ToWire(w recordwire.Step, e *canonical.Encoder) {
 	if v.Replaced != nil {
 		canonical.PutStruct(e, "replaced", w.NewReplaced, v.Replaced.ToWire)
 	}
-	canonical.PutStruct(e, "impact", w.NewImpact, v.Impact.ToWire)
+	canonical.PutStruct(e, "impact", canonical.Sized(w.Segment(), v.Impact.WireSize(), w.SetImpact), v.Impact.ToWire)
 	e.Bytes("before", v.Before, w.SetBefore)
 	e.Bytes("after", v.After, w.SetAfter)
+	canonical.PutTexts(e, "notes", v.Notes, w.NewNotes)
 }
 
 // FromWire reads the wire form of the record.
@@ -497,6 +498,7 @@ func (v *Step) FromWire(w recordwire.Step, d *canonical.Decoder) {
 	canonical.Struct(d, "impact", w.Impact, v.Impact.FromWire)
 	v.Before = d.Bytes("before", w.Before)
 	v.After = d.Bytes("after", w.After)
+	v.Notes = canonical.Texts(d, "notes", w.Notes)
 }
 
 // ToWire fills the wire form of the record.
@@ -609,6 +611,7 @@ func (v *Impact) ToWire(w recordwire.Impact, e *canonical.Encoder) {
 	canonical.PutStructs(e, "rebuilt", v.Rebuilt, w.NewRebuilt, (*model.Key).ToWire)
 	canonical.PutStructs(e, "purged", v.Purged, w.NewPurged, (*model.Key).ToWire)
 	canonical.PutStructs(e, "refreshed", v.Refreshed, w.NewRefreshed, (*model.Key).ToWire)
+	canonical.PutStructs(e, "forced", v.Forced, w.NewForced, (*model.Key).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -627,6 +630,7 @@ func (v *Impact) FromWire(w recordwire.Impact, d *canonical.Decoder) {
 	v.Rebuilt = canonical.Structs(d, "rebuilt", w.Rebuilt, (*model.Key).FromWire)
 	v.Purged = canonical.Structs(d, "purged", w.Purged, (*model.Key).FromWire)
 	v.Refreshed = canonical.Structs(d, "refreshed", w.Refreshed, (*model.Key).FromWire)
+	v.Forced = canonical.Structs(d, "forced", w.Forced, (*model.Key).FromWire)
 }
 
 // ToWire fills the wire form of the record.
@@ -889,7 +893,7 @@ func (v *Append) ToWire(w recordwire.Append, e *canonical.Encoder) {
 	e.Text("owner", v.Owner, w.SetOwner)
 	w.SetBase(v.Base)
 	canonical.PutStruct(e, "operation", w.NewOperation, v.Operation.ToWire)
-	canonical.PutStructs(e, "steps", v.Steps, w.NewSteps, (*Step).ToWire)
+	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
 	e.Text("incomplete", v.Incomplete, w.SetIncomplete)
 	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
 }
@@ -933,7 +937,7 @@ func (v *AdmitCommit) ToWire(w recordwire.AdmitCommit, e *canonical.Encoder) {
 	w.SetBase(v.Base)
 	w.SetIntakes(v.Intakes)
 	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
-	canonical.PutStructs(e, "steps", v.Steps, w.NewSteps, (*Step).ToWire)
+	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
 	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
 	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
 }
@@ -980,6 +984,7 @@ func (v *FinishStep) ToWire(w recordwire.FinishStep, e *canonical.Encoder) {
 	w.SetNumber(v.Number)
 	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
 	w.SetRestore(v.Restore)
+	canonical.PutTexts(e, "notes", v.Notes, w.NewNotes)
 }
 
 // FromWire reads the wire form of the record.
@@ -988,6 +993,7 @@ func (v *FinishStep) FromWire(w recordwire.FinishStep, d *canonical.Decoder) {
 	v.Number = w.Number()
 	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
 	v.Restore = w.Restore()
+	v.Notes = canonical.Texts(d, "notes", w.Notes)
 }
 
 // ToWire fills the wire form of the record.
@@ -1015,7 +1021,7 @@ func (v *Envelope) FromWire(w recordwire.Envelope, d *canonical.Decoder) {
 // ToWire fills the wire form of the record.
 func (v *Freeze) ToWire(w recordwire.Freeze, e *canonical.Encoder) {
 	e.Text("reference", v.Reference, w.SetReference)
-	canonical.PutStruct(e, "step", w.NewStep, v.Step.ToWire)
+	canonical.PutStruct(e, "step", canonical.Sized(w.Segment(), v.Step.WireSize(), w.SetStep), v.Step.ToWire)
 	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
 }
 
@@ -1030,7 +1036,7 @@ func (v *Freeze) FromWire(w recordwire.Freeze, d *canonical.Decoder) {
 func (v *StoreReport) ToWire(w recordwire.StoreReport, e *canonical.Encoder) {
 	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
 	e.Text("incomplete", v.Incomplete, w.SetIncomplete)
-	canonical.PutStructs(e, "steps", v.Steps, w.NewSteps, (*Step).ToWire)
+	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
 	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
 }
 
@@ -1222,7 +1228,7 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 	case *RecordStep:
 		canonical.PutVariant(e, w.NewRecordStep, v.ToWire)
 	case *FinishStep:
-		canonical.PutVariant(e, w.NewFinishStep, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetFinishStep), v.ToWire)
 	case *Sweep:
 		canonical.PutVariant(e, w.NewSweep, v.ToWire)
 	case *Freeze:

@@ -197,6 +197,7 @@ structs:
       - {name: Impact, type: Impact, doc: What it was planned to touch; stays with a finished transaction.}
       - {name: Before, type: bytes, doc: Digest of the affected topology that the step found; empty for none (CP-096).}
       - {name: After, type: bytes, doc: Digest of the affected topology that its activation installs; empty for none.}
+      - {name: Notes, type: "[]string", doc: Lines that the finished step adds to the result.}
   - name: Engagement
     doc: "One attempt to pause for a step (S3). It is stored apart from the plan, which it never changes (CP-130)."
     fields:
@@ -256,6 +257,7 @@ structs:
       - {name: Rebuilt, type: "[]model.Key", doc: Nodes that a rebuild of the domain replaces.}
       - {name: Purged, type: "[]model.Key", doc: Nodes whose state starts empty.}
       - {name: Refreshed, type: "[]model.Key", doc: Virtual hosts for which the HTTPS listener presents another version.}
+      - {name: Forced, type: "[]model.Key", doc: Emitters that hand their rows to a successor instead of draining.}
   - name: Gate
     doc: "A relay whose admission is closed, with what it covers (CP-100)."
     fields:
@@ -405,6 +407,7 @@ structs:
       - {name: Number, type: u64, doc: The step.}
       - {name: Outcome, type: Outcome, doc: "Result of the transaction if this step ends it, with the faults of a failed step."}
       - {name: Restore, type: bool, doc: Puts back what the recorded effect of the step replaced.}
+      - {name: Notes, type: "[]string", doc: Lines that the step adds to the result.}
   - name: Sweep
     doc: "Advances the retry fence and removes what its instant makes due, in a bounded number."
     fields:

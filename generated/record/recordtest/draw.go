@@ -410,6 +410,9 @@ func DrawStep(t *rapid.T, depth int) *record.Step {
 		Impact: *DrawImpact(t, depth-1),
 		Before: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Before"),
 		After:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "After"),
+		Notes: canonicaltest.List(t, "Notes", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Notes")
+		}),
 	}
 }
 
@@ -569,6 +572,9 @@ func DrawImpact(t *rapid.T, depth int) *record.Impact {
 			return *modeltest.DrawKey(t, depth-1)
 		}),
 		Refreshed: canonicaltest.List(t, "Refreshed", 0, max(0, min(3, depth)), func() model.Key {
+			return *modeltest.DrawKey(t, depth-1)
+		}),
+		Forced: canonicaltest.List(t, "Forced", 0, max(0, min(3, depth)), func() model.Key {
 			return *modeltest.DrawKey(t, depth-1)
 		}),
 	}
@@ -986,6 +992,9 @@ func DrawFinishStep(t *rapid.T, depth int) *record.FinishStep {
 		Number:      rapid.Uint64().Draw(t, "Number"),
 		Outcome:     *DrawOutcome(t, depth-1),
 		Restore:     rapid.Bool().Draw(t, "Restore"),
+		Notes: canonicaltest.List(t, "Notes", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Notes")
+		}),
 	}
 }
 

@@ -374,6 +374,8 @@ struct Step {
   # Digest of the affected topology that the step found; empty for none (CP-096).
   after @12 :Data;
   # Digest of the affected topology that its activation installs; empty for none.
+  notes @13 :List(Text);
+  # Lines that the finished step adds to the result.
 }
 
 struct Engagement {
@@ -484,6 +486,8 @@ struct Impact {
   # Nodes whose state starts empty.
   refreshed @13 :List(Model.Key);
   # Virtual hosts for which the HTTPS listener presents another version.
+  forced @14 :List(Model.Key);
+  # Emitters that hand their rows to a successor instead of draining.
 }
 
 struct Gate {
@@ -736,6 +740,8 @@ struct FinishStep {
   # Result of the transaction if this step ends it, with the faults of a failed step.
   restore @3 :Bool;
   # Puts back what the recorded effect of the step replaced.
+  notes @4 :List(Text);
+  # Lines that the step adds to the result.
 }
 
 struct Sweep {

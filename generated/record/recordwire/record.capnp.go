@@ -2687,12 +2687,12 @@ type Step capnp.Struct
 const Step_TypeID = 0xd3c4a943d44d00bb
 
 func NewStep(s *capnp.Segment) (Step, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 7})
 	return Step(st), err
 }
 
 func NewRootStep(s *capnp.Segment) (Step, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 7})
 	return Step(st), err
 }
 
@@ -2895,12 +2895,36 @@ func (s Step) SetAfter(v []byte) error {
 	return capnp.Struct(s).SetData(5, v)
 }
 
+func (s Step) Notes() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Step) HasNotes() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s Step) SetNotes(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(6, v.ToPtr())
+}
+
+// NewNotes sets the notes field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Step) NewNotes(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(6, l.ToPtr())
+	return l, err
+}
+
 // Step_List is a list of Step.
 type Step_List = capnp.StructList[Step]
 
 // NewStep creates a new list of Step.
 func NewStep_List(s *capnp.Segment, sz int32) (Step_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 7}, sz)
 	return capnp.StructList[Step](l), err
 }
 
@@ -3602,12 +3626,12 @@ type Impact capnp.Struct
 const Impact_TypeID = 0xbf3d6d4a6818370f
 
 func NewImpact(s *capnp.Segment) (Impact, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 13})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 14})
 	return Impact(st), err
 }
 
 func NewRootImpact(s *capnp.Segment) (Impact, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 13})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 14})
 	return Impact(st), err
 }
 
@@ -3940,13 +3964,36 @@ func (s Impact) NewRefreshed(n int32) (modelwire.Key_List, error) {
 	err = capnp.Struct(s).SetPtr(12, l.ToPtr())
 	return l, err
 }
+func (s Impact) Forced() (modelwire.Key_List, error) {
+	p, err := capnp.Struct(s).Ptr(13)
+	return modelwire.Key_List(p.List()), err
+}
+
+func (s Impact) HasForced() bool {
+	return capnp.Struct(s).HasPtr(13)
+}
+
+func (s Impact) SetForced(v modelwire.Key_List) error {
+	return capnp.Struct(s).SetPtr(13, v.ToPtr())
+}
+
+// NewForced sets the forced field to a newly
+// allocated modelwire.Key_List, preferring placement in s's segment.
+func (s Impact) NewForced(n int32) (modelwire.Key_List, error) {
+	l, err := modelwire.NewKey_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return modelwire.Key_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(13, l.ToPtr())
+	return l, err
+}
 
 // Impact_List is a list of Impact.
 type Impact_List = capnp.StructList[Impact]
 
 // NewImpact creates a new list of Impact.
 func NewImpact_List(s *capnp.Segment, sz int32) (Impact_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 13}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 14}, sz)
 	return capnp.StructList[Impact](l), err
 }
 
@@ -6425,12 +6472,12 @@ type FinishStep capnp.Struct
 const FinishStep_TypeID = 0x8d182c90653005c2
 
 func NewFinishStep(s *capnp.Segment) (FinishStep, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
 	return FinishStep(st), err
 }
 
 func NewRootFinishStep(s *capnp.Segment) (FinishStep, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
 	return FinishStep(st), err
 }
 
@@ -6519,12 +6566,36 @@ func (s FinishStep) SetRestore(v bool) {
 	capnp.Struct(s).SetBit(64, v)
 }
 
+func (s FinishStep) Notes() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s FinishStep) HasNotes() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s FinishStep) SetNotes(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewNotes sets the notes field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s FinishStep) NewNotes(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
 // FinishStep_List is a list of FinishStep.
 type FinishStep_List = capnp.StructList[FinishStep]
 
 // NewFinishStep creates a new list of FinishStep.
 func NewFinishStep_List(s *capnp.Segment, sz int32) (FinishStep_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3}, sz)
 	return capnp.StructList[FinishStep](l), err
 }
 

@@ -1,15 +1,11 @@
 package command
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"slices"
-	"time"
 
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
-	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -71,41 +67,6 @@ func (r *stepRun) abandoned(ctx context.Context) error {
 // released records that whatever had paused goes on.
 func (r *stepRun) released(ctx context.Context) error {
 	return r.settle(ctx, machine.EngagementEventReleased, machine.EngagementStateConfirmed, machine.EngagementStateUncertain)
-}
-
-// pause engages what the step asks for and records the attempt. The returned function ends the pause.
-func (r *stepRun) pause(ctx context.Context, d *state.Domain) (func(), error) {
-	level, impact := r.step.Level, &r.step.Impact
-	if level == model.LevelDynamic {
-		return func() {}, nil
-	}
-	change, err := transaction.Change(d, r.step.Effect)
-	if err != nil {
-		return nil, err
-	}
-	number, err := r.request(ctx, record.Engagement{Level: level, Gates: impact.Gates, Ingestors: impact.Ingestors, Nodes: impact.Paused})
-	if err != nil || r.stops() {
-		return func() {}, err
-	}
-	r.lock.Pause(level == model.LevelDomainPause)
-	began := time.Now()
-	end, err := r.service.config.Runtime.Pause(ctx, r.domain, change)
-	r.service.measures.drained(level, time.Since(began))
-	if err != nil {
-		r.lock.Pause(false)
-		// Behind a deadline that has passed there may be closed gates; any other failure closed none.
-		event := machine.EngagementEventRefused
-		if errors.Is(err, failure.ClassTimeout) || undecided(ctx, err) {
-			event = machine.EngagementEventTimedOut
-		}
-		return nil, cmp.Or(r.became(ctx, number, event), err)
-	}
-	resume := func() { end(); r.lock.Pause(false) }
-	if err := r.became(ctx, number, machine.EngagementEventConfirmed); err != nil {
-		resume()
-		return nil, err
-	}
-	return resume, nil
 }
 
 // stopped records what became of STOP.

@@ -1,0 +1,77 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"nervix/controlplane/state"
+	"nervix/controlplane/transaction"
+	"nervix/generated/failure"
+	"nervix/generated/machine"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	"nervix/runtime/pause"
+)
+
+// engage pauses what the step asks for and records the attempt. Release must follow, whatever it returns.
+func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
+	s, level, impact := r.service, r.step.Level, &r.step.Impact
+	if level == model.LevelDynamic {
+		return nil
+	}
+	change, err := transaction.Change(d, r.step.Effect)
+	if err != nil {
+		return err
+	}
+	number, err := r.request(ctx, record.Engagement{Level: level, Gates: impact.Gates, Ingestors: impact.Ingestors, Nodes: impact.Paused})
+	if err != nil || r.stops() {
+		return err
+	}
+	// The term names the run: it grows with every start of a leader, whatever the clock says.
+	r.pause = &pause.Identity{Node: s.config.Node, Run: s.View().Position.Term, Number: s.pauses.Add(1)}
+	r.lock.Pause(level == model.LevelDomainPause)
+	change.Forced = impact.Forced
+	began := time.Now()
+	err = s.config.Runtime.Engage(ctx, *r.pause, r.domain, change)
+	s.measures.drained(level, time.Since(began))
+	event := machine.EngagementEventConfirmed
+	switch {
+	case errors.Is(err, failure.ClassTimeout) || undecided(ctx, err):
+		event = machine.EngagementEventTimedOut // Gates may have closed.
+	case err != nil:
+		event = machine.EngagementEventRefused
+	}
+	return cmp.Or(r.became(ctx, number, event), err)
+}
+
+// release ends the pause of this run. One that cannot be released ends with its lease.
+func (r *stepRun) release(ctx context.Context) {
+	if r.pause == nil {
+		return
+	}
+	if err := r.service.config.Runtime.Release(ctx, *r.pause); err != nil && ctx.Err() == nil {
+		r.service.config.Logger.Warn("a pause stays until its lease ends", "domain", r.domain, "pause", r.pause, "error", err)
+	}
+	r.lock.Pause(false)
+}
+
+// handovers returns the lines that say which records of forced emitters may arrive twice. The counts live
+// in the pause, so a step that was taken up again, or rebuilt its domain, has none.
+func (r *stepRun) handovers(ctx context.Context, widened bool) (lines []string) {
+	if r.pause != nil && len(r.step.Impact.Forced) > 0 && !widened {
+		if status, err := r.service.config.Runtime.Status(ctx, *r.pause); err == nil {
+			for _, h := range status.Handovers {
+				lines = append(lines, h.String())
+			}
+			return lines
+		}
+	}
+	for _, key := range r.step.Impact.Forced {
+		lines = append(lines, fmt.Sprintf("the handover of emitter '%s' was interrupted; its unconfirmed records may arrive twice, "+
+			"and those of NO_ACK sources may be lost", key.Name))
+	}
+	return lines
+}
