@@ -139,6 +139,19 @@ func TestForcedEmitterDropsOnlyRowsOfRemovedInputs(t *testing.T) {
 	})
 }
 
+// A sink may be down for longer than a branch lives.
+func TestHandedRowsOutliveTheirBranch(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		b.opens(mute{})
+		b.run(b.tenantsOnly())
+		attempt := b.feed(`{"tenant":"a","amount":0}`)
+		time.Sleep(2 * time.Minute)
+		require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+		require.Equal(t, 1, b.replaceSink().Rows)
+		b.requireJamDelivered([]connector.Attempt{attempt})
+	})
+}
+
 func TestForceIsRefusedInADomainPause(t *testing.T) {
 	b := newBench(t)
 	b.run(b.passing("pass"))

@@ -67,6 +67,9 @@ func (e *emitter) consume(ctx context.Context, input int, b *batch.Batch, state 
 		return
 	}
 	e.add(ctx, input, b, state)
+	if e.diversion.replaying && slices.ContainsFunc(b.Keys.Table, (*branch.Key).Evicted) {
+		e.publishAll(ctx) // in the buffer the rows would be dropped with their branch
+	}
 	e.publishDue(ctx)
 }
 

@@ -23,9 +23,10 @@ type diversion struct {
 	interrupt context.CancelFunc
 
 	// The rest belongs to the goroutine of the task. The counts include rows that are being replayed.
-	aside []inherited
-	rows  int
-	bytes int64
+	aside     []inherited
+	rows      int
+	bytes     int64
+	replaying bool
 	// unconfirmed rows were sent before they were set aside; from and to bound their watermarks.
 	unconfirmed int
 	from, to    int64
@@ -122,7 +123,9 @@ func (e *emitter) replay(ctx context.Context) {
 	for d := &e.diversion; d.due(); {
 		e.publishAll(ctx) // buffered rows are younger, and go behind the others
 		e.task.measure()
+		d.replaying = true
 		d.take(func(input int, b *batch.Batch) { e.task.resume(ctx, input, b) })
+		d.replaying = false
 		if e.publishAll(ctx); len(d.aside) == 0 {
 			d.unconfirmed = 0
 		}
