@@ -24,24 +24,27 @@ func (s *server) must(err error) {
 	}
 }
 
-// candidate gives the models that statements lead to.
-func (s *server) candidate(text string) *registry.Graph {
+// candidate returns the models that statements lead to, and the emitters that they force.
+func (s *server) candidate(text string) (models *registry.Graph, forced []model.Key) {
 	s.say("%s", text)
 	request, err := grammar.Parse(text)
 	s.must(err)
 	var statements []statement.Statement
 	for _, parsed := range request.Statements {
 		statements = append(statements, parsed.Statement)
+		if alter, is := parsed.Statement.(*statement.AlterModel); is && alter.Force {
+			forced = append(forced, alter.Key)
+		}
 	}
 	candidate, err := s.models.Apply(statements, registry.Options{})
 	s.must(err)
-	return candidate.Graph
+	return candidate.Graph, forced
 }
 
 func (s *server) create() {
 	s.say("CREATE %s;", when(s.graph.paced, "PACED DOMAIN shop WITH PERIOD 1s SKEW 1s")+when(!s.graph.paced, "UNPACED DOMAIN shop"))
 	s.models = registrytest.Empty(s.t)
-	s.models = s.candidate(s.graph.script())
+	s.models, _ = s.candidate(s.graph.script())
 	s.open()
 }
 
@@ -49,8 +52,11 @@ func (s *server) create() {
 func (s *server) change() {
 	d, edited := s.fork(), s.editor
 	text, named := edited.transaction()
-	candidate := s.candidate(text)
+	candidate, forced := s.candidate(text)
 	change := quiesce.Classify(s.models, candidate, true)
+	if change.Level == model.LevelEntityPause { // a domain pause refuses FORCE
+		change.Forced = forced
+	}
 	before, bound := s.host.Domain(domain).Snapshot().Tasks, time.Duration(0)
 	if change.Level != model.LevelDynamic {
 		resume := s.pause(change)
@@ -96,7 +102,15 @@ func (s *server) pause(change *quiesce.Result) (resume func()) {
 		s.reach("pause timed out")
 		return nil
 	}
-	return func() { s.must(s.host.Release(s.t.Context(), id)) }
+	return func() {
+		for _, handover := range s.host.Status(id).Handovers {
+			s.say("%v", handover)
+			if handover.Rows > 0 {
+				s.reach("rows handed over")
+			}
+		}
+		s.must(s.host.Release(s.t.Context(), id))
+	}
 }
 
 func (s *server) stopAndStart() {

@@ -184,7 +184,7 @@ func (e *editor) statement() (text, name string) {
 
 func (e *editor) operations(n *node) []string {
 	if n.kind == emitter {
-		return []string{"SET " + e.flush(), "SET " + e.target()}
+		return []string{"SET " + e.flush(), "SET " + e.target(), "SET " + e.target() + " FORCE"}
 	}
 	route := "REPLACE ROUTE " + e.route(n, pick(e.dice, n.to...))
 	switch n.kind {
