@@ -13,6 +13,7 @@ import (
 	"go.uber.org/goleak"
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/metadata"
 
 	"nervix/controlplane/session/frames"
 	"nervix/controlplane/session/sessiontest"
@@ -31,14 +32,14 @@ type raw struct {
 	cancel context.CancelFunc
 }
 
-func dialRaw(t *testing.T, server *sessiontest.Server) *raw {
+func dialRaw(t *testing.T, server *sessiontest.Server, pairs ...string) *raw {
 	conn, err := grpc.NewClient("passthrough:///"+server.Address,
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return server.Dial(ctx, address) }),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(frames.Codec()), grpc.MaxCallRecvMsgSize(64<<20)))
 	require.NoError(t, err)
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
-	stream, err := conn.NewStream(ctx, &frames.StreamDesc, frames.Path)
+	stream, err := conn.NewStream(metadata.AppendToOutgoingContext(ctx, pairs...), &frames.StreamDesc, frames.Path)
 	require.NoError(t, err)
 	t.Cleanup(func() {
 		cancel()

@@ -14,7 +14,7 @@
 //   - effect: what was answered OK is stored exactly once, also after a power cut; what failed is not.
 //   - repeat: a repeated reference gets the same result, and another statement under it is refused.
 //   - transaction: a transaction holds exactly the statements accepted for it, and ends as its users were told.
-//   - takeover: a session is displaced only by another client, never by its own former session.
+//   - takeover: a displaced client is told, and no client is displaced by its own former session.
 //   - deadline: a call returns when its context ends.
 //   - rest: in the end nothing is applying, open, locked or paused.
 //   - running: a domain runs what is stored, and a record passes all of its routes.

@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/session"
 	"nervix/generated/failure"
 )
 
@@ -116,6 +117,17 @@ func (l *faultyLog) unknown() (consensus.Result, error) {
 	return consensus.Result{}, &failure.ProposalOutcomeUnknown{}
 }
 
+// slowLogin makes reconnections take time. A slow dial would stop the fake clock, because gRPC may hold a mutex then.
+type slowLogin struct {
+	session.Handler
+	dice *dice
+}
+
+func (s slowLogin) Authenticate(ctx context.Context, user, password string) (session.Identity, error) {
+	sleep(ctx, s.dice.upTo(pick(s.dice, 0, 0, 0, 150*time.Millisecond)))
+	return s.Handler.Authenticate(ctx, user, password)
+}
+
 // faultyConn is the client's end of a connection that may break at any read or write.
 type faultyConn struct {
 	net.Conn
@@ -126,6 +138,7 @@ type faultyConn struct {
 }
 
 func (u *user) dial(ctx context.Context, _ string) (net.Conn, error) {
+	u.steady.Store(nil)
 	n := u.node.Load()
 	conn, err := n.listener.DialContext(ctx)
 	if err != nil {

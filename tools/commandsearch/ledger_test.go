@@ -3,6 +3,7 @@ package commandsearch
 import (
 	"maps"
 	"sync"
+	"time"
 
 	"nervix/controlplane/state"
 	"nervix/generated/machine"
@@ -33,6 +34,8 @@ type transaction struct {
 	told   map[machine.TransactionState]bool
 	// shared tells that a second session may have attached it.
 	shared bool
+	// asked and taken enclose the latest ATTACH of a user.
+	asked, taken time.Time
 }
 
 func newLedger(r *run) *ledger {
@@ -90,6 +93,16 @@ func (l *ledger) share(ids ...string) {
 func (l *ledger) shared(id string) bool {
 	defer l.lock()()
 	return id != "" && l.transactions[id].shared
+}
+
+func (l *ledger) take(id string, asked time.Time) {
+	defer l.lock()()
+	l.transactions[id].asked, l.transactions[id].taken = asked, time.Now()
+}
+
+func (l *ledger) takenBetween(id string, from, to time.Time) bool {
+	defer l.lock()()
+	return l.transactions[id].asked.After(from) && l.transactions[id].taken.Before(to)
 }
 
 func (l *ledger) remember(domain string, q *request) {

@@ -108,9 +108,9 @@ func (n *node) assemble() {
 		Log: newFaultyLog(n), State: n.state, Runtime: applied, Settings: command.SettingsOf(settings), Superuser: superuser, Logger: log,
 		Members: func() scheduler.Members { return scheduler.Members{Live: []string{member}, Eligible: []string{member}} },
 	})
-	n.sessions = session.New(session.DefaultConfig(), &frontend.Server{
+	n.sessions = session.New(session.DefaultConfig(), slowLogin{&frontend.Server{
 		Commands: n.commands, Application: applied, Notices: notices, Cluster: func() *inspect.Cluster { return &inspect.Cluster{Self: member} },
-	})
+	}, n.dice})
 }
 
 // observe shows the ledger the state, unless the next node may not find it.

@@ -77,6 +77,10 @@ func (u *user) settle(q *request) {
 		if !q.failedWith(failure.ClassOutcomeUnknown) || q.failedWith(failure.CodeUnknownTransaction) {
 			return
 		}
+		if q.failedWith(failure.CodeTransactionTerminal) {
+			u.fail("outcome: the end of the transaction hides that of %s", q.text())
+		}
+		u.steady.Store(nil)
 		if u.reach("caller repeats"); time.Since(q.sent) > patience {
 			u.fail("outcome: none for %s", q.text())
 			return

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"nervix/controlplane/client"
@@ -23,6 +24,8 @@ type user struct {
 	// in is the transaction that the user believes to be in. It follows what the user asked and was told, and not
 	// what the client or the server remembers.
 	in string
+	// steady is when the last statement succeeded. It is nil once the client has had a reason to attach again.
+	steady atomic.Pointer[time.Time]
 }
 
 func (r *run) newUser(number int, domain string) *user {
@@ -78,6 +81,7 @@ func (u *user) send(statements ...statement) {
 		q.reference = referenceAhead(pick(u.dice, 0, 4*time.Minute))
 	}
 	u.settle(q)
+	u.checkTakeover(q)
 	for i, s := range q.succeeded() {
 		u.accept(q, i, s)
 	}
@@ -90,6 +94,18 @@ func (u *user) send(statements ...statement) {
 	if _, retained := u.node.Load().state.View().Execution(q.reference); q.err == nil || retained {
 		u.ledger.remember(u.domain, q)
 	}
+}
+
+// checkTakeover fails when a statement got into a transaction that another user had attached since the last one.
+func (u *user) checkTakeover(q *request) {
+	since := u.steady.Swap(nil)
+	if q.err != nil {
+		return
+	}
+	if first := q.statements[0]; since != nil && u.in != "" && first != begin && !first.immediate && u.ledger.takenBetween(u.in, *since, q.sent) {
+		u.fail("takeover: user %d was not told that it lost %s", u.number, u.in)
+	}
+	u.steady.Store(new(time.Now()))
 }
 
 // accept notes a statement that was answered OK.
@@ -163,7 +179,10 @@ func (u *user) attach() {
 	if id := u.ledger.recent(u.dice, u.domain); id != "" {
 		u.ledger.share(id)
 		q := &request{statements: []statement{{text: "ATTACH TRANSACTION '" + id + "';"}}}
-		u.settle(q)
+		u.steady.Store(nil)
+		if u.settle(q); q.err == nil {
+			u.ledger.take(id, q.sent)
+		}
 		if u.follow(q); q.err == nil && u.in != id {
 			u.fail("transaction: attaching %s led to %q", id, u.in)
 		}
@@ -181,6 +200,7 @@ func (u *user) repeat() {
 		return
 	}
 	if begins {
+		u.steady.Store(nil)
 		u.ledger.share(first.transactions...)
 	}
 	again := &request{statements: first.statements, reference: first.reference}
