@@ -26,7 +26,7 @@ type action func(ts *testscript.TestScript, neg bool, args []string) error
 // commonActions are the commands of every scenario; package documentation describes them.
 var commonActions = map[string]action{
 	"server": server, "cli": cli, "http": request, "certificate": issueCertificate,
-	"subscribe": subscribe, "unsubscribe": unsubscribe, "await": await,
+	"subscribe": subscribe, "unsubscribe": unsubscribe, "await": await, "outputs": outputs,
 }
 
 // commands turns actions into commands whose errors fail the script.
@@ -47,6 +47,8 @@ type stage struct {
 	servers map[string]*process
 	// subscriptions are the background clients by their output file.
 	subscriptions map[string]*exec.Cmd
+	// outputs are the files of all subscriptions and recordings, ended ones too.
+	outputs map[string]completion
 	// authorities sign the certificates of brokers.
 	authorities map[string]*certificatetest.Authority
 }

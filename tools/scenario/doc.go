@@ -31,8 +31,17 @@
 //	                             FILE, and wait until the server has opened the subscription
 //	unsubscribe FILE             interrupt it and wait for its end
 //	await [-count N] FILE REGEXP wait until FILE has N lines (default 1) that match
+//	outputs [-sorted FILE]… [-distinct FILE]… [-except FILE]… [-mask REGEXP]… [-optional REGEXP]…
+//	                             stop every domain, wait for the end of all subscriptions and
+//	                             recordings, and print them whole, in order within each branch.
+//	                             -sorted is for rows of several paths, -distinct for rows that repeat
+//	                             by time, -except for bulk; -mask hides times and ids, -optional drops
+//	                             lines that a race may or may not produce
 //	eventually [TIMEOUT] [!] COMMAND…
 //	                             repeat any of these commands until it passes (default 10s)
+//
+// await only waits. A script that receives rows ends with outputs and cmp stdout outputs.want, so that
+// a surplus or wrong row fails it. Read what -update writes there before you keep it.
 //
 // A server NAME exports $NAME_GRPC, $NAME_HTTP, $NAME_HTTPS and $NAME_OBS (upper-case) as host:port and
 // $NAME_STORE; the first one is also the address that cli and subscribe use without @NAME.

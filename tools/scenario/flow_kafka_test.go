@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
+	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/twmb/franz-go/pkg/kadm"
@@ -205,6 +207,8 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 	if err != nil {
 		return err
 	}
+	var copied atomic.Int64
+	stageOf(ts).outputs[file] = func(ctx context.Context) error { return b.caughtUp(ctx, topic, &copied) }
 	var done sync.WaitGroup
 	done.Go(func() {
 		for {
@@ -218,6 +222,7 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 					headers = append(headers, [2]string{header.Key, string(header.Value)})
 				}
 				to.write(r.Value, headers)
+				copied.Add(1)
 			})
 		}
 	})
@@ -227,6 +232,20 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 		to.close()
 	})
 	return nil
+}
+
+// caughtUp waits until as many records were copied as the topic holds.
+func (b *kafkaBroker) caughtUp(ctx context.Context, topic string, copied *atomic.Int64) error {
+	ends, err := kadm.NewClient(b.client).ListEndOffsets(ctx, topic)
+	if err != nil {
+		return err
+	}
+	total := int64(0)
+	ends.Each(func(end kadm.ListedOffset) { total += end.Offset })
+	for copied.Load() < total && ctx.Err() == nil {
+		<-time.After(glance)
+	}
+	return errors.Join(ends.Error(), ctx.Err())
 }
 
 // committed asserts the sum of the committed offsets of all partitions; nothing committed is 0.

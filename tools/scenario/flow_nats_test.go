@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -134,10 +136,11 @@ func (b *natsBroker) record(ts *testscript.TestScript, subject, file string) err
 		return err
 	}
 	ts.Defer(to.close)
+	stageOf(ts).outputs[file] = b.delivered
 	_, err = b.client.Subscribe(subject, func(m *nats.Msg) {
 		var headers [][2]string
-		for name, values := range m.Header {
-			for _, value := range values {
+		for _, name := range slices.Sorted(maps.Keys(m.Header)) {
+			for _, value := range m.Header[name] {
 				headers = append(headers, [2]string{name, value})
 			}
 		}
@@ -147,6 +150,25 @@ func (b *natsBroker) record(ts *testscript.TestScript, subject, file string) err
 		return err
 	}
 	return b.client.FlushTimeout(endPatience)
+}
+
+// delivered waits until the recordings hold every message that the broker has routed.
+func (b *natsBroker) delivered(ctx context.Context) error {
+	if b.server.Running() {
+		if err := b.client.FlushWithContext(ctx); err != nil {
+			return err
+		}
+	}
+	done := make(chan struct{})
+	if err := b.client.Barrier(func() { close(done) }); err != nil {
+		return err
+	}
+	select {
+	case <-done:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 func (b *natsBroker) stream(do func(context.Context, jetstream.JetStream) error) error {

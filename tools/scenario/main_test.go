@@ -78,7 +78,10 @@ func scenarios(t *testing.T, directory string, further map[string]action) {
 
 // setUp gives every script its own stage and ends what the script leaves behind.
 func setUp(env *testscript.Env) error {
-	s := &stage{servers: map[string]*process{}, subscriptions: map[string]*exec.Cmd{}, authorities: map[string]*certificatetest.Authority{}}
+	s := &stage{
+		servers: map[string]*process{}, subscriptions: map[string]*exec.Cmd{}, outputs: map[string]completion{},
+		authorities: map[string]*certificatetest.Authority{},
+	}
 	env.Values[stageKey{}] = s
 	env.Setenv("NERVIX_COLOR", "never")
 	env.Setenv("PATH", binaries+string(filepath.ListSeparator)+env.Getenv("PATH"))

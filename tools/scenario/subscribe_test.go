@@ -64,6 +64,7 @@ func (s *stage) follow(ts *testscript.TestScript, address, file string, args []s
 		return err
 	}
 	s.subscriptions[file] = command
+	s.outputs[file] = func(ctx context.Context) error { return s.subscriptionEnd(ctx, file) }
 	return nil
 }
 
