@@ -1,8 +1,4 @@
-// Package ledger holds the test that keeps spec/acceptance true: every row names the tests that
-// show its requirement, and every named test exists.
-//
-// A ledger is a tab-separated file with the columns id, section, requirement, check and tests. The
-// tests are separated by blanks. A Go test is written as its package directory, a dot and its name
-// (controlplane/command.TestRepeatedReference), a scenario as the path of its file
-// (tools/scenario/testdata/control/restart.txtar).
+// Package ledger holds the tests that keep spec/acceptance true: a shown row names tests that exist
+// and start the nodes it needs, an open row says what it waits for, and every cited id has a row.
+// spec/acceptance/README.md describes the columns. The package runs none of the named tests.
 package ledger
