@@ -14,7 +14,7 @@ import (
 	"nervix/grammar/quantity"
 )
 
-// maximumName is the longest name in bytes (grammar reference, section 1.4).
+// maximumName is the longest name in bytes.
 const maximumName = 128
 
 // builder turns the parse tree of one statement into its semantic form. It keeps going after a
@@ -44,7 +44,7 @@ func (b *builder) fault(f failure.Failure) {
 	}
 }
 
-// mistakes gives what was recorded in the order of the text.
+// mistakes returns what was recorded in the order of the text.
 func (b *builder) mistakes() []error {
 	slices.SortStableFunc(b.faults, func(x, y failure.Failure) int { return cmp.Compare(startOf(x), startOf(y)) })
 	var all []error
@@ -70,7 +70,7 @@ func (b *builder) tooDeep(tree antlr.ParserRuleContext) {
 	}
 }
 
-// span gives the text range of a tree. A tree without tokens has an empty range.
+// span returns the text range of a tree. A tree without tokens has an empty range.
 func (b *builder) span(tree antlr.ParserRuleContext) Span {
 	start, stop := tree.GetStart().GetStart(), tree.GetStart().GetStart()
 	if end := tree.GetStop(); end != nil && end.GetStop() >= start {
@@ -95,7 +95,7 @@ func (b *builder) markToken(path string, node antlr.TerminalNode) {
 	b.spans.marks = append(b.spans.marks, mark{path, Span{token.GetStart(), token.GetStop() + 1}})
 }
 
-// flag tells whether an optional word is written, and records its span.
+// flag reports whether an optional word is written, and records its span.
 func (b *builder) flag(path string, word antlr.TerminalNode) bool {
 	if word != nil {
 		b.markToken(path, word)
@@ -103,18 +103,18 @@ func (b *builder) flag(path string, word antlr.TerminalNode) bool {
 	return word != nil
 }
 
-// tokenText gives a token as written.
+// tokenText returns a token as written.
 func (b *builder) tokenText(token antlr.Token) string {
 	return b.text[token.GetStart() : token.GetStop()+1]
 }
 
-// source gives the text of a tree as written.
+// source returns the text of a tree as written.
 func (b *builder) source(tree antlr.ParserRuleContext) string {
 	span := b.span(tree)
 	return b.text[span.Start:span.End]
 }
 
-// folded gives the text of a one-word tree in lower case, as names are stored, and records its
+// folded returns the text of a one-word tree in lower case, as names are stored, and records its
 // span. Words are ASCII, so folding keeps their length.
 func (b *builder) folded(path string, tree antlr.ParserRuleContext) string {
 	b.mark(path, tree)
@@ -128,7 +128,7 @@ func (b *builder) folded(path string, tree antlr.ParserRuleContext) string {
 	return name
 }
 
-// unquoted gives the content of a string token in any of its three forms.
+// unquoted returns the content of a string token in any of its three forms.
 func (b *builder) unquoted(token antlr.Token) string {
 	text := b.tokenText(token)
 	delimiter := 1
@@ -138,7 +138,7 @@ func (b *builder) unquoted(token antlr.Token) string {
 	return text[delimiter : len(text)-delimiter]
 }
 
-// external gives the name of something outside the cluster: folded when it is a word, verbatim
+// external returns the name of something outside the cluster: folded when it is a word, verbatim
 // when it is a string.
 func (b *builder) external(path string, tree nspl.IExternalNameContext) string {
 	if quoted := tree.QUOTED(); quoted != nil {
@@ -218,7 +218,7 @@ func (b *builder) distinct(clause string, seen map[string]bool, name string, tre
 	seen[name] = true
 }
 
-// list gives the path of an element of a list.
+// list returns the path of an element of a list.
 func list(path, field string, i int) string {
 	return join(path, field) + "[" + strconv.Itoa(i) + "]"
 }

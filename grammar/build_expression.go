@@ -76,7 +76,7 @@ func (b *builder) expr(path string, tree nspl.IExprContext, depth int) model.Exp
 	return result
 }
 
-// castTarget gives the kind that a cast names; the grammar admits only names of scalar kinds.
+// castTarget returns the kind that a cast names; the grammar admits only names of scalar kinds.
 func castTarget(word string) datatype.Kind {
 	word = strings.ToUpper(word)
 	if short, alias := castAliases[word]; alias {

@@ -342,7 +342,7 @@ var (
 	errApart    = errors.New("blanks stand inside it")
 )
 
-// isHostName tells whether a text is a host name: what words and numbers can build.
+// isHostName reports whether a text is a host name: what words and numbers can build.
 func isHostName(text string) bool {
 	for label := range strings.SplitSeq(text, ".") {
 		for atom := range strings.SplitSeq(label, "-") {
@@ -396,5 +396,5 @@ func (b *builder) relay(tree nspl.ICreateRelayContext) model.Model {
 	return result
 }
 
-// words gives the text of a tree of fixed words in upper case.
+// words returns the text of a tree of fixed words in upper case.
 func (b *builder) words(tree antlr.ParserRuleContext) string { return strings.ToUpper(b.source(tree)) }

@@ -311,7 +311,7 @@ func (b *builder) conflict(path string, target nspl.IConflictTargetContext, acti
 	return result
 }
 
-// anyOther tells whether a column is written that the set does not hold.
+// anyOther reports whether a column is written that the set does not hold.
 func anyOther(values []model.ColumnValue, targets map[string]bool) bool {
 	for _, value := range values {
 		if !targets[value.Column] {

@@ -146,7 +146,7 @@ func (b *builder) entity(tree nspl.IIngestorEntityContext) statement.Entity {
 	return entity
 }
 
-// joined gives the words of a tree in upper case with a separator between them.
+// joined returns the words of a tree in upper case with a separator between them.
 func (b *builder) joined(tree antlr.ParserRuleContext, separator string) string {
 	text := ""
 	for i, child := range tree.GetChildren() {

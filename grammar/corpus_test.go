@@ -65,7 +65,7 @@ func TestCorpusParses(t *testing.T) {
 	}
 }
 
-// leaves gives the single mistakes of a request.
+// leaves returns the single mistakes of a request.
 func leaves(err error) []error {
 	var joined interface{ Unwrap() []error }
 	if errors.As(err, &joined) {

@@ -60,7 +60,7 @@ func Each(text string) iter.Seq[Piece] {
 	}
 }
 
-// Fragment gives the tokens of a piece that parses or at least scans, without the end of the text.
+// Fragment returns the tokens of a piece that parses or at least scans, without the end of the text.
 func (p Piece) Fragment() Fragment {
 	var fragment Fragment
 	for _, token := range p.tokens[:max(0, len(p.tokens)-1)] {

@@ -55,7 +55,7 @@ func expectation(items []follow.Item) string {
 	return alternatives(slices.Concat(dedupe(slots), words, marks))
 }
 
-// listable tells whether the parts of groups, such as the types of a field, are few enough to be
+// listable reports whether the parts of groups, such as the types of a field, are few enough to be
 // listed one by one, and are words of the language only.
 func listable(grouped, detail []follow.Item) bool {
 	slots := 0
@@ -72,7 +72,7 @@ func listable(grouped, detail []follow.Item) bool {
 	return slots == 0 && len(detail) > 0 && len(detail) <= mostExpected
 }
 
-// phrase gives a keyword with the words that must follow it, when all readings agree on them.
+// phrase returns a keyword with the words that must follow it, when all readings agree on them.
 func phrase(item follow.Item) string {
 	word := nspl.TokenOf(item.Token).Text
 	rest := item.Ways[0].Phrase()

@@ -71,7 +71,7 @@ func domestic(text string, at int, operator bool) string {
 	return ""
 }
 
-// followedBy tells whether a text begins with the words, in any case and with any space between.
+// followedBy reports whether a text begins with the words, in any case and with any space between.
 func followedBy(text string, words []string) bool {
 	for _, word := range words {
 		text = strings.TrimLeft(text, " \t\r\n")
@@ -112,7 +112,7 @@ func reservedFault(text string, token antlr.Token, items []follow.Item) failure.
 	return &failure.InvalidName{Name: text[token.GetStart() : token.GetStop()+1], Use: use, Reason: reason, Place: placeOf(token)}
 }
 
-// placeOf gives the place of a token. The end of the text has the place of one character.
+// placeOf returns the place of a token. The end of the text has the place of one character.
 func placeOf(token antlr.Token) failure.Place {
 	if token.GetTokenType() == antlr.TokenEOF {
 		return failure.AtSpan(token.GetStart(), token.GetStart()+1)
@@ -137,7 +137,7 @@ func (r *reader) describe(tokens []antlr.Token, at int) string {
 	return strconv.Quote(clip(r.text[token.GetStart() : token.GetStop()+1]))
 }
 
-// confidential tells whether what follows the tokens may be a password.
+// confidential reports whether what follows the tokens may be a password.
 func confidential(tokens []antlr.Token) bool {
 	return slices.ContainsFunc(tokens, func(token antlr.Token) bool {
 		return token.GetTokenType() == nspl.NsplLexerPASSWORD || token.GetTokenType() == nspl.NsplLexerCONFIG

@@ -7,7 +7,7 @@ import (
 	"nervix/generated/failure"
 )
 
-// Ended tells whether a text ends with a semicolon that ends a statement, apart from blanks and
+// Ended reports whether a text ends with a semicolon that ends a statement, apart from blanks and
 // comments behind it: a reader of lines may submit it then. A text that is broken at its end counts
 // as ended, so that it is reported; one that ends inside a dollar string, which may go on over
 // many lines, does not.
@@ -36,7 +36,7 @@ type Fragment struct {
 	Spans []Span
 }
 
-// Tail gives the statement that a text ends in, for completion. It gives false where nothing can
+// Tail returns the statement that a text ends in, for completion. It returns false where nothing can
 // be said: inside a string or a comment, or after text that is no NSPL at all.
 func Tail(text string) (Fragment, bool) {
 	if checkText(text) != nil {

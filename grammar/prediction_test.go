@@ -42,7 +42,7 @@ func TestFastPredictionReadsRenderings(t *testing.T) {
 	require.Greater(t, parsed, 500)
 }
 
-// renderings gives the texts of drawn Models and statements; some of them are beyond the language.
+// renderings returns the texts of drawn Models and statements; some of them are beyond the language.
 func renderings(t *testing.T) iter.Seq2[string, segment] {
 	t.Helper()
 	models, statements := modeltest.Model(), statementtest.Statement()
@@ -95,7 +95,7 @@ func (a *ambiguities) SyntaxError(antlr.Recognizer, any, int, int, string, antlr
 	a.rules = append(a.rules, "syntax error")
 }
 
-// corpusSegments gives the statements of the corpus with the text that holds each.
+// corpusSegments returns the statements of the corpus with the text that holds each.
 func corpusSegments(t *testing.T) iter.Seq2[string, segment] {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join("testdata", "parses.nspl"))

@@ -9,8 +9,8 @@ import (
 )
 
 // Render writes a Model as the canonical CREATE statement that SHOW CREATE prints: one line (a UDF
-// takes several) that ends with a semicolon. Parsing it gives an equal Model (grammar reference,
-// section 6). The text of a client holds its configuration values.
+// takes several) that ends with a semicolon. Parsing it returns an equal Model.
+// The text of a client holds its configuration values.
 func Render(m model.Model) string { return model.VisitModel(m, renderer{}) + ";" }
 
 // RenderExpr writes an expression in canonical form, with every binary operation in parentheses.
@@ -227,7 +227,7 @@ func (renderer) VisitUDF(m *model.UDF) string {
 		when(m.ReturnsOptional, " OPTIONAL") + when(m.Volatile, "\n  VOLATILE") + "\n  CODE " + dollar("roto", m.Code)
 }
 
-// when gives a text under a condition.
+// when returns a text under a condition.
 func when(condition bool, text string) string {
 	if condition {
 		return text
@@ -238,7 +238,7 @@ func when(condition bool, text string) string {
 // prefixed puts a prefix before a text that is not empty.
 func prefixed(prefix, text string) string { return when(text != "", prefix+text) }
 
-// predicate gives an optional expression behind its keywords.
+// predicate returns an optional expression behind its keywords.
 func predicate(keywords string, expression model.Expression) string {
 	if expression == nil {
 		return ""

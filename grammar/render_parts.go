@@ -193,7 +193,7 @@ func external(name string) string {
 	return quote(name)
 }
 
-// isWord tells whether a text is one word token that folding leaves as it is.
+// isWord reports whether a text is one word token that folding leaves as it is.
 func isWord(text string) bool {
 	return text != "" && (text[0] < '0' || text[0] > '9') && text == strings.ToLower(text) && !strings.ContainsFunc(text, notTag)
 }

@@ -20,10 +20,10 @@ func RenderStatement(s statement.Statement) string {
 	return statement.VisitStatement(s, renderer{}) + ";"
 }
 
-// kindWords gives the words of a kind, which are its readable text in upper case.
+// kindWords returns the words of a kind, which are its readable text in upper case.
 func kindWords(kind model.Kind) string { return strings.ToUpper(kind.Text()) }
 
-// named gives the kind and the name of a Model.
+// named returns the kind and the name of a Model.
 func named(key model.Key) string { return kindWords(key.Kind) + " " + key.Name }
 
 func members(keys []model.Key) string { return each(keys, ", ", named) }

@@ -20,7 +20,7 @@ var heads = func() []int {
 	return types
 }()
 
-// broken gives what can be told of a segment that does not parse: the statement in front of a
+// broken returns what can be told of a segment that does not parse: the statement in front of a
 // missing semicolon, and the rest in which reading goes on.
 func (r *reader) broken(next segment, piece Piece, fault failure.Failure) (Piece, *segment) {
 	at := r.mistake
@@ -42,7 +42,7 @@ func (r *reader) broken(next segment, piece Piece, fault failure.Failure) (Piece
 	return piece, &segment{tokens: next.tokens[at:], start: next.tokens[at].GetStart(), end: next.end}
 }
 
-// ended gives tokens with the end of the text behind them.
+// ended returns tokens with the end of the text behind them.
 func ended(tokens []antlr.Token, at int) []antlr.Token {
 	last := tokens[len(tokens)-1]
 	end := antlr.NewCommonToken(last.GetSource(), antlr.TokenEOF, antlr.TokenDefaultChannel, at, at-1)
@@ -77,7 +77,7 @@ func (r *reader) separated(tokens []antlr.Token, at int, items []follow.Item) fa
 	return &failure.MissingSemicolon{Found: r.describe(tokens, at), Place: failure.AtSpan(end, end+1)}
 }
 
-// whole tells whether tokens are a statement.
+// whole reports whether tokens are a statement.
 func (r *reader) whole(tokens []antlr.Token) bool {
 	types := make([]int, len(tokens)-1)
 	for i := range types {

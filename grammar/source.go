@@ -21,7 +21,7 @@ func (s *source) Consume() {
 	s.at += size
 }
 
-// LA gives the character that stands offset characters ahead, or behind for a negative offset.
+// LA returns the character that stands offset characters ahead, or behind for a negative offset.
 func (s *source) LA(offset int) int {
 	at := s.at
 	for ; offset > 1 && at < len(s.text); offset-- {
@@ -48,19 +48,19 @@ func (s *source) Mark() int { return -1 }
 // Release is not needed: the whole text stays available.
 func (s *source) Release(int) {}
 
-// Index gives the byte offset of the next character.
+// Index returns the byte offset of the next character.
 func (s *source) Index() int { return s.at }
 
 // Seek moves to a byte offset.
 func (s *source) Seek(index int) { s.at = min(index, len(s.text)) }
 
-// Size gives the length in bytes.
+// Size returns the length in bytes.
 func (s *source) Size() int { return len(s.text) }
 
 // GetSourceName is empty: requests have no name.
 func (s *source) GetSourceName() string { return "" }
 
-// GetText gives the text from one byte offset to another, both included.
+// GetText returns the text from one byte offset to another, both included.
 func (s *source) GetText(start, stop int) string {
 	if start < 0 || start > stop || stop >= len(s.text) {
 		return ""
@@ -68,10 +68,10 @@ func (s *source) GetText(start, stop int) string {
 	return s.text[start : stop+1]
 }
 
-// GetTextFromTokens gives the text that two tokens enclose.
+// GetTextFromTokens returns the text that two tokens enclose.
 func (s *source) GetTextFromTokens(start, end antlr.Token) string {
 	return s.GetText(start.GetStart(), end.GetStop())
 }
 
-// GetTextFromInterval gives the text of an interval of byte offsets.
+// GetTextFromInterval returns the text of an interval of byte offsets.
 func (s *source) GetTextFromInterval(i antlr.Interval) string { return s.GetText(i.Start, i.Stop) }

@@ -53,7 +53,7 @@ func (s *Spans) index() {
 	})
 }
 
-// Locate gives the span of a path, or of the nearest enclosing value that has one; the statement
+// Locate returns the span of a path, or of the nearest enclosing value that has one; the statement
 // itself at last.
 func (s *Spans) Locate(path string) (start, end int) {
 	s.index()
@@ -66,7 +66,7 @@ func (s *Spans) Locate(path string) (start, end int) {
 	return s.whole.Start, s.whole.End
 }
 
-// Expression gives the span of an expression of the statement. It does not know a NULL, whose
+// Expression returns the span of an expression of the statement. It does not know a NULL, whose
 // values are all one; Locate does.
 func (s *Spans) Expression(expression model.Expression) (start, end int, ok bool) {
 	s.index()
@@ -94,7 +94,7 @@ func (s *Spans) Resolve(err error) {
 	s.Resolve(errors.Unwrap(err))
 }
 
-// Paths gives every known path with its span.
+// Paths returns every known path with its span.
 func (s *Spans) Paths() map[string]Span {
 	s.index()
 	return s.paths

@@ -19,7 +19,7 @@ func (s *stream) Consume() {
 	}
 }
 
-// LT gives the token that stands k tokens ahead, or behind for a negative k.
+// LT returns the token that stands k tokens ahead, or behind for a negative k.
 func (s *stream) LT(k int) antlr.Token {
 	switch at := s.at + k; {
 	case k < 0 && at >= 0:
@@ -32,22 +32,22 @@ func (s *stream) LT(k int) antlr.Token {
 	return s.tokens[len(s.tokens)-1]
 }
 
-// LA gives the type of the token that stands k tokens ahead.
+// LA returns the type of the token that stands k tokens ahead.
 func (s *stream) LA(k int) int { return s.LT(k).GetTokenType() }
 
 // Reset goes back to the first token.
 func (s *stream) Reset() { s.at = 0 }
 
-// Get gives a token by its index.
+// Get returns a token by its index.
 func (s *stream) Get(index int) antlr.Token { return s.tokens[index] }
 
-// Index gives the index of the next token.
+// Index returns the index of the next token.
 func (s *stream) Index() int { return s.at }
 
 // Seek moves to a token.
 func (s *stream) Seek(index int) { s.at = min(index, len(s.tokens)-1) }
 
-// Size gives the number of tokens.
+// Size returns the number of tokens.
 func (s *stream) Size() int { return len(s.tokens) }
 
 // Mark is not needed: all tokens stay available.
@@ -59,7 +59,7 @@ func (s *stream) Release(int) {}
 // GetSourceName is empty: requests have no name.
 func (s *stream) GetSourceName() string { return "" }
 
-// GetTokenSource gives nothing: the tokens are all here.
+// GetTokenSource returns nothing: the tokens are all here.
 func (s *stream) GetTokenSource() antlr.TokenSource { return nil }
 
 // SetTokenSource does nothing: the tokens are all here.

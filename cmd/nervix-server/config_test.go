@@ -34,7 +34,7 @@ var others = map[string]string{
 	"log-level": "debug", "log-format": "json",
 }
 
-// parsed gives settings with one flag set.
+// parsed returns settings with one flag set.
 func parsed(t *testing.T, flag, value string) *setting.Server {
 	t.Helper()
 	settings := setting.NewServer()
@@ -72,7 +72,7 @@ func TestEverySettingCounts(t *testing.T) {
 	require.Len(t, others, len(setting.ServerSettings()))
 }
 
-// logged gives what a debug and an info line look like, without the digits of their time.
+// logged returns what a debug and an info line look like, without the digits of their time.
 func logged(t *testing.T, settings *setting.Server) string {
 	t.Helper()
 	var text bytes.Buffer

@@ -70,7 +70,7 @@ func (e endpoints) Replace(domain string, running *revision.ExecutionRevision) {
 	e.table.Replace(domain, routes)
 }
 
-// endpointIndex gives the endpoint that a node takes its records from.
+// endpointIndex returns the endpoint that a node takes its records from.
 func endpointIndex(node *revision.Node) (index uint32, bound bool) {
 	plan, isIngestor := node.Plan.(*revision.Ingestor)
 	if !isIngestor {

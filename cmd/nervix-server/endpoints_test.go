@@ -24,7 +24,7 @@ func (d directories) Directory(_ string, version revision.ResourceVersion) (stri
 	return d[version.Version-1], nil
 }
 
-// secured gives a revision with an ingestor on a virtual host with TLS.
+// secured returns a revision with an ingestor on a virtual host with TLS.
 func secured(mode revision.BuildMode, version uint64) *revision.ExecutionRevision {
 	return &revision.ExecutionRevision{
 		Domain: "d", Mode: mode,

@@ -12,7 +12,7 @@ import (
 	"nervix/generated/failure"
 )
 
-// health answers /livez, /readyz and /metrics (runtime semantics, section 13.2).
+// health answers /livez, /readyz and /metrics.
 type health struct {
 	ready atomic.Bool
 	// unfit is why the store takes no changes; nil while it does.

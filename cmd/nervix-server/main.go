@@ -134,7 +134,7 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 const lastGrace = time.Second
 
 // insist waits for a second signal, or until an ordered stop should long have ended the process,
-// and gives the exit code. Ending at any point is safe: what was acknowledged is durable.
+// and returns the exit code. Ending at any point is safe: what was acknowledged is durable.
 func insist(signals <-chan os.Signal, limit time.Duration) int {
 	timer := time.NewTimer(limit)
 	defer timer.Stop()

@@ -82,7 +82,7 @@ func (n *node) watch() {
 	n.watchQueue(metric.QueueHTTPConnections, n.endpointConnections)
 }
 
-// endpointConnections gives the connections of the endpoint listeners and how many they may hold.
+// endpointConnections returns the connections of the endpoint listeners and how many they may hold.
 func (n *node) endpointConnections() (length, capacity int) {
 	for _, listener := range []net.Listener{n.listeners.intake, n.listeners.secure} {
 		if listener != nil {

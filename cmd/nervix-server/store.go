@@ -43,7 +43,7 @@ func lockStore(path string) (io.Closer, error) {
 	return lock, nil
 }
 
-// exists tells whether an earlier process left any of the databases.
+// exists reports whether an earlier process left any of the databases.
 func (s store) exists() bool {
 	return database.Exists(s.state) || database.Exists(s.consensus) || database.Exists(s.nodes)
 }

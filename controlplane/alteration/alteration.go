@@ -8,7 +8,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Apply gives the Model that the operations make of m; m itself stays as it is and shares nothing
+// Apply returns the Model that the operations make of m; m itself stays as it is and shares nothing
 // with the result. RENAME of a placement gives a Model with another key. The first operation that
 // does not apply ends the work; the failure is placed at its path in the statement, such as
 // operations[1].relay. Failures are ForeignOperation, PartExists, PartMissing, AmbiguousRoute,

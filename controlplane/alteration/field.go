@@ -30,7 +30,7 @@ func fieldsOf[T any](items *[]T, lead func(*T) field) *fields {
 	return &fields{list[T]{items, name}, func(position int) field { return lead(&(*items)[position]) }}
 }
 
-// fields gives the fields of the candidate; nil when its kind has none.
+// fields returns the fields of the candidate; nil when its kind has none.
 func (c *candidate) fields() *fields {
 	switch m := c.model.(type) {
 	case *model.Schema:

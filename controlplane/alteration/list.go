@@ -5,7 +5,7 @@ import "slices"
 // named is a list of a candidate whose elements are known by name; names may repeat.
 type named interface {
 	size() int
-	// find gives the positions of a name.
+	// find returns the positions of a name.
 	find(name string) []int
 	names() []string
 	remove(position int)

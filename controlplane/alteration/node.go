@@ -14,7 +14,7 @@ type inputs struct {
 	add func(model.Input)
 }
 
-// inputs gives the inputs of the candidate as names; nil when ALTER knows none of its kind.
+// inputs returns the inputs of the candidate as names; nil when ALTER knows none of its kind.
 func (c *candidate) inputs() named {
 	if found := c.inputList(); found != nil {
 		return found
@@ -22,7 +22,7 @@ func (c *candidate) inputs() named {
 	return nil
 }
 
-// inputList gives the inputs of the candidate; nil when ALTER knows none of its kind.
+// inputList returns the inputs of the candidate; nil when ALTER knows none of its kind.
 func (c *candidate) inputList() *inputs {
 	var items *[]model.Input
 	switch m := c.model.(type) {
@@ -182,7 +182,7 @@ func (c *candidate) VisitSetBranching(o *statement.SetBranching) failure.Placed 
 	return nil
 }
 
-// states gives the materialized dependencies of the candidate.
+// states returns the materialized dependencies of the candidate.
 func (c *candidate) states() (list[model.StateDependency], bool) {
 	var items *[]model.StateDependency
 	switch m := c.model.(type) {

@@ -18,7 +18,7 @@ func setRouteList(items *[]model.SetRoute) list[model.SetRoute] {
 	return list[model.SetRoute]{items, func(route *model.SetRoute) string { return route.Relay }}
 }
 
-// plainRoutes gives the routes of a processor; nil for other kinds.
+// plainRoutes returns the routes of a processor; nil for other kinds.
 func (c *candidate) plainRoutes() *[]model.Route {
 	switch m := c.model.(type) {
 	case *model.Junction:
@@ -31,7 +31,7 @@ func (c *candidate) plainRoutes() *[]model.Route {
 	return nil
 }
 
-// entryRoutes gives the routes of an ingestor or reingestor; nil for other kinds.
+// entryRoutes returns the routes of an ingestor or reingestor; nil for other kinds.
 func (c *candidate) entryRoutes() *[]model.EntryRoute {
 	switch m := c.model.(type) {
 	case *model.Ingestor:
@@ -42,7 +42,7 @@ func (c *candidate) entryRoutes() *[]model.EntryRoute {
 	return nil
 }
 
-// setRoutes gives the routes of a generator; nil for other kinds.
+// setRoutes returns the routes of a generator; nil for other kinds.
 func (c *candidate) setRoutes() *[]model.SetRoute {
 	if m, ok := c.model.(*model.Generator); ok {
 		return &m.Routes
@@ -50,7 +50,7 @@ func (c *candidate) setRoutes() *[]model.SetRoute {
 	return nil
 }
 
-// routes gives the routes of the candidate; nil when ALTER knows none of its kind.
+// routes returns the routes of the candidate; nil when ALTER knows none of its kind.
 func (c *candidate) routes() named {
 	if items := c.plainRoutes(); items != nil {
 		return routeList(items)
@@ -64,7 +64,7 @@ func (c *candidate) routes() named {
 	return nil
 }
 
-// only gives the position of the one route to a relay.
+// only returns the position of the one route to a relay.
 func (c *candidate) only(routes named, path, relay string) (position int, refusal failure.Placed) {
 	switch found := routes.find(relay); len(found) {
 	case 0:

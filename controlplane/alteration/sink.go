@@ -62,7 +62,7 @@ func request(name string, client *string, retry *model.Retry) sink {
 	}}
 }
 
-// confirms tells whether a mode awaits confirmations.
+// confirms reports whether a mode awaits confirmations.
 func confirms(mode model.SinkMode) bool {
 	_, unconfirmed := mode.(*model.SinkNoAck)
 	return !unconfirmed
@@ -180,7 +180,7 @@ func (sinks) VisitClientSink(s *model.ClientSink) sink {
 	}}
 }
 
-// modeText gives the keywords of a mode.
+// modeText returns the keywords of a mode.
 func modeText(mode statement.WrittenMode) string {
 	switch m := mode.(type) {
 	case *statement.ModeMQTT:
@@ -206,7 +206,7 @@ func modeText(mode statement.WrittenMode) string {
 }
 
 // VisitSetSink changes the sink of an emitter. Codec, construction, flush and batch stay, and the
-// registry tells whether they fit. TO CLIENT has a batch that no operation sets or removes.
+// registry reports whether they fit. TO CLIENT has a batch that no operation sets or removes.
 func (c *candidate) VisitSetSink(o *statement.SetSink) failure.Placed {
 	m, ok := c.model.(*model.Emitter)
 	if !ok {

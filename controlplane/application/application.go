@@ -24,7 +24,7 @@ type Application struct {
 	metrics *metric.Families
 	log     *slog.Logger
 
-	lock    sync.Mutex
+	mu      sync.Mutex
 	domains map[string]*applied
 }
 
@@ -40,12 +40,12 @@ func New(view func() *state.View, host *execution.Host, metrics *metric.Families
 	return &Application{view: view, host: host, metrics: metrics, log: log, domains: map[string]*applied{}}
 }
 
-// Host gives the runtime of this node.
+// Host returns the runtime of this node.
 func (a *Application) Host() *execution.Host { return a.host }
 
 func (a *Application) domain(name string) *applied {
-	a.lock.Lock()
-	defer a.lock.Unlock()
+	a.mu.Lock()
+	defer a.mu.Unlock()
 	if a.domains[name] == nil {
 		a.domains[name] = &applied{turn: make(chan struct{}, 1)}
 	}

@@ -141,7 +141,7 @@ func (c *cluster) commit(text string) {
 	c.effect(plan.Steps[0].Effect)
 }
 
-// digest gives the source digest of the committed schedule.
+// digest returns the source digest of the committed schedule.
 func (c *cluster) digest() []byte {
 	d, err := c.machine.View().Domain("d")
 	require.NoError(c.t, err)

@@ -17,7 +17,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Check gives a failure.OutOfRange, placed by its path, for every number of a statement beyond its bound.
+// Check returns a failure.OutOfRange, placed by its path, for every number of a statement beyond its bound.
 func Check(s statement.Statement) error {
 	var faults []error
 	note := beyond(func(n bound.Number) { faults = append(faults, excess(n)) })
@@ -29,7 +29,7 @@ func Check(s statement.Statement) error {
 	return errors.Join(faults...)
 }
 
-// Lower gives Models with the bound in place of every number beyond it, and a violation for each such number.
+// Lower returns Models with the bound in place of every number beyond it, and a violation for each such number.
 // The Models that are passed stay as they are.
 func Lower(stored []model.Model) (lowered []model.Model, excesses []error) {
 	lowered = slices.Clone(stored)

@@ -19,7 +19,7 @@ import (
 	"nervix/grammar"
 )
 
-// judge gives the message of a refusal and the text that it points at; nothing for a statement within the bounds.
+// judge returns the message of a refusal and the text that it points at; nothing for a statement within the bounds.
 func judge(t *testing.T, text string, parsed grammar.Parsed) (message, at string) {
 	err := bounds.Check(parsed.Statement)
 	if err == nil {

@@ -17,7 +17,7 @@ import (
 
 // unreadable remembers what a statement with mistakes in its text was about, so that what depends
 // on it is not blamed for it.
-func (r *Rehearsal) unreadable(piece grammar.Piece) {
+func (r *Checker) unreadable(piece grammar.Piece) {
 	words := r.head(piece)
 	if len(words) == 0 {
 		return
@@ -44,14 +44,14 @@ func (r *Rehearsal) unreadable(piece grammar.Piece) {
 			d.lose(model.Key{Kind: key.Kind, Name: strings.ToLower(to[1])})
 		}
 		if key.Kind == model.KindResource {
-			d.doubtfulResources[key.Name] = true
+			d.unresolvedResources[key.Name] = true
 		}
 	default:
 		for _, w := range words {
-			d.doubtfulNames[w.text], d.doubtfulResources[w.text] = true, true
+			d.unresolvedNames[w.text], d.unresolvedResources[w.text] = true, true
 		}
 		if known {
-			d.doubtfulKinds[key.Kind] = true
+			d.unresolvedKinds[key.Kind] = true
 		}
 	}
 }
@@ -76,7 +76,7 @@ var inert = verbs(statement.LeavesNothing)
 // controls are the verbs whose effect on the session can be guessed; see attempted.
 var controls = []string{"begin", "commit", "revert", "use"}
 
-// controlled gives the verb of controls that a word is or was meant to be; empty for others.
+// controlled returns the verb of controls that a word is or was meant to be; empty for others.
 func controlled(verb string) string {
 	if slices.Contains(controls, verb) {
 		return verb
@@ -84,8 +84,8 @@ func controlled(verb string) string {
 	return typing.Nearest(verb, controls)
 }
 
-// attempted does what a statement that cannot be read was to do to the session.
-func (r *Rehearsal) attempted(control string, words []word) {
+// attempted applies the session effect that an unparsable statement probably had.
+func (r *Checker) attempted(control string, words []word) {
 	switch control {
 	case "begin":
 		r.transaction = true
@@ -108,7 +108,7 @@ func (r *Rehearsal) attempted(control string, words []word) {
 }
 
 // before judges the statements that were gathered, which no doubt that follows may excuse.
-func (r *Rehearsal) before() {
+func (r *Checker) before() {
 	if !r.transaction {
 		r.settle()
 	} else if d := r.selected; d != nil {
@@ -136,8 +136,8 @@ type word struct {
 // part finds the comments, words and other characters of a text.
 var part = regexp.MustCompile(`//[^\n]*|[A-Za-z_][A-Za-z0-9_]*|\S`)
 
-// head gives the words that a statement begins with, from CREATE, ALTER, DROP or UPLOAD if they hold one.
-func (r *Rehearsal) head(piece grammar.Piece) []word {
+// head returns the words that a statement begins with, from CREATE, ALTER, DROP or UPLOAD if they hold one.
+func (r *Checker) head(piece grammar.Piece) []word {
 	var words []word
 	begun := false
 	for _, text := range part.FindAllString(r.text[piece.Start:piece.End], longestHead+longestLead) {
@@ -205,7 +205,7 @@ var kinds = func() map[string]model.Kind {
 	return all
 }()
 
-// dependents gives everything that depends on the models, directly or not.
+// dependents returns everything that depends on the models, directly or not.
 func (d *domain) dependents(keys []model.Key) map[model.Key]bool {
 	reached := map[model.Key]bool{}
 	for pending := keys; len(pending) > 0; {
@@ -221,16 +221,16 @@ func (d *domain) dependents(keys []model.Key) map[model.Key]bool {
 	return reached
 }
 
-// shaken gives the models that depend on doubtful ones.
-func (d *domain) shaken() map[model.Key]bool {
+// tainted returns the models that depend on unresolved ones.
+func (d *domain) tainted() map[model.Key]bool {
 	var roots []model.Key
-	if len(d.doubtfulKinds) > 0 {
-		roots = slices.DeleteFunc(d.graph.Keys(), func(key model.Key) bool { return !d.doubtfulKinds[key.Kind] })
+	if len(d.unresolvedKinds) > 0 {
+		roots = slices.DeleteFunc(d.graph.Keys(), func(key model.Key) bool { return !d.unresolvedKinds[key.Kind] })
 	}
-	for key := range d.doubtful {
+	for key := range d.unresolved {
 		roots = append(roots, key)
 	}
-	for name := range d.doubtfulNames {
+	for name := range d.unresolvedNames {
 		for kind := model.Kind(0); kind.Valid(); kind++ {
 			roots = append(roots, model.Key{Kind: kind, Name: name})
 		}
@@ -238,9 +238,9 @@ func (d *domain) shaken() map[model.Key]bool {
 	return d.dependents(roots)
 }
 
-// follows tells a mistake that is only there because of a statement that failed before.
-func (d *domain) follows(v *violation.Violation, shaken map[model.Key]bool) bool {
-	if _, broken := v.Failure.(*failure.BrokenModel); broken && d.doubtful[v.Key] {
+// isFollowOn reports whether an earlier failed statement causes an error.
+func (d *domain) isFollowOn(v *violation.Violation, tainted map[model.Key]bool) bool {
+	if _, broken := v.Failure.(*failure.BrokenModel); broken && d.unresolved[v.Key] {
 		return true
 	}
 	fault := core(v)
@@ -259,16 +259,16 @@ func (d *domain) follows(v *violation.Violation, shaken map[model.Key]bool) bool
 	case *failure.PlacementMember:
 		return d.lenient || d.doubtedName(f.Member)
 	case *failure.UnknownResource:
-		return d.lenient || d.doubtfulResources[f.Resource]
+		return d.lenient || d.unresolvedResources[f.Resource]
 	case *failure.UnknownResourceVersion:
-		return d.lenient || d.doubtfulResources[f.Resource]
+		return d.lenient || d.unresolvedResources[f.Resource]
 	case *failure.ResourceWithoutVersion:
-		return d.lenient || d.doubtfulResources[f.Resource]
+		return d.lenient || d.unresolvedResources[f.Resource]
 	}
-	return (shaken[v.Key] || d.lenient) && !described[fault.Code()].Local
+	return (tainted[v.Key] || d.lenient) && !described[fault.Code()].Local
 }
 
-// core gives the mistake itself: that of the model that a change breaks is the cause.
+// core returns the mistake itself: that of the model that a change breaks is the cause.
 func core(v *violation.Violation) failure.Failure {
 	if broken, ok := v.Failure.(*failure.BrokenModel); ok {
 		if cause, ok := broken.Unwrap().(failure.Failure); ok {
@@ -278,27 +278,26 @@ func core(v *violation.Violation) failure.Failure {
 	return v.Failure
 }
 
-// doubts tells whether nothing, or nothing right, is known of a model.
+// doubts reports whether nothing, or nothing right, is known of a model.
 func (d *domain) doubts(key model.Key) bool {
-	return d.doubtful[key] || d.doubtfulNames[key.Name] || d.doubtfulKinds[key.Kind]
+	return d.unresolved[key] || d.unresolvedNames[key.Name] || d.unresolvedKinds[key.Kind]
 }
 
-// lose records that a statement which failed left nothing to know of a model, not even whether it is
-// there.
-func (d *domain) lose(key model.Key) { d.doubtful[key], d.lost[key] = true, true }
+// lose marks a model as unknown after a failed statement; it may not even exist.
+func (d *domain) lose(key model.Key) { d.unresolved[key], d.unknown[key] = true, true }
 
-// vague tells whether a model may be there or not, with whatever parts.
+// vague reports whether a model may be there or not, with whatever parts.
 func (d *domain) vague(key model.Key) bool {
-	return d.lost[key] || d.doubtfulNames[key.Name] || d.doubtfulKinds[key.Kind]
+	return d.unknown[key] || d.unresolvedNames[key.Name] || d.unresolvedKinds[key.Kind]
 }
 
-// doubted tells whether a name stands for a doubtful model.
+// doubted reports whether a name stands for an unresolved model.
 func (d *domain) doubted(kind, name string) bool {
 	key, known := kinds[kind]
-	return d.doubtfulNames[name] || known && d.doubts(model.Key{Kind: key, Name: name})
+	return d.unresolvedNames[name] || known && d.doubts(model.Key{Kind: key, Name: name})
 }
 
-// free tells whether all that uses a model may be gone.
+// free reports whether all that uses a model may be gone.
 func (d *domain) free(dependents []string) bool {
 	for _, key := range d.graph.Keys() {
 		if slices.Contains(dependents, violation.Owner(key)) && !d.vague(key) {
@@ -335,19 +334,19 @@ func (d *domain) unnamed(s *statement.AlterModel) {
 	}
 }
 
-// doubtedName tells whether a name could stand for a doubtful node.
+// doubtedName reports whether a name could stand for an unresolved node.
 func (d *domain) doubtedName(name string) bool {
-	for kind := range d.doubtfulKinds {
+	for kind := range d.unresolvedKinds {
 		if registry.IsNode(kind) {
 			return true
 		}
 	}
-	for key := range d.doubtful {
+	for key := range d.unresolved {
 		if key.Name == name {
 			return true
 		}
 	}
-	return d.doubtfulNames[name]
+	return d.unresolvedNames[name]
 }
 
 // described finds what the spec says of a failure.

@@ -36,8 +36,8 @@ type Finding struct {
 	Node string
 }
 
-// Rehearsal is the state that the scripts so far lead to. It is not safe for concurrent use.
-type Rehearsal struct {
+// Checker is the state that the scripts so far lead to. It is not safe for concurrent use.
+type Checker struct {
 	options Options
 	domains map[string]*domain
 	// selected is nil until a domain is selected or implied.
@@ -56,13 +56,13 @@ type Rehearsal struct {
 	findings []Finding
 }
 
-// New makes the rehearsal of a session with an empty server.
-func New(options Options) *Rehearsal {
-	return &Rehearsal{options: options, domains: map[string]*domain{}, users: map[string]bool{}, subscriptions: map[string]bool{}}
+// New makes the checker of a session with an empty server.
+func New(options Options) *Checker {
+	return &Checker{options: options, domains: map[string]*domain{}, users: map[string]bool{}, subscriptions: map[string]bool{}}
 }
 
-// Clone gives a rehearsal that goes on from here by itself.
-func (r *Rehearsal) Clone() *Rehearsal {
+// Clone returns a checker that goes on from here by itself.
+func (r *Checker) Clone() *Checker {
 	clone := *r
 	clone.domains, clone.users = map[string]*domain{}, maps.Clone(r.users)
 	clone.subscriptions, clone.findings = maps.Clone(r.subscriptions), nil
@@ -78,16 +78,16 @@ func (r *Rehearsal) Clone() *Rehearsal {
 	return &clone
 }
 
-// Graph gives the models of the selected domain; those of an empty one when there is none.
-func (r *Rehearsal) Graph() *registry.Graph {
+// Graph returns the models of the selected domain; those of an empty one when there is none.
+func (r *Checker) Graph() *registry.Graph {
 	if r.selected == nil {
 		return emptyGraph("")
 	}
 	return r.selected.graph
 }
 
-// Resources gives the resources of the selected domain with the number of their versions.
-func (r *Rehearsal) Resources() registry.Resources {
+// Resources returns the resources of the selected domain with the number of their versions.
+func (r *Checker) Resources() registry.Resources {
 	if r.selected == nil {
 		return nil
 	}
@@ -95,10 +95,10 @@ func (r *Rehearsal) Resources() registry.Resources {
 }
 
 // Domains lists the domains by name.
-func (r *Rehearsal) Domains() []string { return slices.Sorted(maps.Keys(r.domains)) }
+func (r *Checker) Domains() []string { return slices.Sorted(maps.Keys(r.domains)) }
 
 // Subscriptions lists the subscriptions of the session by name.
-func (r *Rehearsal) Subscriptions() []string { return slices.Sorted(maps.Keys(r.subscriptions)) }
+func (r *Checker) Subscriptions() []string { return slices.Sorted(maps.Keys(r.subscriptions)) }
 
 // entry is a statement of the script.
 type entry struct {
@@ -107,10 +107,10 @@ type entry struct {
 	start, end int
 }
 
-// Script runs a script and gives its mistakes in the order of the text. A script that selects no
+// Script runs a script and returns its mistakes in the order of the text. A script that selects no
 // domain is judged in an implied one, which the first USE of a domain that nothing creates names.
-// Step is told after every statement how far the script was read, in bytes.
-func (r *Rehearsal) Script(text string, step func(read int)) []Finding {
+// Step is called after every statement with the bytes of the script read so far.
+func (r *Checker) Script(text string, step func(read int)) []Finding {
 	r.text, r.counted, r.implied, r.findings = text, 0, nil, nil
 	for piece := range grammar.Each(text) {
 		r.counted++
@@ -126,7 +126,7 @@ func (r *Rehearsal) Script(text string, step func(read int)) []Finding {
 	return r.findings[:min(len(r.findings), MaximumFindings)]
 }
 
-func (r *Rehearsal) piece(piece grammar.Piece) {
+func (r *Checker) piece(piece grammar.Piece) {
 	at := entry{statement: piece.Statement, number: r.counted, start: piece.Start, end: piece.End}
 	for _, fault := range piece.Faults {
 		r.note(Finding{Statement: at.number, Failure: failure.Project(fault)[0]}, &at)
@@ -146,7 +146,7 @@ func (r *Rehearsal) piece(piece grammar.Piece) {
 }
 
 // note adds a finding. One without a place lies in its statement as a whole.
-func (r *Rehearsal) note(f Finding, at *entry) {
+func (r *Checker) note(f Finding, at *entry) {
 	if !f.Failure.Place.HasSpan() && at.end > at.start {
 		f.Failure.Place.Start, f.Failure.Place.End = at.start, at.end
 	}
@@ -156,7 +156,7 @@ func (r *Rehearsal) note(f Finding, at *entry) {
 // report adds what the server would answer to a statement. The places of the failures lead into
 // the statement; its text is read again to find them, so that nothing is kept for the statements
 // without mistakes.
-func (r *Rehearsal) report(at *entry, err error) {
+func (r *Checker) report(at *entry, err error) {
 	if err == nil {
 		return
 	}
@@ -186,7 +186,7 @@ func subject(s statement.Statement) (model.Key, bool) {
 	return model.Key{Kind: kind, Name: name}, known
 }
 
-// moved gives a projection whose places are counted from the beginning of the script.
+// moved returns a projection whose places are counted from the beginning of the script.
 func moved(p failure.Projection, by int) failure.Projection {
 	if p.Place.HasSpan() {
 		p.Place.Start, p.Place.End = p.Place.Start+by, p.Place.End+by

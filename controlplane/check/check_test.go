@@ -30,7 +30,7 @@ func TestScripts(t *testing.T) {
 	}
 }
 
-// describe gives a line per mistake: the statement, the text at fault, the code, the message.
+// describe returns a line per mistake: the statement, the text at fault, the code, the message.
 func describe(text string, findings []check.Finding) string {
 	var out strings.Builder
 	for _, f := range findings {

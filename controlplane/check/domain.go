@@ -25,16 +25,16 @@ type domain struct {
 	created, running bool
 	// lenient accepts names that are not there: nothing is known of the domain.
 	lenient bool
-	// doubtful has the models whose statements failed so that nothing, or nothing right, is known
-	// of them; doubtfulResources the resources.
-	doubtful          map[model.Key]bool
-	doubtfulResources map[string]bool
-	// lost are those doubtful ones that may be there or not, with whatever parts.
-	lost map[model.Key]bool
-	// doubtfulNames are words of statements that create nobody knows what; of doubtfulKinds a model
-	// was created under a name that nobody knows.
-	doubtfulNames map[string]bool
-	doubtfulKinds map[model.Kind]bool
+	// unresolved has the models whose statements failed so that nothing, or nothing right, is known
+	// of them; unresolvedResources the resources.
+	unresolved          map[model.Key]bool
+	unresolvedResources map[string]bool
+	// unknown are the unresolved models that may not even exist.
+	unknown map[model.Key]bool
+	// unresolvedNames are names that appear in statements which could not be parsed. unresolvedKinds are
+	// the kinds that such statements created under an unreadable name.
+	unresolvedNames map[string]bool
+	unresolvedKinds map[model.Kind]bool
 	// told has what was reported of the models, so that it is not reported again when they are
 	// judged again.
 	told map[model.Key][]failure.Failure
@@ -48,20 +48,20 @@ type domain struct {
 func newDomain(name string) *domain {
 	return &domain{
 		name: name, graph: emptyGraph(name), resources: registry.Resources{}, keys: map[model.Key]bool{},
-		doubtful: map[model.Key]bool{}, lost: map[model.Key]bool{}, doubtfulResources: map[string]bool{}, doubtfulNames: map[string]bool{}, doubtfulKinds: map[model.Kind]bool{}, told: map[model.Key][]failure.Failure{},
+		unresolved: map[model.Key]bool{}, unknown: map[model.Key]bool{}, unresolvedResources: map[string]bool{}, unresolvedNames: map[string]bool{}, unresolvedKinds: map[model.Kind]bool{}, told: map[model.Key][]failure.Failure{},
 	}
 }
 
 func (d *domain) clone() *domain {
 	clone := *d
 	clone.resources, clone.keys = maps.Clone(d.resources), map[model.Key]bool{}
-	clone.doubtful, clone.lost, clone.doubtfulResources = maps.Clone(d.doubtful), maps.Clone(d.lost), maps.Clone(d.doubtfulResources)
-	clone.doubtfulNames, clone.doubtfulKinds = maps.Clone(d.doubtfulNames), maps.Clone(d.doubtfulKinds)
+	clone.unresolved, clone.unknown, clone.unresolvedResources = maps.Clone(d.unresolved), maps.Clone(d.unknown), maps.Clone(d.unresolvedResources)
+	clone.unresolvedNames, clone.unresolvedKinds = maps.Clone(d.unresolvedNames), maps.Clone(d.unresolvedKinds)
 	clone.told, clone.run = maps.Clone(d.told), nil
 	return &clone
 }
 
-// emptyGraph gives a graph without models, which no check can refuse.
+// emptyGraph returns a graph without models, which no check can refuse.
 func emptyGraph(name string) *registry.Graph {
 	graph, _ := registry.NewGraph(name, nil)
 	return graph
@@ -75,7 +75,7 @@ func (d *domain) rename(name string) {
 	}
 }
 
-// exists tells whether a model is there or might be.
+// exists reports whether a model is there or might be.
 func (d *domain) exists(key model.Key) bool {
 	_, found := d.graph.Find(key)
 	return found || d.lenient || d.keys[key] || d.doubts(key)
@@ -83,7 +83,7 @@ func (d *domain) exists(key model.Key) bool {
 
 // creates prepares for a statement that creates a model outside of a transaction; false tells that
 // the model exists, so that there is nothing more to judge.
-func (r *Rehearsal) creates(at *entry, s *statement.CreateModel) bool {
+func (r *Checker) creates(at *entry, s *statement.CreateModel) bool {
 	d, key := r.selected, s.Model.ModelKey()
 	if d.altering || d.doubts(key) {
 		r.settle()
@@ -96,14 +96,14 @@ func (r *Rehearsal) creates(at *entry, s *statement.CreateModel) bool {
 		return false
 	}
 	d.keys[key] = true
-	delete(d.doubtful, key)
-	delete(d.lost, key)
+	delete(d.unresolved, key)
+	delete(d.unknown, key)
 	delete(d.told, key)
 	return true
 }
 
 // alone judges a statement by itself.
-func (r *Rehearsal) alone(at *entry) {
+func (r *Checker) alone(at *entry) {
 	r.settle()
 	r.selected.run = append(r.selected.run, *at)
 	r.settle()
@@ -123,7 +123,7 @@ func apart(s *statement.AlterModel) bool {
 
 // settle judges the statements that were gathered, and makes their result the domain's. Outside of
 // a transaction one that names what is only created after it is judged by itself.
-func (r *Rehearsal) settle() {
+func (r *Checker) settle() {
 	d := r.selected
 	if d == nil || len(d.run) == 0 {
 		return
@@ -142,7 +142,7 @@ func (r *Rehearsal) settle() {
 }
 
 // judge applies statements as one change.
-func (r *Rehearsal) judge(d *domain, run []entry) {
+func (r *Checker) judge(d *domain, run []entry) {
 	if r.transaction && slices.ContainsFunc(run, changes) {
 		run = r.queue(d, run)
 	}
@@ -163,7 +163,7 @@ func (r *Rehearsal) judge(d *domain, run []entry) {
 }
 
 // registry says how the models of a domain are judged.
-func (r *Rehearsal) registry(d *domain) registry.Options {
+func (r *Checker) registry(d *domain) registry.Options {
 	return registry.Options{DeriveQuiesce: r.options.DeriveQuiesce, Intakes: r.foreign(d), Resources: d.resources, Paced: d.paced}
 }
 
@@ -174,9 +174,9 @@ func changes(at entry) bool {
 }
 
 // queue reports what the statements of a transaction get wrong where they stand, whatever later
-// ones make of it; what is missing may still come (CP-107). It gives those that could be queued
+// ones make of it; what is missing may still come (CP-107). It returns those that could be queued
 // as far as they have a result. The domain stays as it is.
-func (r *Rehearsal) queue(d *domain, run []entry) []entry {
+func (r *Checker) queue(d *domain, run []entry) []entry {
 	before, options := d.graph, r.registry(d)
 	defer func() { d.graph = before }()
 	options.Provisional = true
@@ -218,14 +218,14 @@ func early(run []entry) []int {
 }
 
 // discard forgets the statements that were gathered.
-func (r *Rehearsal) discard() {
+func (r *Checker) discard() {
 	if d := r.selected; d != nil {
 		d.run, d.keys, d.altering = nil, map[model.Key]bool{}, false
 	}
 }
 
-// foreign gives the intake routes of the other domains.
-func (r *Rehearsal) foreign(d *domain) []registry.Intake {
+// foreign returns the intake routes of the other domains.
+func (r *Checker) foreign(d *domain) []registry.Intake {
 	var routes []registry.Intake
 	for _, other := range r.domains {
 		if other == d {
@@ -262,23 +262,23 @@ func (d *domain) force(run []entry, found []*violation.Violation) {
 }
 
 // blame reports the mistakes of a run, each at the statement that made it.
-func (r *Rehearsal) blame(d *domain, run []entry, err error) {
+func (r *Checker) blame(d *domain, run []entry, err error) {
 	found := violation.All(err)
 	if len(found) == 0 {
 		r.report(&run[len(run)-1], err)
 		return
 	}
-	shaken := d.shaken()
+	tainted := d.tainted()
 	for _, v := range found {
-		if v.Statement > 0 && !changes(run[v.Statement-1]) && !ofStatement(run, v) && !d.follows(v, shaken) {
-			d.doubtful[v.Key] = true
-			maps.Copy(shaken, d.dependents([]model.Key{v.Key}))
+		if v.Statement > 0 && !changes(run[v.Statement-1]) && !ofStatement(run, v) && !d.isFollowOn(v, tainted) {
+			d.unresolved[v.Key] = true
+			maps.Copy(tainted, d.dependents([]model.Key{v.Key}))
 		}
 	}
 	for _, v := range found {
 		cause := core(v)
 		again := func(told failure.Failure) bool { return failure.Alike(told, cause) }
-		if slices.ContainsFunc(d.told[v.Key], again) || d.follows(v, shaken) {
+		if slices.ContainsFunc(d.told[v.Key], again) || d.isFollowOn(v, tainted) {
 			continue
 		}
 		if !ofStatement(run, v) {

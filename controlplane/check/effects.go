@@ -9,7 +9,7 @@ import (
 // tells. Model statements are gathered and judged later: within a transaction because only their sum
 // counts, otherwise as long as judging them together says the same as judging each where it stands.
 type effects struct {
-	*Rehearsal
+	*Checker
 	// d is the selected domain. It is set for every statement that needs one.
 	d  *domain
 	at *entry
@@ -40,10 +40,10 @@ func (e effects) VisitDropModel(s *statement.DropModel) error {
 		return nil
 	}
 	e.settle()
-	doubtful := e.d.doubtful[s.Key]
-	if e.alone(e.at); doubtful {
-		delete(e.d.doubtful, s.Key)
-		delete(e.d.lost, s.Key)
+	unresolved := e.d.unresolved[s.Key]
+	if e.alone(e.at); unresolved {
+		delete(e.d.unresolved, s.Key)
+		delete(e.d.unknown, s.Key)
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func (e effects) VisitCreateResource(s *statement.CreateResource) error {
 }
 
 func (e effects) VisitUploadResource(s *statement.UploadResource) error {
-	if _, exists := e.d.resources[s.Name]; !exists && !e.d.doubtfulResources[s.Name] && !e.d.lenient {
+	if _, exists := e.d.resources[s.Name]; !exists && !e.d.unresolvedResources[s.Name] && !e.d.lenient {
 		e.d.misplaced()
 		return &failure.UnknownResource{Resource: s.Name, Domain: e.d.name, Place: failure.AtPath("name")}
 	}

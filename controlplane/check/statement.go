@@ -11,8 +11,8 @@ import (
 // impliedName is what an implied domain is called in messages.
 const impliedName = "script"
 
-// domain gives the selected domain, or the implied one.
-func (r *Rehearsal) domain(at *entry) *domain {
+// domain returns the selected domain, or the implied one.
+func (r *Checker) domain(at *entry) *domain {
 	if r.selected == nil {
 		r.selected = newDomain(impliedName)
 		r.implied = at
@@ -21,7 +21,7 @@ func (r *Rehearsal) domain(at *entry) *domain {
 }
 
 // statement takes one statement of the script.
-func (r *Rehearsal) statement(at *entry) {
+func (r *Checker) statement(at *entry) {
 	s := at.statement
 	// USE never reaches the server's queue: the client asks for the domain.
 	_, uses := s.(*statement.UseDomain)
@@ -41,7 +41,7 @@ func (r *Rehearsal) statement(at *entry) {
 
 // use selects a domain. While the script creates none, the first name that it uses is that of the
 // implied domain.
-func (r *Rehearsal) use(at *entry, s *statement.UseDomain) {
+func (r *Checker) use(at *entry, s *statement.UseDomain) {
 	if r.transaction {
 		if r.selected != nil && r.selected.name != s.Name {
 			r.report(at, &failure.TransactionWrongDomain{Domain: r.selected.name, Place: failure.AtPath("name")})
@@ -71,7 +71,7 @@ func (r *Rehearsal) use(at *entry, s *statement.UseDomain) {
 	r.domains[s.Name] = r.selected
 }
 
-func (r *Rehearsal) createDomain(s *statement.CreateDomain) error {
+func (r *Checker) createDomain(s *statement.CreateDomain) error {
 	if known, exists := r.domains[s.Name]; exists {
 		if !s.IfNotExists && !known.lenient {
 			return &failure.DuplicateDomain{Domain: s.Name, Place: failure.AtPath("name")}
@@ -84,7 +84,7 @@ func (r *Rehearsal) createDomain(s *statement.CreateDomain) error {
 	return nil
 }
 
-func (r *Rehearsal) begin() error {
+func (r *Checker) begin() error {
 	if r.transaction {
 		return &failure.TransactionActive{}
 	}
@@ -92,7 +92,7 @@ func (r *Rehearsal) begin() error {
 	return nil
 }
 
-func (r *Rehearsal) end() error {
+func (r *Checker) end() error {
 	if !r.transaction {
 		return &failure.NoTransaction{}
 	}
@@ -100,14 +100,14 @@ func (r *Rehearsal) end() error {
 	return nil
 }
 
-func (r *Rehearsal) subscribe(s *statement.CreateSubscription) error {
+func (r *Checker) subscribe(s *statement.CreateSubscription) error {
 	d := r.selected
 	if r.subscriptions[s.Name] {
 		return &failure.DuplicateSubscription{Subscription: s.Name, Place: failure.AtPath("name")}
 	}
 	r.subscriptions[s.Name] = true
 	key := model.Key{Kind: model.KindRelay, Name: s.Relay}
-	if d.lenient || d.doubtful[key] || d.shaken()[key] {
+	if d.lenient || d.unresolved[key] || d.tainted()[key] {
 		return nil
 	}
 	if _, err := contract.Subscription(d.graph, d.name, s.Relay, s.Where); err != nil {
@@ -121,7 +121,7 @@ func (r *Rehearsal) subscribe(s *statement.CreateSubscription) error {
 func (d *domain) misplaced() {
 	for name, versions := range d.resources {
 		if versions == 0 {
-			d.doubtfulResources[name] = true
+			d.unresolvedResources[name] = true
 		}
 	}
 }
@@ -132,7 +132,7 @@ func (d *domain) addressed(key model.Key, entity statement.Entity) error {
 		return err
 	}
 	found, _ := d.graph.Find(key)
-	if ingestor, ok := found.(*model.Ingestor); ok && entity != statement.EntityNone && !d.doubtful[key] {
+	if ingestor, ok := found.(*model.Ingestor); ok && entity != statement.EntityNone && !d.unresolved[key] {
 		if fault := contract.FitEntity(ingestor, entity, d.graph); fault != nil {
 			return fault
 		}
@@ -159,7 +159,7 @@ func (d *domain) needs(key model.Key, path string) error {
 func (d *domain) describeResource(s *statement.DescribeResource) error {
 	versions, exists := d.resources[s.Name]
 	switch {
-	case d.lenient || d.doubtfulResources[s.Name]:
+	case d.lenient || d.unresolvedResources[s.Name]:
 	case !exists:
 		return &failure.UnknownResource{Resource: s.Name, Domain: d.name, Place: failure.AtPath("name")}
 	case s.Version > versions:

@@ -7,11 +7,11 @@ import (
 	"nervix/generated/statement"
 )
 
-// certain gives a model that is there and that no earlier mistake casts doubt on.
+// certain returns a model that is there and that no earlier mistake casts doubt on.
 func certain[M model.Model](d *domain, key model.Key) (M, bool) {
 	found, _ := d.graph.Find(key)
 	m, ok := found.(M)
-	return m, ok && !d.doubtful[key] && !d.shaken()[key]
+	return m, ok && !d.unresolved[key] && !d.tainted()[key]
 }
 
 func (d *domain) reset(s *statement.ResetState) error {

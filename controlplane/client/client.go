@@ -59,7 +59,7 @@ func Dial(ctx context.Context, config Config) (*Client, error) {
 	return c, nil
 }
 
-// Welcome gives what the server said of itself when the present connection was opened.
+// Welcome returns what the server said of itself when the present connection was opened.
 func (c *Client) Welcome() wire.Welcome {
 	c.mu.Lock()
 	defer c.mu.Unlock()

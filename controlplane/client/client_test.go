@@ -30,7 +30,7 @@ func background(t *testing.T) context.Context {
 	return ctx
 }
 
-// configure gives a client configuration for a server, with short retries.
+// configure returns a client configuration for a server, with short retries.
 func configure(server *sessiontest.Server) client.Config {
 	return client.Config{
 		Address: server.Address, User: "alice", Password: sessiontest.Password, Name: "test", Dial: server.Dial,

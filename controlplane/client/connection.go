@@ -278,7 +278,7 @@ func (c *connection) abandon(waiting *call) {
 	}
 }
 
-// lost gives the reason of the end, or a plain one while it is not known yet.
+// lost returns the reason of the end, or a plain one while it is not known yet.
 func (c *connection) lost() error {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -39,7 +39,7 @@ func int64s(values ...int64) arrow.Array {
 	return builder.NewInt64Array()
 }
 
-// single gives a column with one value read from JSON.
+// single returns a column with one value read from JSON.
 func single(t testing.TB, kind arrow.DataType, text string) arrow.Array {
 	builder := array.NewBuilder(memory.DefaultAllocator, kind)
 	require.NoError(t, builder.AppendValueFromString(text))

@@ -12,7 +12,7 @@ type Result struct {
 	Subscriptions []*Subscription
 }
 
-// Err gives nil for a completed request and otherwise its first failure as a *RemoteError.
+// Err returns nil for a completed request and otherwise its first failure as a *RemoteError.
 func (r *Result) Err() error {
 	if r.Disposition == wire.DispositionCompleted {
 		return nil
@@ -33,7 +33,7 @@ type RemoteError struct {
 	Failure wire.Failure
 }
 
-// Error gives the message and those of the first causes.
+// Error returns the message and those of the first causes.
 func (e *RemoteError) Error() string {
 	text := e.Failure.Message
 	if text == "" {

@@ -57,7 +57,7 @@ func (c *Client) upload(ctx context.Context, connection *connection, begin *wire
 	return c.command(ctx, connection, &wire.EndUpload{})
 }
 
-// parts sends the content, one part after the other. It gives the result of a part that was refused.
+// parts sends the content, one part after the other. It returns the result of a part that was refused.
 func (c *Client) parts(ctx context.Context, connection *connection, from *fileset.Directory) (*Result, error) {
 	var refused *Result
 	err := from.Each(uploadPart, func(part []byte) error {

@@ -20,7 +20,7 @@ CREATE JUNCTION j FROM r UNBRANCHED TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE 
 START;
 COMMIT;`
 
-// running gives a node whose domain d runs the graph.
+// running returns a node whose domain d runs the graph.
 func running(t *testing.T) *node {
 	n := start(t, nil)
 	n.must("1", "", `CREATE DOMAIN d;`)

@@ -14,7 +14,7 @@ import (
 	"nervix/generated/record"
 )
 
-// transaction gives the record of the session's transaction.
+// transaction returns the record of the session's transaction.
 func (n *node) transaction(session string) *record.Transaction {
 	n.t.Helper()
 	b := n.service.Attachment(session)
@@ -24,7 +24,7 @@ func (n *node) transaction(session string) *record.Transaction {
 	return t
 }
 
-// level runs a queued model statement and gives the level that its answer states.
+// level runs a queued model statement and returns the level that its answer states.
 func (n *node) level(text string) model.Level {
 	n.t.Helper()
 	r, err := n.run("1", "d", text)

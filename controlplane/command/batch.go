@@ -9,7 +9,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Batch runs the statements of one request in order and stops at the first failure; it gives the
+// Batch runs the statements of one request in order and stops at the first failure; it returns the
 // results so far. Each of several statements needs a transaction (CP-042). Each one
 // runs under a reference derived from that of the request, so that repeating the request repeats
 // every one of them. The expected preview fences a COMMIT only when nothing was appended before it

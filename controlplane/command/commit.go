@@ -63,7 +63,7 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 	return c.refuse(ctx, e, current, &failure.PreviewStale{Expected: text, Current: text})
 }
 
-// admission gives the command that freezes a plan.
+// admission returns the command that freezes a plan.
 func admission(e *record.Execution, view *state.View, plan *transaction.Plan, preview record.Preview) (*record.AdmitCommit, error) {
 	report, err := plan.Report()
 	if err != nil {
@@ -81,7 +81,7 @@ func admission(e *record.Execution, view *state.View, plan *transaction.Plan, pr
 	return c, nil
 }
 
-// committed gives the result of a COMMIT: the highest level that was executed, and how many owners
+// committed returns the result of a COMMIT: the highest level that was executed, and how many owners
 // moved if any did. It repeats nothing of what its statements answered (CP-122, CP-418).
 func committed(commands uint64, level model.Level, moved int) []string {
 	executed := "quiesce level: " + level.String()

@@ -110,7 +110,7 @@ func (c *Config) prepare() {
 	}
 }
 
-// SettingsOf gives the replicated limits that server settings ask for.
+// SettingsOf returns the replicated limits that server settings ask for.
 func SettingsOf(s *setting.Server) record.Settings {
 	return record.Settings{
 		RetryValidity:         s.CommandRetryValidity.Milliseconds(),

@@ -139,7 +139,7 @@ func (n *node) checkCut(t *testing.T, i int, c cut) {
 	}
 }
 
-// expected gives the models that acknowledged requests lead to and the number of STARTs.
+// expected returns the models that acknowledged requests lead to and the number of STARTs.
 func expected(domain string, acked []Request) (models []string, starts uint64) {
 	var queued []Request
 	inside := false

@@ -4,7 +4,8 @@
 // admitted commands whether or not somebody waits, the rule that a result is OK only when its effect
 // is durable and usable, the queueing and committing of transactions, recovery after a restart, and
 // the maintenance of retention. It plans with package transaction, stores through package state, and
-// applies committed state through Runtime. It answers no reads, parses nothing and decides nothing
+// applies committed state through Runtime. It hands out views and checks passwords for sessions.
+// It parses nothing and decides nothing
 // about models.
 //
 // # The life of a command

@@ -18,7 +18,7 @@ import (
 	"nervix/generated/record"
 )
 
-// pausing opens a transaction of session 1 whose only step pauses the junction, and gives its id and the
+// pausing opens a transaction of session 1 whose only step pauses the junction, and returns its id and the
 // step as it is planned.
 func (n *node) pausing() (string, transaction.StepReport) {
 	n.t.Helper()
@@ -44,7 +44,7 @@ func paths(step *transaction.StepReport) []string {
 	return list
 }
 
-// step gives a step of a transaction with the level that the whole has executed.
+// step returns a step of a transaction with the level that the whole has executed.
 func (n *node) step(id string, number int) (transaction.StepReport, *model.Level) {
 	n.t.Helper()
 	r, err := n.inspect("9", id, 0)
@@ -156,7 +156,7 @@ func (n *node) stopAt(call string, r Request, change func(*Config)) {
 // takes a step up. It does so until it ends.
 type stall struct{ asked, ended chan struct{} }
 
-// stallAt gives a stall with what makes a process one.
+// stallAt returns a stall with what makes a process one.
 func stallAt(call string) (*stall, func(*Config)) {
 	s := &stall{make(chan struct{}), make(chan struct{})}
 	return s, func(c *Config) {

@@ -20,7 +20,7 @@ import (
 	"nervix/generated/record"
 )
 
-// tls gives the version of the resource that a virtual host presents.
+// tls returns the version of the resource that a virtual host presents.
 func (n *node) tls(vhost string) uint64 {
 	n.t.Helper()
 	found, err := n.service.View().Domain("d")
@@ -32,7 +32,7 @@ func (n *node) tls(vhost string) uint64 {
 	return m.(*model.Vhost).TLS.Version
 }
 
-// referenceNow gives a reference that is created at the time of the clock.
+// referenceNow returns a reference that is created at the time of the clock.
 func (n *node) referenceNow() string {
 	id, err := uuid.Parse(n.reference())
 	require.NoError(n.t, err)

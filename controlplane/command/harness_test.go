@@ -100,7 +100,7 @@ func (f *fakeRuntime) Activate(ctx context.Context, domain string) error {
 	return f.call(ctx, "activate "+domain)
 }
 
-// take gives the calls since the last take.
+// take returns the calls since the last take.
 func (f *fakeRuntime) take() []string {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -217,7 +217,7 @@ func (n *node) reference() string {
 	return id.String()
 }
 
-// request gives one statement of a session of the superuser.
+// request returns one statement of a session of the superuser.
 func (n *node) request(session, domain, text string) Request {
 	parsed, err := grammar.Parse(text)
 	require.NoError(n.t, err, text)
@@ -233,7 +233,7 @@ func (n *node) run(session, domain, text string) (*Result, error) {
 	return n.service.Execute(n.t.Context(), n.request(session, domain, text))
 }
 
-// must runs a statement that succeeds and gives its first line.
+// must runs a statement that succeeds and returns its first line.
 func (n *node) must(session, domain, text string) string {
 	n.t.Helper()
 	r, err := n.run(session, domain, text)
@@ -255,7 +255,7 @@ func (n *node) interrupt(r Request) {
 	require.ErrorIs(n.t, err, failure.CodeStillApplying)
 }
 
-// split gives the statements of a text as they were written.
+// split returns the statements of a text as they were written.
 func split(t testing.TB, text string) []string {
 	parsed, err := grammar.Parse(text)
 	require.NoError(t, err)

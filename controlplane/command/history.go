@@ -25,7 +25,7 @@ func (r *stepRun) request(ctx context.Context, e record.Engagement, events ...ma
 	return e.Number, r.propose(ctx, e, events)
 }
 
-// alike tells whether two attempts ask for the same.
+// alike reports whether two attempts ask for the same.
 func alike(a, b *record.Engagement) bool {
 	same := *b
 	same.Number, same.Attempts, same.States = a.Number, a.Attempts, a.States

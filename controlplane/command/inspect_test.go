@@ -124,7 +124,7 @@ func TestInspectionOfFrozenPlans(t *testing.T) {
 	require.Contains(t, strings.Join(failed.Lines(), "\n"), "error: statement 1 failed")
 }
 
-// Refusals are told apart (C4, CP-149).
+// Refusals are told apart (CP-149).
 func TestInspectionRefusals(t *testing.T) {
 	n := running(t)
 	_, err := n.inspect("1", "", 0)

@@ -54,14 +54,14 @@ func TestWorkGoesOnWithoutItsWaiter(t *testing.T) {
 // forgetful loses the answer of every second proposal after it was applied.
 type forgetful struct {
 	*consensus.Node
-	mutex sync.Mutex
+	mu    sync.Mutex
 	count int
 }
 
 func (f *forgetful) Propose(ctx context.Context, command []byte) (consensus.Result, error) {
 	result, err := f.Node.Propose(ctx, command)
-	f.mutex.Lock()
-	defer f.mutex.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	if f.count++; err == nil && f.count%2 == 1 {
 		return consensus.Result{}, &failure.ProposalOutcomeUnknown{}
 	}

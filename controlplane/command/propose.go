@@ -23,7 +23,7 @@ const (
 // errNoAnswer is a result that the state machine did not give; it cannot happen.
 var errNoAnswer = errors.New("the log applied something other than a command")
 
-// propose makes a command durable and gives the state machine's answer. A refusal is an error of the
+// propose makes a command durable and returns the state machine's answer. A refusal is an error of the
 // answer. Once one try has an unknown outcome, so has the command: a later try that the log refuses
 // proves nothing about the earlier one.
 func (s *Service) propose(ctx context.Context, command record.Command) (state.Answer, error) {
@@ -58,7 +58,7 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 	}
 }
 
-// passing tells whether proposing again may succeed.
+// passing reports whether proposing again may succeed.
 func passing(err error) bool {
 	return errors.Is(err, failure.CodeConsensusOverloaded) || errors.Is(err, failure.CodeProposalOutcomeUnknown)
 }
@@ -86,7 +86,7 @@ func wait(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// now gives the clock in Unix milliseconds.
+// now returns the clock in Unix milliseconds.
 func (s *Service) now() int64 { return s.config.Clock().UnixMilli() }
 
 // leading turns what the log says about another leader into what sessions act on.

@@ -33,7 +33,7 @@ func (p *publisher) Propose(ctx context.Context, command []byte) (consensus.Resu
 	return p.Node.Propose(ctx, command)
 }
 
-// publishing gives a node whose domain d runs the graph, with its log.
+// publishing returns a node whose domain d runs the graph, with its log.
 func publishing(t *testing.T) (*node, *publisher) {
 	p := &publisher{}
 	n := start(t, func(c *Config) {

@@ -79,7 +79,7 @@ func position(view *state.View, r *Request, id string, o *record.Operation) erro
 	return nil
 }
 
-// appended gives the part of an append that its request alone decides; position 0 is the next one.
+// appended returns the part of an append that its request alone decides; position 0 is the next one.
 func appended(r *Request) (*record.Operation, error) {
 	digest, err := statement.DigestStatement(r.Statement)
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"nervix/generated/failure"
 )
 
-// items gives the statements of a text as one request has them.
+// items returns the statements of a text as one request has them.
 func (n *node) items(session, domain string, texts ...string) (Request, []Item) {
 	r := n.request(session, domain, texts[0])
 	list := make([]Item, len(texts))

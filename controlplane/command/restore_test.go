@@ -11,7 +11,7 @@ import (
 	"nervix/generated/model"
 )
 
-// presenting gives a node whose running domain d has the virtual hosts v with TLS and plain.
+// presenting returns a node whose running domain d has the virtual hosts v with TLS and plain.
 func presenting(t *testing.T) *node {
 	n := running(t)
 	n.must("1", "d", `CREATE RESOURCE files;`)
@@ -45,7 +45,7 @@ func refuse(f *fakeRuntime, trigger string) {
 	}
 }
 
-// hosts gives the names of the virtual hosts.
+// hosts returns the names of the virtual hosts.
 func (n *node) hosts() []string {
 	found, err := n.service.View().Domain("d")
 	require.NoError(n.t, err)

@@ -62,10 +62,10 @@ func (s *Service) Close() {
 	s.group.Wait()
 }
 
-// View gives the present state of this node. See Read for one that holds everything acknowledged.
+// View returns the present state of this node. See Read for one that holds everything acknowledged.
 func (s *Service) View() *state.View { return s.config.State.View() }
 
-// Read gives a view that holds everything that was acknowledged before the call, on any node.
+// Read returns a view that holds everything that was acknowledged before the call, on any node.
 func (s *Service) Read(ctx context.Context) (*state.View, error) {
 	if _, err := s.config.Log.ReadIndex(ctx); err != nil {
 		return nil, err
@@ -76,7 +76,7 @@ func (s *Service) Read(ctx context.Context) (*state.View, error) {
 // Locks are the alteration locks; they know which domains are paused.
 func (s *Service) Locks() *lifecycle.Locks { return &s.locks }
 
-// Authenticate checks a password and gives the user. It fails with failure.AuthenticationFailed or
+// Authenticate checks a password and returns the user. It fails with failure.AuthenticationFailed or
 // the error of the context.
 func (s *Service) Authenticate(ctx context.Context, name, password string) (*record.User, error) {
 	u, _ := s.View().User(name)
@@ -130,7 +130,7 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 }
 
 // repeated answers a request that was admitted before, as a command or as an append, whatever became
-// of the session's binding since. It gives nil for a new one.
+// of the session's binding since. It returns nil for a new one.
 func (s *Service) repeated(ctx context.Context, r *Request, e *record.Execution) (*Result, error) {
 	view := s.View()
 	if _, executed := view.Execution(e.Reference); executed {
@@ -231,7 +231,7 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 	return result(e.Reference, e.Outcome)
 }
 
-// start gives the goroutine that owns an execution, a new one if there is none; resumed tells that
+// start returns the goroutine that owns an execution, a new one if there is none; resumed tells that
 // it was admitted before. It fails with failure.StillApplying when the execution stays for later.
 func (s *Service) start(reference string, resumed bool) (*run, error) {
 	s.mu.Lock()

@@ -9,7 +9,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Uploadable tells whether the content of an UPLOAD RESOURCE is wanted: it gives the result of one
+// Uploadable reports whether the content of an UPLOAD RESOURCE is wanted: it returns the result of one
 // that was admitted under its reference before, and nil for a new one that may go on. Only the root of
 // the request's content counts. It fails with failure.UnknownResource, failure.NotQueueable beside a
 // transaction, or like Execute.

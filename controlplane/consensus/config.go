@@ -33,7 +33,7 @@ type Config struct {
 	Timing Timing
 	// Clock supplies ticks. Default: the monotonic clock.
 	Clock Clock
-	// Events is told what operators want to read.
+	// Events receives the events for operators.
 	Events Events
 }
 

@@ -24,7 +24,7 @@ const maximumPassed = 1024
 type Checks struct {
 	Library content.Library
 
-	lock sync.Mutex
+	mu sync.Mutex
 	// passed are identities of definitions whose content is good. Content never changes, and the
 	// statements of a transaction are judged again with every one that follows.
 	passed map[[32]byte]bool
@@ -102,7 +102,7 @@ func (c *Checks) bundle(graph *registry.Graph, m *model.Vhost, report *violation
 	}
 }
 
-// placed gives a failure that can be shown in the text of a statement.
+// placed returns a failure that can be shown in the text of a statement.
 func placed(key model.Key, err error) failure.Placed {
 	if found, is := err.(failure.Placed); is {
 		return found
@@ -111,14 +111,14 @@ func placed(key model.Key, err error) failure.Placed {
 }
 
 func (c *Checks) known(identity [32]byte) bool {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	return c.passed[identity]
 }
 
 func (c *Checks) remember(identity [32]byte) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.passed == nil || len(c.passed) >= maximumPassed {
 		c.passed = map[[32]byte]bool{}
 	}

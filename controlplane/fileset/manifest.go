@@ -23,7 +23,7 @@ type Limits struct {
 	Files, Bytes uint64
 }
 
-// Check tells whether a manifest describes a directory that may be stored: at least one file, clean
+// Check reports whether a manifest describes a directory that may be stored: at least one file, clean
 // relative paths in order without repetition or a file where another one needs a directory, whole
 // digests, and no more than the limits. It fails with failure.UploadRefused or failure.UploadTooLarge.
 func (l Limits) Check(m *record.Manifest) error {
@@ -94,7 +94,7 @@ func ComparePaths(a, b string) int {
 	return slices.Compare(strings.Split(a, "/"), strings.Split(b, "/"))
 }
 
-// Root gives the digest that names the content of a manifest: SHA-256 over the path, size and digest
+// Root returns the digest that names the content of a manifest: SHA-256 over the path, size and digest
 // of every file, each text preceded by its length.
 func Root(m *record.Manifest) []byte {
 	h := sha256.New()
@@ -110,7 +110,7 @@ func Root(m *record.Manifest) []byte {
 	return h.Sum(nil)
 }
 
-// Describe gives what is recorded of a version with the content of a manifest; node and instant are
+// Describe returns what is recorded of a version with the content of a manifest; node and instant are
 // left to the caller.
 func Describe(m *record.Manifest) (record.ResourceVersion, error) {
 	encoded, err := m.Encode()

@@ -73,7 +73,7 @@ func (d *Directory) describe(path string) (record.ManifestFile, error) {
 	return record.ManifestFile{Path: path, Size: uint64(size), SHA256: h.Sum(nil)}, err
 }
 
-// Each gives the bytes of all files in the order of the manifest, in parts of at most size bytes; the
+// Each returns the bytes of all files in the order of the manifest, in parts of at most size bytes; the
 // part is valid during the call. A file that changed since Scan fails with failure.UploadRefused.
 func (d *Directory) Each(size int, take func(part []byte) error) error {
 	buffer := make([]byte, 0, size)
@@ -95,7 +95,7 @@ func (d *Directory) Each(size int, take func(part []byte) error) error {
 	return nil
 }
 
-// each fills parts with the bytes of one file and gives the one that is not full yet.
+// each fills parts with the bytes of one file and returns the one that is not full yet.
 func each(file io.Reader, entry *record.ManifestFile, buffer []byte, take func(part []byte) error) ([]byte, error) {
 	for left := entry.Size; left > 0; {
 		space := buffer[len(buffer):cap(buffer)]

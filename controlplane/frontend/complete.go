@@ -36,7 +36,7 @@ var completionKinds = map[completion.Kind]wire.CompletionKind{
 	completion.Hint: wire.CompletionKindSlot,
 }
 
-// listing gives what the session sees: the models of its domain with the result of what its
+// listing returns what the session sees: the models of its domain with the result of what its
 // transaction has queued, and what lies outside of the domain.
 func (c *conversation) listing(domain string) (*listing.Listing, error) {
 	view := c.server.Commands.View()
@@ -80,8 +80,8 @@ func (c *conversation) others(view *state.View) map[nspl.SlotKind][]completion.E
 
 // names lists the session's subscriptions.
 func (c *conversation) names() []string {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	var list []string
 	for name := range c.subscriptions {
 		list = append(list, name)

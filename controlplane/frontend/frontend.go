@@ -25,7 +25,7 @@ type conversation struct {
 	peer   session.Peer
 	sink   *session.Sink
 
-	lock          sync.Mutex
+	mu            sync.Mutex
 	subscriptions map[string]*subscription
 
 	// upload is the one that was begun and not ended; only commands touch it.
@@ -70,7 +70,7 @@ func withinBounds(statements []grammar.Parsed) error {
 	return nil
 }
 
-// ordered tells whether all statements are ordered commands.
+// ordered reports whether all statements are ordered commands.
 func ordered(statements []grammar.Parsed) bool {
 	for _, parsed := range statements {
 		if _, attaches := parsed.Statement.(*statement.AttachTransaction); attaches || !parsed.Statement.Class().IsOrdered() {
@@ -161,7 +161,7 @@ var states = map[machine.TransactionState]wire.TransactionState{
 	machine.TransactionStateReverted: wire.TransactionStateReverted, machine.TransactionStateExpired: wire.TransactionStateExpired,
 }
 
-// binding gives the transaction that the session works in.
+// binding returns the transaction that the session works in.
 func (c *conversation) binding() *wire.TransactionStatus {
 	b := c.server.Commands.Attachment(c.peer.Session)
 	if b == nil {
@@ -244,10 +244,10 @@ func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 func (c *conversation) Closed(clean bool) {
 	c.server.Notices.remove(c.sink)
 	c.giveUp()
-	c.lock.Lock()
+	c.mu.Lock()
 	open := c.subscriptions
 	c.subscriptions = nil
-	c.lock.Unlock()
+	c.mu.Unlock()
 	for _, s := range open {
 		s.end()
 	}

@@ -15,7 +15,7 @@ type Notices struct {
 	node string
 	log  *slog.Logger
 
-	lock  sync.RWMutex
+	mu    sync.RWMutex
 	sinks map[*session.Sink]struct{}
 }
 
@@ -25,14 +25,14 @@ func NewNotices(node string, log *slog.Logger) *Notices {
 }
 
 func (n *Notices) add(sink *session.Sink) {
-	n.lock.Lock()
-	defer n.lock.Unlock()
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	n.sinks[sink] = struct{}{}
 }
 
 func (n *Notices) remove(sink *session.Sink) {
-	n.lock.Lock()
-	defer n.lock.Unlock()
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	delete(n.sinks, sink)
 }
 
@@ -49,8 +49,8 @@ func (n *Notices) Report(event report.Event) {
 		Severity: severities[event.Severity], UnixNanos: event.Time.UnixNano(), Text: text, Code: event.Code,
 		Domain: event.Domain, Node: n.node,
 	}
-	n.lock.RLock()
-	defer n.lock.RUnlock()
+	n.mu.RLock()
+	defer n.mu.RUnlock()
 	for sink := range n.sinks {
 		sink.Notify(notice)
 	}

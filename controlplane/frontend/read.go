@@ -136,7 +136,7 @@ func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
 	})
 }
 
-// find gives a model of the domain that a statement names.
+// find returns a model of the domain that a statement names.
 func find(subject *inspect.Subject, key model.Key) (model.Model, error) {
 	if found, exists := subject.Graph.Find(key); exists {
 		return found, nil

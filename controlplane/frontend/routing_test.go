@@ -139,7 +139,7 @@ CREATE JUNCTION halves FROM r UNBRANCHED TO m SET a = udf::half(a) FLUSH IMMEDIA
 CREATE DEDUPLICATOR dd FROM r DEDUPLICATE ON a MAX TIME 1m UNBRANCHED TO m INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
 COMMIT;`
 
-// routes is the table of statement classes (grammar reference §5.1): what a statement answers outside
+// routes is the table of statement classes: what a statement answers outside
 // of a transaction and beside one; an empty code is a success.
 var routes = []struct {
 	text     string

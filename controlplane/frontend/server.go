@@ -48,7 +48,7 @@ func (s *Server) now() time.Time {
 	return time.Now()
 }
 
-// read gives a view that holds everything acknowledged before the call.
+// read returns a view that holds everything acknowledged before the call.
 func (s *Server) read(ctx context.Context) (*state.View, error) { return s.Commands.Read(ctx) }
 
 // subject reads one domain, committed and local.

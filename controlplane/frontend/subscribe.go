@@ -62,8 +62,8 @@ var deliveries = map[statement.Delivery]wire.Delivery{
 
 // keep remembers an open subscription; false when the session is closing.
 func (c *conversation) keep(s *subscription) bool {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.subscriptions == nil {
 		return false
 	}
@@ -72,17 +72,17 @@ func (c *conversation) keep(s *subscription) bool {
 }
 
 func (c *conversation) forget(s *subscription) {
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	if c.subscriptions[s.name] == s {
 		delete(c.subscriptions, s.name)
 	}
 }
 
 func (c *conversation) unsubscribe(s *statement.DeleteSubscription) ([]string, error) {
-	c.lock.Lock()
+	c.mu.Lock()
 	found := c.subscriptions[s.Name]
-	c.lock.Unlock()
+	c.mu.Unlock()
 	if found == nil {
 		return nil, &failure.UnknownSubscription{Subscription: s.Name, Place: failure.AtPath("name")}
 	}

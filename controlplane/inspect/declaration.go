@@ -42,7 +42,7 @@ func (d *description) function(m *model.UDF) {
 	d.line("referencing_nodes", orDash(join(d.subject.Graph.Dependents(d.key), func(k model.Key) string { return k.Name })))
 }
 
-// signature gives a function with its types.
+// signature returns a function with its types.
 func signature(m *model.UDF) string {
 	optional := func(text string, is bool) string {
 		if is {
@@ -72,7 +72,7 @@ func Functions(graph *registry.Graph) []string {
 	return lines
 }
 
-// document gives the lines of a description as one JSON object, in their order.
+// document returns the lines of a description as one JSON object, in their order.
 func (d *description) document() []string {
 	fields := make([]string, len(d.lines))
 	for i, line := range d.lines {
@@ -82,7 +82,7 @@ func (d *description) document() []string {
 	return []string{"{" + strings.Join(fields, ",") + "}"}
 }
 
-// quoted gives a JSON string; every Go string has one.
+// quoted returns a JSON string; every Go string has one.
 func quoted(text string) string {
 	encoded, _ := json.Marshal(text)
 	return string(encoded)

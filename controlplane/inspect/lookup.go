@@ -8,7 +8,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Lookup gives the record of a hash map for a key, sensitive values masked: LOOKUP. It fails with
+// Lookup returns the record of a hash map for a key, sensitive values masked: LOOKUP. It fails with
 // failure.UnknownModel, failure.WrongLookupKey, failure.UnknownLookupKey, or with
 // failure.BuildFailed when the domain is not installed.
 func (s *Subject) Lookup(what *statement.Lookup) ([]string, error) {

@@ -189,7 +189,7 @@ func (d *description) winner(m *model.Placement, p pair) {
 	d.line("  overridden by", best.Name)
 }
 
-// stronger tells whether a rule has a lower rank; 0 is unranked.
+// stronger reports whether a rule has a lower rank; 0 is unranked.
 func stronger(a, b *model.Placement) bool { return a.Rank != 0 && (b.Rank == 0 || a.Rank < b.Rank) }
 
 // DomainLines describes the domain itself.

@@ -8,7 +8,7 @@ import (
 )
 
 // State writes SHOW RELAY … MATERIALIZED STATE: the kept row of every concrete branch, with sensitive
-// values masked as in subscriptions (runtime semantics, section 6).
+// values masked as in subscriptions.
 func (s *Subject) State(what *statement.ShowState) ([]string, error) {
 	key := model.Key{Kind: model.KindRelay, Name: what.Relay}
 	found, exists := s.Graph.Find(key)

@@ -23,7 +23,7 @@ type Cluster struct {
 	UnavailabilityInterval time.Duration
 }
 
-// Status writes SHOW CLUSTER STATUS (runtime semantics, section 16.3). The locks know which domains
+// Status writes SHOW CLUSTER STATUS. The locks know which domains
 // are paused.
 func Status(c *Cluster, view *state.View, locks *lifecycle.Locks) []string {
 	lines := []string{

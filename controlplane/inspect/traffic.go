@@ -22,7 +22,7 @@ func (d *description) localMetrics() {
 	d.metrics(local)
 }
 
-// metrics writes the metric sections (runtime semantics, section 16.1); none while nothing was
+// metrics writes the metric sections; none while nothing was
 // measured.
 func (d *description) metrics(local execution.Inspection) {
 	received, sent := flows{}, flows{}

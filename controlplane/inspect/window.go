@@ -60,7 +60,7 @@ type structure struct {
 // histogram names the arguments of a percentile behind the percent.
 var histogram = [4]string{"buckets", "min", "max", "delay"}
 
-// storages names what an aggregate keeps (expressions reference, section 11).
+// storages names what an aggregate keeps.
 var storages = map[string]string{
 	"count": "counter", "sum": "sum", "min": "sorted map", "max": "sorted map", "first": "sequence", "last": "sequence",
 	"percentile_linear_histogram": "linear histogram",

@@ -11,7 +11,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Plan gives the effect of START, at a point in time that may be nil, or STOP on a domain with the
+// Plan returns the effect of START, at a point in time that may be nil, or STOP on a domain with the
 // record that follows. The clock is set when the effect is applied. It fails with
 // failure.DomainRunning, failure.DomainStopped or failure.NoSchedulableNode.
 func Plan(d *record.Domain, graph *registry.Graph, schedule *record.DomainSchedule, to record.Lifecycle, at *statement.StartPoint, members scheduler.Members) (*record.LifecycleChange, *record.Domain, error) {
@@ -32,7 +32,7 @@ func Plan(d *record.Domain, graph *registry.Graph, schedule *record.DomainSchedu
 	return &record.LifecycleChange{Domain: d.Name, Base: d.Revision, To: to, At: at, Nodes: placed.Nodes}, next, nil
 }
 
-// Text gives the result of START or STOP (runtime semantics §16.2).
+// Text returns the result of START or STOP.
 func Text(domain string, to record.Lifecycle) string {
 	if to == record.LifecycleStart {
 		return fmt.Sprintf("starting domain '%s'", domain)
@@ -59,7 +59,7 @@ func Pace(d *record.Domain) string {
 	return "PACED"
 }
 
-// DomainLines gives the section [domains] of SHOW CLUSTER STATUS.
+// DomainLines returns the section [domains] of SHOW CLUSTER STATUS.
 func (l *Locks) DomainLines(v *state.View) []string {
 	var lines []string
 	for _, d := range v.Domains() {
@@ -72,7 +72,7 @@ func (l *Locks) DomainLines(v *state.View) []string {
 	return orNone(lines)
 }
 
-// ScheduleLines gives the section [schedule] of SHOW CLUSTER STATUS.
+// ScheduleLines returns the section [schedule] of SHOW CLUSTER STATUS.
 func ScheduleLines(v *state.View) []string {
 	var lines []string
 	for _, d := range v.Domains() {

@@ -70,7 +70,7 @@ func (l *Locks) take(domain string) *Lock {
 	return lock
 }
 
-// Paused tells whether the holder pauses the whole domain.
+// Paused reports whether the holder pauses the whole domain.
 func (l *Locks) Paused(domain string) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()

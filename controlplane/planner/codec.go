@@ -55,7 +55,7 @@ func protobufWire(m *model.WireProtobuf) *revision.ProtobufWire {
 	return lowered
 }
 
-// fieldWire gives the external fields in the order of the schema.
+// fieldWire returns the external fields in the order of the schema.
 func fieldWire(format revision.FieldFormat, mode model.WireMode, internal *model.Schema, external []model.WireJSONField, encodings []string) *revision.FieldWire {
 	lowered := &revision.FieldWire{Format: format, Strict: mode == model.WireModeStrict, Fields: make([]revision.WireField, len(internal.Fields))}
 	for i := range internal.Fields {
@@ -75,7 +75,7 @@ func externalName(name string, external *string) string {
 	return name
 }
 
-// avroWire gives the external fields in the order of the wire schema, which is that of the record.
+// avroWire returns the external fields in the order of the wire schema, which is that of the record.
 func avroWire(internal *model.Schema, external *model.WireAVROSchema, encodings []string) *revision.AvroWire {
 	lowered := &revision.AvroWire{Record: external.Name, Fields: make([]revision.AvroField, len(external.Fields))}
 	for i := range external.Fields {

@@ -10,7 +10,7 @@ import (
 // immediateFlush is the window of FLUSH IMMEDIATE.
 const immediateFlush = 100 * time.Microsecond
 
-// Delays between connection attempts of sources without RETRY POLICY (runtime semantics, 7.3).
+// Delays between connection attempts of sources without RETRY POLICY.
 const (
 	reconnectBackoff = 250 * time.Millisecond
 	reconnectMaximum = 30 * time.Second

@@ -39,7 +39,7 @@ func Codec(graph *registry.Graph, name string) *revision.ExecutionRevision {
 	return alone
 }
 
-// lowers tells whether a codec and everything that it names are there.
+// lowers reports whether a codec and everything that it names are there.
 func (t *tables) lowers(codec string) bool {
 	found := find[*model.Codec](t, model.KindCodec, codec)
 	if found == nil {

@@ -10,8 +10,8 @@ import (
 	"nervix/generated/revision"
 )
 
-// Delta gives the instructions that lead from an applied revision to the desired one
-// (control-plane tables D1 and D2). A nil previous revision installs, a nil desired one tears
+// Delta returns the instructions that lead from an applied revision to the desired one.
+// A nil previous revision installs, a nil desired one tears
 // down. The change classifies the models of the two schedules that the revisions were planned
 // from; its net level decides how wide the activation is, whether or not the domain runs.
 func Delta(previous, desired *revision.ExecutionRevision, change *quiesce.Result) *revision.ExecutionDelta {

@@ -108,7 +108,7 @@ func TestDeltaOfAStoppedDomain(t *testing.T) {
 	require.Equal(t, &revision.Rebuild{}, planner.Delta(previous, desired, quiesce.Classify(base, graph, false)).Change)
 }
 
-// level gives what a change must pause before it is activated: an exchange of nodes is an entity pause, a
+// level returns what a change must pause before it is activated: an exchange of nodes is an entity pause, a
 // rebuild a domain pause, whatever models or owners it comes from (CP-101).
 func level(change revision.Change) model.Level {
 	switch change.(type) {

@@ -37,7 +37,7 @@ func Unheard(graph *registry.Graph) []error {
 	return list
 }
 
-// secure tells whether a source is an endpoint of a virtual host with TLS.
+// secure reports whether a source is an endpoint of a virtual host with TLS.
 func secure(graph *registry.Graph, source model.Source) bool {
 	bound, is := source.(*model.EndpointSource)
 	if !is {

@@ -7,7 +7,7 @@ import (
 	"nervix/controlplane/registry/typing"
 )
 
-// identity gives a text that is equal for equal expressions, and tells whether an equal one may
+// identity returns a text that is equal for equal expressions, and reports whether an equal one may
 // stand for it: no part is volatile or may fail, because every occurrence of such a part has a
 // value or a row error of its own.
 func (p *program) identity(e typing.Expression) (key string, shareable bool) {
@@ -21,7 +21,7 @@ func (p *program) identity(e typing.Expression) (key string, shareable bool) {
 	return structure(e), true
 }
 
-// structure gives a text that is equal exactly for structurally equal expressions. Saved state is named by
+// structure returns a text that is equal exactly for structurally equal expressions. Saved state is named by
 // it, so that its form never changes.
 func structure(e typing.Expression) string {
 	var text strings.Builder

@@ -14,7 +14,7 @@ func (t *tables) node(key model.Key, resolved contract.Contract) revision.Node {
 	return lowered
 }
 
-// Identity gives the identity of a node in revisions.
+// Identity returns the identity of a node in revisions.
 func Identity(key model.Key) revision.Identity {
 	kind, _ := nodeKind(key.Kind)
 	return revision.Identity{Kind: kind, Name: key.Name}

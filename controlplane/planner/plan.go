@@ -52,7 +52,7 @@ func Plan(schedule *record.DomainSchedule, clusterRevision uint64, predecessor [
 	return planned, nil
 }
 
-// bounded gives a graph as it runs: the same one, unless it was stored with numbers beyond their bounds.
+// bounded returns a graph as it runs: the same one, unless it was stored with numbers beyond their bounds.
 func bounded(stored *registry.Graph) *registry.Graph {
 	models, excesses := bounds.Lower(stored.Models())
 	if len(excesses) == 0 {
@@ -62,7 +62,7 @@ func bounded(stored *registry.Graph) *registry.Graph {
 	return graph
 }
 
-// Digests gives the source digest of a schedule and its ownership-handoff fingerprint. Both cover
+// Digests returns the source digest of a schedule and its ownership-handoff fingerprint. Both cover
 // the canonical bytes of the whole schedule, and neither stands for the other (EP-019).
 func Digests(schedule *record.DomainSchedule) (source, handoff []byte, err error) {
 	data, err := schedule.Encode()
@@ -82,7 +82,7 @@ func mode(status record.DomainStatus) revision.BuildMode {
 	return revision.BuildModePassive
 }
 
-// domainClock gives the mapping of a committed clock; nil for none.
+// domainClock returns the mapping of a committed clock; nil for none.
 func domainClock(c *record.DomainClock) *revision.Clock {
 	if c == nil {
 		return nil
@@ -142,7 +142,7 @@ func (p *plan) resolve() error {
 	return nil
 }
 
-// sections maps the kinds of models to the sections of a revision (tables R1 to R8); the kinds that
+// sections maps the kinds of models to the sections of a revision; the kinds that
 // are not listed are processors.
 var sections = map[model.Kind]string{
 	model.KindSchema: "R3", model.KindWireJsonSchema: "R3", model.KindWireCborSchema: "R3", model.KindWireAvroSchema: "R3",
@@ -254,7 +254,7 @@ func windowOf(node *revision.Node) *revision.WindowProcessor {
 	return window
 }
 
-// fingerprintWindow gives a window processor the identity of its window model: bounds, arguments,
+// fingerprintWindow returns a window processor the identity of its window model: bounds, arguments,
 // accumulators and schemas. Rows retained under another one are not restored.
 func fingerprintWindow(alone *revision.ExecutionRevision, shapes [32]byte) error {
 	window := windowOf(&alone.Nodes[0])

@@ -81,7 +81,7 @@ func (t *tables) correlator(m *contract.Correlator) *revision.Processor {
 	return lowered
 }
 
-// timeout gives the relay of the rows without partner; nil when they are dropped.
+// timeout returns the relay of the rows without partner; nil when they are dropped.
 func (t *tables) timeout(side *contract.Side) *uint32 {
 	if side.Timeout == nil {
 		return nil

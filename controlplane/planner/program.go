@@ -20,8 +20,7 @@ type program struct {
 }
 
 // block lowers an expression to a block of its own. A block is one region of common
-// subexpressions: those that cannot fail and are not volatile are computed once in it
-// (expressions reference, section 10.7).
+// subexpressions: those that cannot fail and are not volatile are computed once in it.
 func (p *program) block(e typing.Expression) revision.Block {
 	return (&region{program: p, known: map[string]uint32{}}).block(e)
 }
@@ -89,7 +88,7 @@ func (r *region) inner(lower func(*region) uint32) revision.Block {
 	return revision.Block{Instructions: block.instructions, Result: result}
 }
 
-// lower gives the register of an expression, computing it unless a shareable equal one is known.
+// lower returns the register of an expression, computing it unless a shareable equal one is known.
 func (r *region) lower(e typing.Expression) uint32 {
 	if operand := identical(e); operand != nil {
 		return r.lower(operand)
@@ -111,7 +110,7 @@ func (r *region) lower(e typing.Expression) uint32 {
 	return register
 }
 
-// identical gives the operand of an operation that changes no value; nil for all others.
+// identical returns the operand of an operation that changes no value; nil for all others.
 func identical(e typing.Expression) typing.Expression {
 	switch e := e.(type) {
 	case *typing.Leak:
@@ -255,7 +254,7 @@ var integerLimits = map[datatype.Kind]uint64{
 	datatype.KindU64: math.MaxUint64, datatype.KindI64: math.MaxInt64,
 }
 
-// mayFail tells whether an operation can raise a row error by itself.
+// mayFail reports whether an operation can raise a row error by itself.
 func mayFail(e typing.Expression) bool {
 	switch e := e.(type) {
 	case *typing.Unary:

@@ -31,14 +31,14 @@ func newTables(graph *registry.Graph) *tables {
 	return &tables{graph: graph, indexes: map[model.Key]uint32{}}
 }
 
-// find gives a model whose presence was checked before.
+// find returns a model whose presence was checked before.
 func find[M model.Model](t *tables, kind model.Kind, name string) M {
 	m, _ := t.graph.Find(model.Key{Kind: kind, Name: name})
 	typed, _ := m.(M)
 	return typed
 }
 
-// place gives the index of a definition, which add appends to its table when it is new.
+// place returns the index of a definition, which add appends to its table when it is new.
 func (t *tables) place(kind model.Kind, name string, add func() uint32) uint32 {
 	key := model.Key{Kind: kind, Name: name}
 	if index, known := t.indexes[key]; known {
@@ -78,7 +78,7 @@ func (t *tables) branch(name string) uint32 {
 	})
 }
 
-// branching gives the contract of a branch choice; an empty name is UNBRANCHED.
+// branching returns the contract of a branch choice; an empty name is UNBRANCHED.
 func (t *tables) branching(name string) revision.BranchContract {
 	if name == "" {
 		return revision.BranchContract{}
@@ -105,7 +105,7 @@ func (t *tables) codec(name string) uint32 {
 	})
 }
 
-// hashMap gives the index of a lookup table.
+// hashMap returns the index of a lookup table.
 func (t *tables) hashMap(name string) uint32 {
 	return t.place(model.KindHashMap, name, func() uint32 {
 		m := find[*model.HashMap](t, model.KindHashMap, name)
@@ -117,7 +117,7 @@ func (t *tables) hashMap(name string) uint32 {
 	})
 }
 
-// version gives the version of a resource that a model binds.
+// version returns the version of a resource that a model binds.
 func version(m model.ResourceBinding) revision.ResourceVersion {
 	return revision.ResourceVersion{Resource: m.Resource, Version: m.Version}
 }

@@ -11,7 +11,7 @@ import (
 
 // accumulators collects the aggregates of all routes of a window processor. Calls with the same
 // function and argument share one accumulator, and equal arguments are computed once, unless they
-// are volatile (expressions reference, section 11).
+// are volatile.
 type accumulators struct {
 	columns   map[string]uint32
 	list      []revision.Accumulator
@@ -25,7 +25,7 @@ func newAccumulators() *accumulators {
 	return &accumulators{columns: map[string]uint32{}, indexes: map[string]uint32{}}
 }
 
-// column gives the index of an aggregate over an argument in the AGGREGATE source.
+// column returns the index of an aggregate over an argument in the AGGREGATE source.
 func (a *accumulators) column(e, argument typing.Expression, made revision.Accumulator) uint32 {
 	key, fresh := structure(e), false
 	typing.Walk(argument, func(part typing.Expression) { fresh = fresh || isVolatile(part) })
@@ -52,7 +52,7 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 	return index
 }
 
-// window gives the operation after all routes were lowered.
+// window returns the operation after all routes were lowered.
 func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowProcessor {
 	lowered := &revision.WindowProcessor{
 		Width: bound(m.Width), Step: bound(m.Step), Arguments: t.values(a.arguments), Accumulators: a.list,

@@ -88,7 +88,7 @@ func descend(graph *registry.Graph, key model.Key, paused, seen map[model.Key]bo
 	}
 }
 
-// Whole gives the scope of a domain pause: every node of both graphs (CP-102).
+// Whole returns the scope of a domain pause: every node of both graphs (CP-102).
 func Whole(base, candidate *registry.Graph) Scope {
 	paused := map[model.Key]bool{}
 	for _, graph := range []*registry.Graph{base, candidate} {

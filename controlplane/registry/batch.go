@@ -89,7 +89,7 @@ func (b *batch) prefix(key model.Key, entity statement.Entity) {
 	}
 }
 
-// stored gives the model in the form in which it is kept: versions are concrete, and ON QUIESCE is
+// stored returns the model in the form in which it is kept: versions are concrete, and ON QUIESCE is
 // explicit.
 func (b *batch) stored(m model.Model) model.Model {
 	m = b.bind(m)
@@ -156,7 +156,7 @@ func (b *batch) refuse(key model.Key, err error) Outcome {
 	return Outcome{Key: key, Unchanged: true}
 }
 
-// renaming gives the place of the name that the last RENAME gives.
+// renaming returns the place of the name that the last RENAME gives.
 func renaming(operations []statement.Operation) string {
 	for i, operation := range slices.Backward(operations) {
 		if _, renames := operation.(*statement.RenameModel); renames {
@@ -190,7 +190,7 @@ func (b *batch) VisitDropModel(s *statement.DropModel) Outcome {
 // known finds models in the middle of a batch.
 type known struct{ models *table[model.Model] }
 
-// Find gives the model of a key.
+// Find returns the model of a key.
 func (k known) Find(key model.Key) (model.Model, bool) {
 	return k.models.find(key)
 }

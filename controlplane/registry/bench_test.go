@@ -11,7 +11,7 @@ import (
 	"nervix/controlplane/registry/registrytest"
 )
 
-// chain gives the text of about n models: lines of relays and junctions with their own schemas.
+// chain returns the text of about n models: lines of relays and junctions with their own schemas.
 func chain(n int) string {
 	var text strings.Builder
 	for i := range n / 5 {

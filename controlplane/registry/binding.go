@@ -42,7 +42,7 @@ func (r Resources) Version(domain, resource string, version uint64) (uint64, fai
 	return version, nil
 }
 
-// bind gives a model with concrete versions of what it binds; a model that binds nothing, or only
+// bind returns a model with concrete versions of what it binds; a model that binds nothing, or only
 // concrete versions, is given as it is. Each missing resource or version is a violation.
 func bind(m model.Model, domain string, resources Resources, report *violation.Report) model.Model {
 	for i, b := range bindings(m) {
@@ -59,7 +59,7 @@ func bind(m model.Model, domain string, resources Resources, report *violation.R
 	return m
 }
 
-// Binds tells whether a model binds a resource.
+// Binds reports whether a model binds a resource.
 func Binds(m model.Model, resource string) bool {
 	for _, b := range bindings(m) {
 		if b.resource == resource {
@@ -69,7 +69,7 @@ func Binds(m model.Model, resource string) bool {
 	return false
 }
 
-// rebound gives a clone of a model that binds another version of a resource.
+// rebound returns a clone of a model that binds another version of a resource.
 func rebound(m model.Model, resource string, version uint64) model.Model {
 	m = model.CloneModel(m)
 	for _, b := range bindings(m) {

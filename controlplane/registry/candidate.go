@@ -12,7 +12,7 @@ import (
 // Options says how a batch is judged.
 type Options struct {
 	// DeriveQuiesce gives ingestors without ON QUIESCE the clause that fits their source and
-	// stores it; without it they are refused (grammar reference, B D1).
+	// stores it; without it they are refused.
 	DeriveQuiesce bool
 	// Provisional accepts what later statements of an open transaction may still repair: names of
 	// models that do not exist, and models that do not fit what the batch made of others (CP-107,
@@ -62,7 +62,7 @@ type Candidate struct {
 	Outcomes []Outcome
 }
 
-// Apply gives the candidate that CREATE, ALTER, DROP and REBIND statements lead to, applied in
+// Apply returns the candidate that CREATE, ALTER, DROP and REBIND statements lead to, applied in
 // order and as one: a model that is dropped and created again counts as modified. It fails with
 // every violation of the candidate graph (see violation.All), each with the model it belongs to; a
 // model that the batch did not touch is reported as broken. What cannot have changed is not judged

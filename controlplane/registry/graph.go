@@ -65,7 +65,7 @@ func Changed(models []model.Model, c *record.ModelChange) []model.Model {
 	return next
 }
 
-// with gives the graph of other models that differ from those of g in the changed keys only.
+// with returns the graph of other models that differ from those of g in the changed keys only.
 func (g *Graph) with(models table[model.Model], changed []model.Key) *Graph {
 	next := &Graph{domain: g.domain, models: models, references: g.references.copied(), dependents: g.dependents.copied()}
 	for _, key := range changed {
@@ -123,7 +123,7 @@ func violated(key model.Key, path string, fault failure.Placed) *violation.Viola
 // Domain names the domain.
 func (g *Graph) Domain() string { return g.domain }
 
-// Find gives the model of a key.
+// Find returns the model of a key.
 func (g *Graph) Find(key model.Key) (model.Model, bool) {
 	return g.models.find(key)
 }
@@ -160,7 +160,7 @@ func (g *Graph) Dependents(key model.Key) []model.Key {
 	})
 }
 
-// pins tells whether the node of a key is a member of a placement.
+// pins reports whether the node of a key is a member of a placement.
 func (g *Graph) pins(placement, key model.Key) bool {
 	m, ok := g.models.get(placement).(*model.Placement)
 	if !ok || !slices.Contains(slices.Concat(m.From, m.To), key.Name) {
@@ -184,7 +184,7 @@ func (g *Graph) closure(keys []model.Key, reached map[model.Key]bool) {
 	}
 }
 
-// suggest gives the name of a model of the kind that is nearest to a misspelled one.
+// suggest returns the name of a model of the kind that is nearest to a misspelled one.
 func (g *Graph) suggest(key model.Key) string {
 	var names []string
 	for candidate := range g.models.all() {
@@ -196,6 +196,6 @@ func (g *Graph) suggest(key model.Key) string {
 	return typing.Nearest(key.Name, names)
 }
 
-// IsNode tells whether models of a kind are nodes of the execution graph: they are scheduled and
+// IsNode reports whether models of a kind are nodes of the execution graph: they are scheduled and
 // execute. The others only configure nodes.
 func IsNode(kind model.Kind) bool { return kind.IsNode() }

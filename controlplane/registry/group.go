@@ -116,7 +116,7 @@ func (r *resolution) unite(a, b model.Key, rule string) {
 	}
 }
 
-// find gives the first node of a group.
+// find returns the first node of a group.
 func (r *resolution) find(key model.Key) model.Key {
 	for {
 		next, joined := r.group[key]

@@ -9,7 +9,7 @@ import (
 	"nervix/generated/model"
 )
 
-// maximumNameBytes bounds names (grammar reference, 1.4).
+// maximumNameBytes bounds names.
 const maximumNameBytes = 128
 
 // checkNames checks the name of a model and of the fields that it declares.
@@ -65,7 +65,7 @@ func nameFault(name string) string {
 	return ""
 }
 
-// nameRune tells whether a character may stand in a stored, folded name.
+// nameRune reports whether a character may stand in a stored, folded name.
 func nameRune(c rune) bool {
 	return c >= 'a' && c <= 'z' || c >= '0' && c <= '9' || strings.ContainsRune("_~.-", c)
 }

@@ -19,7 +19,7 @@ type Relation struct {
 	Path string
 }
 
-// Carries tells whether records or state pass along the relation, so that a pause follows it (CP-098).
+// Carries reports whether records or state pass along the relation, so that a pause follows it (CP-098).
 func (r *Relation) Carries() bool { return r.Kind != record.EdgeKindConfiguration }
 
 // Compare orders relations by their ends, their kind and their path.
@@ -28,7 +28,7 @@ func (r Relation) Compare(other Relation) int {
 		cmp.Compare(r.Kind, other.Kind), cmp.Compare(r.Path, other.Path))
 }
 
-// relations are those of a graph, built when somebody asks for the first time.
+// relations are those of a graph, built on first use.
 type relations struct {
 	once sync.Once
 	// held has the relations of a model by the model that holds the reference, met by the other end.
@@ -91,7 +91,7 @@ func (g *Graph) Relate(holder model.Key) []Relation {
 	return list
 }
 
-// placed gives the relations of a placement with its members.
+// placed returns the relations of a placement with its members.
 func (g *Graph) placed(placement model.Key, list string, names []string) []Relation {
 	var relations []Relation
 	for i, name := range names {

@@ -23,12 +23,12 @@ type difference[V any] struct {
 	gone  bool
 }
 
-// tableOf gives a table of the values of a map, which it takes over.
+// tableOf returns a table of the values of a map, which it takes over.
 func tableOf[V any](values map[model.Key]V) table[V] {
 	return table[V]{common: values, size: len(values)}
 }
 
-// copied gives a table that changes apart from t. Copies of one table can be made at the same time.
+// copied returns a table that changes apart from t. Copies of one table can be made at the same time.
 func (t *table[V]) copied() table[V] {
 	return table[V]{common: t.common, own: maps.Clone(t.own), size: t.size}
 }
@@ -54,7 +54,7 @@ func (t *table[V]) find(key model.Key) (value V, exists bool) {
 	return value, exists
 }
 
-// get gives the value of a key, the zero value when there is none.
+// get returns the value of a key, the zero value when there is none.
 func (t *table[V]) get(key model.Key) V {
 	value, _ := t.find(key)
 	return value

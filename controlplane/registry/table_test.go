@@ -11,7 +11,7 @@ import (
 	"nervix/generated/model"
 )
 
-// Parts gives what a graph consists of as plain maps, for comparing graphs.
+// Parts returns what a graph consists of as plain maps, for comparing graphs.
 func Parts(g *Graph) []any {
 	g.related()
 	return []any{

@@ -51,12 +51,12 @@ func Open(root string, limits fileset.Limits, uploads int) (*Store, error) {
 	return &Store{root: root, limits: limits, uploads: make(chan struct{}, uploads)}, nil
 }
 
-// Limits gives the bounds of one version.
+// Limits returns the bounds of one version.
 func (s *Store) Limits() fileset.Limits { return s.limits }
 
 func (s *Store) place(root []byte) string { return filepath.Join(s.root, hex.EncodeToString(root)) }
 
-// Has tells whether the content of a root is here and whole. It reads the files until they were once found so.
+// Has reports whether the content of a root is here and whole. It reads the files until they were once found so.
 func (s *Store) Has(root []byte) bool {
 	manifest, err := s.Manifest(root)
 	if _, verified := s.verified.Load(s.place(root)); verified || err != nil {
@@ -110,7 +110,7 @@ func decodeManifest(data, root []byte) (*record.Manifest, error) {
 	return m, nil
 }
 
-// Directory gives the directory with the files of a content.
+// Directory returns the directory with the files of a content.
 func (s *Store) Directory(root []byte) string { return filepath.Join(s.place(root), filesName) }
 
 // Sweep removes what no root in use names and what uploads have left. No upload may be open. It
@@ -148,7 +148,7 @@ func syncDirectory(path string) error {
 	return errors.Join(directory.Sync(), directory.Close())
 }
 
-// exists tells whether a path is there.
+// exists reports whether a path is there.
 func exists(path string) bool {
 	_, err := os.Lstat(path)
 	return !errors.Is(err, fs.ErrNotExist)

@@ -140,7 +140,7 @@ func (u *Upload) fail(err error) {
 	u.failed = err
 }
 
-// Complete makes the content durable and visible, and gives what is recorded of it. It fails with
+// Complete makes the content durable and visible, and returns what is recorded of it. It fails with
 // failure.UploadRefused while bytes are missing, and with failure.StoreWrite.
 func (u *Upload) Complete() (record.ResourceVersion, error) {
 	if u.failed != nil {

@@ -57,7 +57,7 @@ func Place(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lif
 	return next, nil
 }
 
-// everywhere tells whether a node listens and therefore runs on every live node (CP-209).
+// everywhere reports whether a node listens and therefore runs on every live node (CP-209).
 func everywhere(m model.Model) bool {
 	ingestor, ok := m.(*model.Ingestor)
 	if !ok {

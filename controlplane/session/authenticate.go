@@ -12,7 +12,7 @@ import (
 	wire "nervix/generated/session"
 )
 
-// authenticate reads the first frame and gives the session's peer. Nothing else of the session
+// authenticate reads the first frame and returns the session's peer. Nothing else of the session
 // exists yet. The context ends with the stream; the deadline bounds the whole exchange.
 func (s *Server) authenticate(ctx context.Context, first <-chan received) (Peer, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.config.AuthDeadline)
@@ -51,7 +51,7 @@ func (s *Server) authenticate(ctx context.Context, first <-chan received) (Peer,
 	return found, nil
 }
 
-// late gives the failure of an exchange that ran out of time, or ShuttingDown when the server
+// late returns the failure of an exchange that ran out of time, or ShuttingDown when the server
 // ended it.
 func (s *Server) late(err error) error {
 	if s.stopping.Err() != nil {
@@ -84,7 +84,7 @@ func (s *Server) credentials(message received) (*wire.Authenticate, error) {
 	return credentials, nil
 }
 
-// short gives the start of a fingerprint for people.
+// short returns the start of a fingerprint for people.
 func short(fingerprint []byte) string {
 	return hex.EncodeToString(fingerprint[:min(len(fingerprint), 8)])
 }
@@ -101,7 +101,7 @@ func (s *Server) welcome(p Peer) ([]byte, error) {
 	}}}, p.limits(s.limits))
 }
 
-// limits gives the bounds of frames for the peer, which hold what its release declares.
+// limits returns the bounds of frames for the peer, which hold what its release declares.
 func (p *Peer) limits(own wire.Limits) wire.Limits {
 	own.Release, _ = wire.ReleaseOf(p.contract)
 	return own

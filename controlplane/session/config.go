@@ -39,7 +39,7 @@ type Config struct {
 	Farewell time.Duration
 	// Metrics count sessions and requests; nil exposes nothing.
 	Metrics *metric.Families
-	// Budget is told the rows that wait for clients; nil is told nothing.
+	// Budget counts the rows that wait for clients; it may be nil.
 	Budget *budget.Budget
 	// Throttle delays repeated failed authentication of one user.
 	Throttle Throttle
@@ -56,7 +56,7 @@ type Throttle struct {
 	Users int
 }
 
-// DefaultConfig gives the bounds of a production server.
+// DefaultConfig returns the bounds of a production server.
 func DefaultConfig() Config {
 	return Config{
 		FrameBytes:        16 << 20,

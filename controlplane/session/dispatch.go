@@ -144,7 +144,7 @@ func (d *dispatcher) inspect(ask func(context.Context) (wire.Report, error)) {
 	})
 }
 
-// bounded gives the context of a request with its wait bound; 0 is no bound.
+// bounded returns the context of a request with its wait bound; 0 is no bound.
 func bounded(ctx context.Context, millis uint64) (context.Context, context.CancelFunc) {
 	const longest = uint64(24 * time.Hour / time.Millisecond)
 	if millis == 0 {

@@ -9,7 +9,7 @@ import (
 	wire "nervix/generated/session"
 )
 
-// The dispositions are those of table C1, and failures know which of them end an execution
+// The dispositions are a closed set, and failures know which of them end an execution
 // (CC-157).
 func TestDispositions(t *testing.T) {
 	table := []struct {

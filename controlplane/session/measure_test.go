@@ -15,7 +15,7 @@ import (
 	wire "nervix/generated/session"
 )
 
-// measured gives a configuration with families to read.
+// measured returns a configuration with families to read.
 func measured(t *testing.T) (session.Config, *metric.Families) {
 	t.Helper()
 	families, err := metric.New(nil)

@@ -36,7 +36,7 @@ type outbound struct {
 	ended             chan struct{}
 	wake              chan struct{}
 
-	// rows is told the bytes of the row frames that wait, which are rowBytes; nil after the end.
+	// rows counts the bytes of the row frames that wait, which are rowBytes; nil after the end.
 	rows     *budget.Account
 	rowBytes int64
 }
@@ -49,7 +49,7 @@ type outgoing struct {
 	sending func()
 }
 
-// bytes gives the frame of the event.
+// bytes returns the frame of the event.
 func (e outgoing) bytes(o *outbound) ([]byte, error) {
 	if e.frame != nil {
 		return e.frame, nil
@@ -65,7 +65,7 @@ func newOutbound(config *Config, limits wire.Limits, rows *budget.Account) *outb
 	}
 }
 
-// encode gives the frame of an event.
+// encode returns the frame of an event.
 func (o *outbound) encode(request uint64, report wire.Report) ([]byte, error) {
 	return wire.Encode(&wire.Frame{Body: &wire.Event{Request: request, Report: report}}, o.limits)
 }

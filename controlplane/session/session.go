@@ -144,7 +144,7 @@ func (s *session) violated(err error) {
 	s.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonProtocolViolation, Text: "protocol violation", Failure: firstFailure(err)}})
 }
 
-// dispatch handles one received frame and tells whether more may follow.
+// dispatch handles one received frame and reports whether more may follow.
 func (s *session) dispatch(data []byte, err error) bool {
 	if err != nil {
 		s.leave(ending{})

@@ -67,7 +67,7 @@ func (s *Sink) Subscribe(opening Opening) (*Subscription, error) {
 	return subscription, nil
 }
 
-// Find gives the open subscription of a name.
+// Find returns the open subscription of a name.
 func (s *Sink) Find(name string) (*Subscription, bool) {
 	s.out.mu.Lock()
 	defer s.out.mu.Unlock()
@@ -121,7 +121,7 @@ func (s *Subscription) Deliver(ctx context.Context, rows Rows) error {
 }
 
 // Offer queues rows if the session can take all of them at once, or discards and counts them. It
-// never blocks and tells whether the rows were taken.
+// never blocks and reports whether the rows were taken.
 func (s *Subscription) Offer(rows Rows) bool {
 	if !s.fits(1) {
 		s.Lost(uint64(rows.Record.NumRows()))
@@ -239,7 +239,7 @@ func (s *Subscription) Lost(rows uint64) {
 	s.out.config.Metrics.SessionEventsDroppedTotal.Add(float64(rows))
 }
 
-// sendable tells whether take would give something; the lock is held.
+// sendable reports whether take would give something; the lock is held.
 func (s *Subscription) sendable() bool {
 	if len(s.queue) > 0 {
 		return s.credit > 0
@@ -247,7 +247,7 @@ func (s *Subscription) sendable() bool {
 	return s.ending != nil
 }
 
-// take gives the next report of the subscription and whether more may follow at once; the lock
+// take returns the next report of the subscription and whether more may follow at once; the lock
 // is held.
 func (s *Subscription) take() (report wire.Report, more bool) {
 	switch {

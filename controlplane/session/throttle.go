@@ -54,7 +54,7 @@ func (t *throttle) await(ctx context.Context, user string) error {
 	return t.wait(ctx, delay)
 }
 
-// reserve takes the user's next place in time and gives the delay until then.
+// reserve takes the user's next place in time and returns the delay until then.
 func (t *throttle) reserve(user string) time.Duration {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -11,10 +11,10 @@ import (
 // Skew is how far ahead of the leader's clock a reference may be created, in milliseconds (CC-010).
 const Skew = 5 * 60 * 1000
 
-// Known checks a request against the execution that its reference names: it gives nil when there
+// Known checks a request against the execution that its reference names: it returns nil when there
 // is none, and the execution to join or to read when the binding is equal. It fails with
 // failure.ExecutionReferenceConflict, which names the first of content, credentials, owner and domain
-// that differs (CC-155), or failure.ExecutionReferenceExpired (C2).
+// that differs (CC-155), or failure.ExecutionReferenceExpired.
 func (v *View) Known(request *record.Execution) (*record.Execution, error) {
 	found, ok := v.Execution(request.Reference)
 	if !ok {
@@ -42,7 +42,7 @@ func (v *View) Known(request *record.Execution) (*record.Execution, error) {
 	return nil, &failure.ExecutionReferenceConflict{Reference: request.Reference, Differing: differing}
 }
 
-// Appended finds the statement that was queued under the reference of an append; it gives nil when
+// Appended finds the statement that was queued under the reference of an append; it returns nil when
 // there is none. The transaction may be finished. Position 0 stands for any. It fails with
 // failure.ExecutionReferenceConflict, failure.TransactionNotOwner or failure.AppendConflict (CP-081,
 // CP-082).
@@ -78,8 +78,8 @@ func (v *View) Timely(reference string, at int64) error {
 	return nil
 }
 
-// Admissible checks that a new reference may be admitted at an instant of the leader's clock, in
-// the order of table C2.
+// Admissible checks that a new reference may be admitted at an instant of the leader's clock.
+// Its age is checked before the capacity of the history.
 func (v *View) Admissible(reference string, at int64) error {
 	if err := v.Timely(reference, at); err != nil {
 		return err
@@ -90,7 +90,7 @@ func (v *View) Admissible(reference string, at int64) error {
 	return nil
 }
 
-// Beginnable checks that a user may open a transaction for a domain (S1, T1).
+// Beginnable checks that a user may open a transaction for a domain.
 func (v *View) Beginnable(owner, domain string) error {
 	if domain == "" {
 		return &failure.NoSelectedDomain{}
@@ -114,7 +114,7 @@ func (v *View) Beginnable(owner, domain string) error {
 	return nil
 }
 
-// Appendable checks a new append before it is planned (S1, T1).
+// Appendable checks a new append before it is planned.
 func (v *View) Appendable(owner string, o *record.Operation) error {
 	t, err := v.open(o.Transaction, owner)
 	switch {
@@ -145,7 +145,7 @@ func (v *View) open(id, owner string) (*record.Transaction, error) {
 	return t, nil
 }
 
-// Due tells whether a Sweep at the instant would change more than the fence by less than a second.
+// Due reports whether a Sweep at the instant would change more than the fence by less than a second.
 func (v *View) Due(at int64) bool {
 	due := v.Settings.RetryValidity > 0 && at-v.Settings.RetryValidity-v.Fence >= 1000
 	for _, t := range v.Transactions() {
@@ -161,7 +161,7 @@ func (v *View) Due(at int64) bool {
 	return due
 }
 
-// executionDue tells whether an execution expires or is reclaimed.
+// executionDue reports whether an execution expires or is reclaimed.
 func executionDue(e *record.Execution, s record.Settings, fence, at int64) bool {
 	switch machine.CommandState(e.State) {
 	case machine.CommandStateCompleted, machine.CommandStateFailed:
@@ -174,7 +174,7 @@ func executionDue(e *record.Execution, s record.Settings, fence, at int64) bool 
 	return false
 }
 
-// transactionDue tells whether a transaction expires or its tombstone is removed.
+// transactionDue reports whether a transaction expires or its tombstone is removed.
 func transactionDue(t *record.Transaction, s record.Settings, at int64) bool {
 	switch state := machine.TransactionState(t.State); {
 	case state == machine.TransactionStateOpen:

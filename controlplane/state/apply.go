@@ -21,13 +21,13 @@ type Answer struct {
 	Operation *record.Operation
 }
 
-// Encode gives a command as it is proposed, at an instant of the leader's clock in Unix
+// Encode returns a command as it is proposed, at an instant of the leader's clock in Unix
 // milliseconds.
 func Encode(at int64, command record.Command) ([]byte, error) {
 	return (&record.Envelope{At: at, Command: command}).Encode()
 }
 
-// apply applies one proposed command to a view. It gives the view that follows with the writes
+// apply applies one proposed command to a view. It returns the view that follows with the writes
 // that lead to it; a refused command gives the same view and none. It never fails otherwise.
 func apply(v *View, proposal []byte) (*View, []write, Answer) {
 	envelope, err := record.DecodeEnvelope(proposal)

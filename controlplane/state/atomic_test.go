@@ -21,15 +21,15 @@ import (
 // all, and nobody sees it before it is durable (CP-022, CP-023, CP-029).
 func TestAppliedRangesAreWholeAndDurableBeforeVisible(t *testing.T) {
 	fs := vfs.NewCrashableMem()
-	var mutex sync.Mutex
+	var mu sync.Mutex
 	var cuts []*vfs.MemFS
 	var machine *Machine
 	var before *View
 	rng := rand.New(rand.NewPCG(1, 1))
 	early := false
 	injector := errorfs.InjectorFunc(func(op errorfs.Op) error {
-		mutex.Lock()
-		defer mutex.Unlock()
+		mu.Lock()
+		defer mu.Unlock()
 		if before == nil || op.Kind.ReadOrWrite() == errorfs.OpIsRead {
 			return nil
 		}
@@ -42,9 +42,9 @@ func TestAppliedRangesAreWholeAndDurableBeforeVisible(t *testing.T) {
 	l := newLog(t, errorfs.Wrap(fs, injector))
 	defer func() { require.NoError(t, l.machine.Close()) }()
 	l.ok(&record.Configure{Settings: limits()})
-	mutex.Lock()
+	mu.Lock()
 	machine, before = l.machine, l.machine.View()
-	mutex.Unlock()
+	mu.Unlock()
 	former := l.bytes()
 	member := consensus.MemberIDOf("n1")
 	l.index++
@@ -66,9 +66,9 @@ func TestAppliedRangesAreWholeAndDurableBeforeVisible(t *testing.T) {
 	}
 	_, err := l.machine.Apply(t.Context(), entries)
 	require.NoError(t, err)
-	mutex.Lock()
+	mu.Lock()
 	before = nil
-	mutex.Unlock()
+	mu.Unlock()
 	latter := l.bytes()
 	require.False(t, early, "the new view was visible before its write ended")
 	require.NotEmpty(t, cuts)

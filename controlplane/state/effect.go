@@ -76,7 +76,7 @@ func (e *effects) VisitLifecycleChange(c *record.LifecycleChange) error {
 
 // setClock sets the clock of a paced domain, and where its sources begin, at the UTC instant of a
 // START. Without a point in time the clock starts at that instant and the sources go on from where
-// they were; a clock that was stopped is not continued (runtime semantics, section 10).
+// they were; a clock that was stopped is not continued.
 func setClock(r *record.Domain, at *statement.StartPoint, now int64) {
 	rate, logical := 1.0, now
 	if at != nil {
@@ -94,8 +94,8 @@ func setClock(r *record.Domain, at *statement.StartPoint, now int64) {
 	}
 }
 
-// NextStatus gives the status that START or STOP leads a domain to. It fails with
-// failure.DomainRunning or failure.DomainStopped in the wrong state (runtime semantics §10).
+// NextStatus returns the status that START or STOP leads a domain to. It fails with
+// failure.DomainRunning or failure.DomainStopped in the wrong state.
 func NextStatus(d *record.Domain, to record.Lifecycle) (record.DomainStatus, error) {
 	current := machine.DomainStateStopped
 	if d.Status == record.DomainStatusRunning {

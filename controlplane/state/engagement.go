@@ -14,7 +14,7 @@ func (v *View) Engagements(id string, step uint64) []*record.Engagement {
 	return children(v.engagements, childKey(id, step))
 }
 
-// EngagementState gives where an attempt is.
+// EngagementState returns where an attempt is.
 func EngagementState(e *record.Engagement) machine.EngagementState {
 	if len(e.States) == 0 {
 		return machine.EngagementStateInitial
@@ -32,7 +32,7 @@ func (w *work) putEngagement(e *record.Engagement) error {
 	return w.put(key(kindEngagement, child), e)
 }
 
-// recordEngagement adds an attempt to the history of a step, or what became of one (S3). What may have
+// recordEngagement adds an attempt to the history of a step, or what became of one. What may have
 // paused counts in the executed levels of the step and of its transaction (CP-132, CP-136).
 func (w *work) recordEngagement(c *record.RecordEngagement) (Answer, error) {
 	t, s, err := w.frozen(c.Engagement.Transaction, c.Engagement.Step)
@@ -54,7 +54,7 @@ func (w *work) recordEngagement(c *record.RecordEngagement) (Answer, error) {
 	return Answer{Transaction: t}, w.engaged(t, s, e)
 }
 
-// engagement gives the attempt of a command: the next one, one that is known, or a known one that begins
+// engagement returns the attempt of a command: the next one, one that is known, or a known one that begins
 // anew because it is made once more.
 func (w *work) engagement(asked *record.Engagement) (*record.Engagement, error) {
 	begun := []uint8{uint8(machine.EngagementStateInitial)}

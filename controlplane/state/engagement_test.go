@@ -12,7 +12,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// committing gives a COMMITTING transaction of one step that is planned to pause.
+// committing returns a COMMITTING transaction of one step that is planned to pause.
 func (l *log) committing() string {
 	l.domain()
 	id, _ := l.begin(2, "admin")
@@ -30,7 +30,7 @@ func (l *log) committing() string {
 	return id
 }
 
-// levels gives what the step and the transaction have executed.
+// levels returns what the step and the transaction have executed.
 func (l *log) levels(id string) (step, transaction *model.Level) {
 	t, err := l.machine.View().Transaction(id)
 	require.NoError(l.t, err)
@@ -38,7 +38,7 @@ func (l *log) levels(id string) (step, transaction *model.Level) {
 }
 
 // An attempt goes from its request to what became of it and to its release, once each; only what has
-// paused or may have paused counts (S3, CP-131 to CP-133).
+// paused or may have paused counts (CP-131 to CP-133).
 func TestEngagementAttempts(t *testing.T) {
 	const confirm, refuse, expire, release = machine.EngagementEventConfirmed, machine.EngagementEventRefused,
 		machine.EngagementEventTimedOut, machine.EngagementEventReleased

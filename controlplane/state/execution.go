@@ -8,7 +8,7 @@ import (
 	"nervix/generated/record"
 )
 
-// admit stores a new execution, or gives the one that the request joins (C2, S4).
+// admit stores a new execution, or gives the one that the request joins.
 func (w *work) admit(c *record.Admit) (Answer, error) {
 	found, err := w.Known(&c.Execution)
 	if err != nil || found != nil {

@@ -51,7 +51,7 @@ func (left *faultBudget) text(s string) string {
 	return s
 }
 
-// Failure gives retained faults back as an error that errors.Is and failure.Project read like the
+// Failure returns retained faults as an error that errors.Is and failure.Project read like the
 // original one. No fault gives nil.
 func Failure(list []record.Fault) error {
 	switch len(list) {
@@ -100,10 +100,10 @@ func retained(f record.Fault) *Retained {
 	}
 }
 
-// Message gives the text of the failure without its causes.
+// Message returns the text of the failure without its causes.
 func (r *Retained) Message() string { return r.fault.Message }
 
-// Error gives the text with its causes.
+// Error returns the text with its causes.
 func (r *Retained) Error() string {
 	text := r.fault.Message
 	if cause := r.Unwrap(); cause != nil {
@@ -112,7 +112,7 @@ func (r *Retained) Error() string {
 	return text
 }
 
-// Code gives the stable identity.
+// Code returns the stable identity.
 func (r *Retained) Code() failure.Code { return failure.Code(r.fault.Code) }
 
 // Class tells how callers decide on the failure.
@@ -130,13 +130,13 @@ func (r *Retained) Fields() []failure.Field {
 	return fields
 }
 
-// Unwrap gives the causes.
+// Unwrap returns the causes.
 func (r *Retained) Unwrap() error { return Failure(r.fault.Causes) }
 
 // Is matches the code and the class of the failure.
 func (r *Retained) Is(target error) bool { return target == r.Code() || target == r.class }
 
-// Where gives the place of the fault.
+// Where returns the place of the fault.
 func (r *Retained) Where() failure.Place { return r.place }
 
 // Locate sets the place of the fault.

@@ -22,13 +22,13 @@ const (
 	kindEngagement  = 'a'
 )
 
-// key gives the key of a record without its generation.
+// key returns the key of a record without its generation.
 func key(kind byte, name string) []byte { return append([]byte{kind}, name...) }
 
-// resourceKey gives the key of a resource inside its domain.
+// resourceKey returns the key of a resource inside its domain.
 func resourceKey(domain, name string) string { return domain + "\x00" + name }
 
-// modelKey gives the key of a model. Names hold no zero byte, so that the parts stay apart.
+// modelKey returns the key of a model. Names hold no zero byte, so that the parts stay apart.
 func modelKey(domain string, k model.Key) []byte {
 	b := append(key(kindModel, domain), 0, byte(k.Kind))
 	return append(b, k.Name...)

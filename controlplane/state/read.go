@@ -68,7 +68,7 @@ func corrupt(what string, cause error) error {
 	return new(failure.CorruptRecord{Record: what, Reason: "the state store does not decode"}).WithCause(cause)
 }
 
-// decode reads one record into the view and gives the key that it belongs under.
+// decode reads one record into the view and returns the key that it belongs under.
 func (l *loader) decode(stored, value []byte) ([]byte, error) {
 	v := l.view
 	switch kind := stored[0]; kind {

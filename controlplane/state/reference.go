@@ -9,7 +9,7 @@ import (
 	"nervix/generated/failure"
 )
 
-// Reference reads an execution reference and gives its canonical form with its creation instant
+// Reference reads an execution reference and returns its canonical form with its creation instant
 // in Unix milliseconds. It fails with failure.InvalidExecutionReference (CC-013).
 func Reference(text string) (canonical string, created int64, err error) {
 	id, err := uuid.Parse(text)
@@ -21,7 +21,7 @@ func Reference(text string) (canonical string, created int64, err error) {
 	return id.String(), int64(binary.BigEndian.Uint64(wide[:])), nil
 }
 
-// Derive gives the reference of one part of a request: it shares the creation instant, and equal
+// Derive returns the reference of one part of a request: it shares the creation instant, and equal
 // references and labels give equal results, so that a repeated request repeats its parts. The
 // reference must be canonical.
 func Derive(reference, label string) string {

@@ -9,7 +9,7 @@ import (
 	"nervix/generated/record"
 )
 
-// replacing applies an effect and gives what puts the models back that it replaces, for a change of
+// replacing applies an effect and returns what puts the models back that it replaces, for a change of
 // virtual hosts; nil for any other one.
 func (w *work) replacing(effect record.Effect, by string) (*record.Replacement, error) {
 	replacement := w.replaced(effect)
@@ -21,7 +21,7 @@ func (w *work) replacing(effect record.Effect, by string) (*record.Replacement, 
 	return replacement, err
 }
 
-// replaced gives the change that undoes one of virtual hosts.
+// replaced returns the change that undoes one of virtual hosts.
 func (w *work) replaced(effect record.Effect) *record.Replacement {
 	c, is := effect.(*record.ModelChange)
 	if !is || !changesVhosts(c) {
@@ -56,7 +56,7 @@ func changesVhosts(c *record.ModelChange) bool {
 		slices.ContainsFunc(c.Put, func(m model.Model) bool { return m.ModelKind() == model.KindVhost })
 }
 
-// schedule gives the digest of what a domain executes.
+// schedule returns the digest of what a domain executes.
 func (w *work) schedule(domain string) ([]byte, error) {
 	d, err := w.Domain(domain)
 	if err != nil {

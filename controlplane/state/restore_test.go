@@ -11,7 +11,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// vhosts gives the host names of the virtual hosts of the domain d.
+// vhosts returns the host names of the virtual hosts of the domain d.
 func (l *log) vhosts() map[string][]string {
 	d, err := l.machine.View().Domain("d")
 	require.NoError(l.t, err)
@@ -24,7 +24,7 @@ func (l *log) vhosts() map[string][]string {
 	return found
 }
 
-// change records a change of models without ending its execution, and gives its reference.
+// change records a change of models without ending its execution, and returns its reference.
 func (l *log) change(n uint16, c *record.ModelChange) string {
 	d, err := l.machine.View().Domain("d")
 	require.NoError(l.t, err)

@@ -39,7 +39,7 @@ func (m *Machine) Snapshot() (consensus.SnapshotSource, error) {
 	return &source{snapshot: m.db.Snapshot(), view: m.view.Load(), pending: appendBytes(nil, format.Stamp()), next: []byte{m.live}}, nil
 }
 
-// Read gives the next part of the stream.
+// Read returns the next part of the stream.
 func (s *source) Read(p []byte) (int, error) {
 	if len(s.pending) == 0 {
 		if err := s.fill(); err != nil {
@@ -75,7 +75,7 @@ func (s *source) fill() error {
 	return nil
 }
 
-// Applied gives the position and membership of the snapshot.
+// Applied returns the position and membership of the snapshot.
 func (s *source) Applied() (consensus.Position, consensus.Membership) {
 	return s.view.Position, s.view.Membership
 }

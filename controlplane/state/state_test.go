@@ -25,7 +25,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 const epoch = int64(1_800_000_000_000)
 
-// reference gives the nth reference created at an instant.
+// reference returns the nth reference created at an instant.
 func reference(at int64, n uint16) string {
 	id := uuid.UUID{6: 0x70, 8: 0x80, 14: byte(n >> 8), 15: byte(n)}
 	for i := range 6 {
@@ -202,7 +202,7 @@ func TestForeignStoreIsRefused(t *testing.T) {
 	require.ErrorIs(t, err, failure.CodeForeignStore)
 }
 
-// draw gives a random command over few names, so that commands meet each other.
+// draw returns a random command over few names, so that commands meet each other.
 func draw(t *rapid.T, at int64) record.Command {
 	small := func(name string, n int) int { return rapid.IntRange(0, n).Draw(t, name) }
 	ref := reference(at-int64(small("age", 3)*400_000), uint16(small("reference", 5)))
@@ -426,7 +426,7 @@ func TestDerive(t *testing.T) {
 }
 
 // START sets the clock of a paced domain at the instant of the command, and where sources begin;
-// STOP discards the clock, and a plain START does not continue it (runtime semantics, section 10).
+// STOP discards the clock, and a plain START does not continue it.
 func TestStartSetsTheClock(t *testing.T) {
 	period, skew := model.Duration{Text: "30s", Nanoseconds: 30e9}, model.Duration{Text: "5s", Nanoseconds: 5e9}
 	instant := int64(1_500_000_000_000_000_000)

@@ -177,17 +177,17 @@ func (m *Machine) publish(view *View) {
 	m.changed = make(chan struct{})
 }
 
-// View gives the present durable state.
+// View returns the present durable state.
 func (m *Machine) View() *View { return m.view.Load() }
 
-// Watch gives the present state and a channel that is closed once there is a newer one (CP-030).
+// Watch returns the present state and a channel that is closed once there is a newer one (CP-030).
 func (m *Machine) Watch() (*View, <-chan struct{}) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.view.Load(), m.changed
 }
 
-// Applied gives the position and membership of the present state.
+// Applied returns the position and membership of the present state.
 func (m *Machine) Applied() (consensus.Position, consensus.Membership) {
 	v := m.View()
 	return v.Position, v.Membership

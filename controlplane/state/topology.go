@@ -15,7 +15,7 @@ type sharing struct {
 	users  int
 }
 
-// HasTopology tells whether the topology of a digest is stored.
+// HasTopology reports whether the topology of a digest is stored.
 func (v *View) HasTopology(digest []byte) bool {
 	_, exists := v.topologies.Get(hex.EncodeToString(digest))
 	return exists

@@ -15,7 +15,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// chain gives a topology of relays in a row with its digest.
+// chain returns a topology of relays in a row with its digest.
 func chain(nodes int) (record.Topology, []byte) {
 	var t record.Topology
 	relay := func(i int) model.Key { return model.Key{Kind: model.KindRelay, Name: fmt.Sprintf("r%05d", i)} }
@@ -34,7 +34,7 @@ func chain(nodes int) (record.Topology, []byte) {
 	return t, digest[:]
 }
 
-// reported gives a step between chains of some lengths, 0 for none, with the chains that come with it:
+// reported returns a step between chains of some lengths, 0 for none, with the chains that come with it:
 // none, that of length 1, that of length 2, or both.
 func reported(before, after, offered int) (record.Step, []record.Topology) {
 	step := record.Step{Number: 1, First: 1, Last: 1}

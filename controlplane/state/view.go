@@ -59,7 +59,7 @@ func newView() *View {
 	}
 }
 
-// fork gives a view that may be changed while the former one is read.
+// fork returns a view that may be changed while the former one is read.
 func (v *View) fork() *View {
 	next := *v
 	next.users, next.domains = v.users.Copy(), v.domains.Copy()
@@ -180,7 +180,7 @@ func (v *View) Resource(domain, name string) (*record.Resource, error) {
 	return nil, &failure.UnknownResource{Resource: name, Domain: domain}
 }
 
-// Resources gives the number of versions of every resource of a domain.
+// Resources returns the number of versions of every resource of a domain.
 func (v *View) Resources(domain string) map[string]uint64 {
 	versions := map[string]uint64{}
 	v.resources.Ascend(resourceKey(domain, ""), func(_ string, r *record.Resource) bool {
@@ -233,8 +233,8 @@ func newDomain(r *record.Domain, models []model.Model) *Domain {
 	}
 }
 
-// Graph gives the models of the domain with their references.
+// Graph returns the models of the domain with their references.
 func (d *Domain) Graph() (*registry.Graph, error) { return d.graph() }
 
-// Running tells whether the graph of the domain executes.
+// Running reports whether the graph of the domain executes.
 func (d *Domain) Running() bool { return d.Record.Status == record.DomainStatusRunning }

@@ -124,7 +124,7 @@ func (w *work) applyModels(d *record.Domain, old []model.Model, c *record.ModelC
 	return w.putDomain(d, registry.Changed(old, c))
 }
 
-// servesIntake tells whether a change touches what hosts and paths are made of.
+// servesIntake reports whether a change touches what hosts and paths are made of.
 func servesIntake(c *record.ModelChange) bool {
 	serves := func(k model.Kind) bool { return k == model.KindVhost || k == model.KindEndpoint }
 	return slices.ContainsFunc(c.Drop, func(k model.Key) bool { return serves(k.Kind) }) ||

@@ -9,17 +9,17 @@ import (
 )
 
 // operations is a set of the operations of a step: bit i stands for the one at i. Sets are values: nothing
-// changes one that somebody else has. The last word is never 0, so that the empty set has no length.
+// changes a shared one. The last word is never 0, so that the empty set has no length.
 type operations []uint64
 
-// single gives the set of one operation.
+// single returns the set of one operation.
 func single(at int) operations {
 	set := make(operations, at/64+1)
 	set[at/64] = 1 << (at % 64)
 	return set
 }
 
-// first gives the set of the first n operations.
+// first returns the set of the first n operations.
 func first(n int) operations {
 	set := make(operations, (n+63)/64)
 	for i := range set {
@@ -28,7 +28,7 @@ func first(n int) operations {
 	return set
 }
 
-// with gives the operations of either set.
+// with returns the operations of either set.
 func (o operations) with(other operations) operations {
 	if len(o) < len(other) {
 		o, other = other, o
@@ -43,7 +43,7 @@ func (o operations) with(other operations) operations {
 	return union
 }
 
-// without gives the operations that another set does not have.
+// without returns the operations that another set does not have.
 func (o operations) without(other operations) operations {
 	rest := slices.Clone(o)
 	for i := range min(len(o), len(other)) {
@@ -52,7 +52,7 @@ func (o operations) without(other operations) operations {
 	return rest.trimmed()
 }
 
-// both gives the operations that two sets share.
+// both returns the operations that two sets share.
 func (o operations) both(other operations) operations {
 	shared := slices.Clone(o[:min(len(o), len(other))])
 	for i := range shared {
@@ -61,7 +61,7 @@ func (o operations) both(other operations) operations {
 	return shared.trimmed()
 }
 
-// within tells whether a set that is no shorter has all of these operations.
+// within reports whether a set that is no shorter has all of these operations.
 func (o operations) within(other operations) bool {
 	for i, word := range o {
 		if word&^other[i] != 0 {
@@ -86,7 +86,7 @@ func (o operations) count() int {
 	return n
 }
 
-// all gives the operations in order.
+// all returns the operations in order.
 func (o operations) all() iter.Seq[int] {
 	return func(yield func(int) bool) {
 		for i, word := range o {
@@ -99,7 +99,7 @@ func (o operations) all() iter.Seq[int] {
 	}
 }
 
-// shared gives the operations that contributed to both ends of an edge, or those of either end when none
+// shared returns the operations that contributed to both ends of an edge, or those of either end when none
 // did to both.
 func shared(from, to operations) operations {
 	if both := from.both(to); len(both) > 0 {
@@ -111,7 +111,7 @@ func shared(from, to operations) operations {
 // contributions has the operations that reach each model; models that none reaches are left out.
 type contributions map[model.Key]operations
 
-// add notes operations that reach a model and tells whether one of them is new.
+// add notes operations that reach a model and reports whether one of them is new.
 func (c contributions) add(key model.Key, by operations) bool {
 	known := c[key]
 	if len(by) <= len(known) && by.within(known) {

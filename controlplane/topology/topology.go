@@ -26,7 +26,7 @@ type Step struct {
 	Operations []Operation
 }
 
-// Affected gives the affected part of both sides of a step (CP-096 to CP-099): what its operations
+// Affected returns the affected part of both sides of a step (CP-096 to CP-099): what its operations
 // change with the nodes next to it, what pauses, what uses changed definitions, and the definitions that
 // all of these are made from. What is reached on one side is reported on the other, too, if it is there.
 func (s *Step) Affected() (before, after record.Topology) {
@@ -34,7 +34,7 @@ func (s *Step) Affected() (before, after record.Topology) {
 	return s.assemble(s.Base, reached), s.assemble(s.Candidate, reached)
 }
 
-// claims gives the operations of every model that differs in the end: models whose changes cancel each
+// claims returns the operations of every model that differs in the end: models whose changes cancel each
 // other are left out, and what no operation names, such as a node that the scheduler moves, is due to all
 // operations.
 func (s *Step) claims() contributions {
@@ -55,7 +55,7 @@ func (s *Step) claims() contributions {
 	return differing
 }
 
-// reached gives what every operation affects in either graph.
+// reached returns what every operation affects in either graph.
 func (s *Step) reached() contributions {
 	reached := contributions{}
 	if s.Change == nil {
@@ -77,7 +77,7 @@ func (s *Step) reached() contributions {
 	return reached
 }
 
-// whole gives the operations that affect every node: they change what a domain pause is for.
+// whole returns the operations that affect every node: they change what a domain pause is for.
 func (s *Step) whole(claims contributions) operations {
 	var whole operations
 	if s.Change.Level != model.LevelDomainPause {
@@ -148,7 +148,7 @@ func around(graph *registry.Graph, claims, reached contributions) {
 	reached.join(defined)
 }
 
-// assemble gives one side of the step: what is reached in its graph with the definitions that it is made
+// assemble returns one side of the step: what is reached in its graph with the definitions that it is made
 // from, in order, and the edges between them.
 func (s *Step) assemble(graph *registry.Graph, reached contributions) record.Topology {
 	nodes := contributions{}
@@ -189,7 +189,7 @@ func (s *Step) assemble(graph *registry.Graph, reached contributions) record.Top
 	return t
 }
 
-// numbers gives the numbers of operations, in order.
+// numbers returns the numbers of operations, in order.
 func (s *Step) numbers(by operations) []uint32 {
 	list := make([]uint32, 0, by.count())
 	for i := range by.all() {

@@ -7,7 +7,7 @@ import (
 	"nervix/generated/record"
 )
 
-// JSON gives the same report as one document: the status, the selected operation or null, and the
+// JSON returns the same report as one document: the status, the selected operation or null, and the
 // whole report.
 func (r *Inspection) JSON() (string, error) {
 	document := document{

@@ -21,7 +21,7 @@ type Report struct {
 	Topologies map[string]*record.Topology
 }
 
-// Report gives what is stored of a plan and shown of it. It fails with failure.RecordTooLarge.
+// Report returns what is stored of a plan and shown of it. It fails with failure.RecordTooLarge.
 func (p *Plan) Report() (*Report, error) {
 	r := &Report{Steps: make([]record.Step, len(p.Steps)), Topologies: map[string]*record.Topology{}}
 	for i := range p.Steps {
@@ -44,7 +44,7 @@ func (p *Plan) Report() (*Report, error) {
 	return r, nil
 }
 
-// add gives the digest of a topology; an empty one has none.
+// add returns the digest of a topology; an empty one has none.
 func (r *Report) add(t *record.Topology) ([]byte, error) {
 	if len(t.Nodes) == 0 {
 		return nil, nil
@@ -57,7 +57,7 @@ func (r *Report) add(t *record.Topology) ([]byte, error) {
 	return digest[:], nil
 }
 
-// Content gives the topologies of some steps that a state does not have yet.
+// Content returns the topologies of some steps that a state does not have yet.
 func (r *Report) Content(v *state.View, steps []record.Step) []record.Topology {
 	var missing []record.Topology
 	seen := map[string]bool{"": true}
@@ -72,7 +72,7 @@ func (r *Report) Content(v *state.View, steps []record.Step) []record.Topology {
 	return missing
 }
 
-// Impact gives what a step was planned to touch, in the form that is stored and shown.
+// Impact returns what a step was planned to touch, in the form that is stored and shown.
 func (s *Step) Impact() record.Impact {
 	impact := record.Impact{Kind: s.Kind, Subject: s.Subject, Moved: s.Moved}
 	if s.Change == nil {
@@ -115,10 +115,10 @@ func (s *Step) lifecycle(impact *record.Impact) {
 	}
 }
 
-// gate gives what a closed relay covers in the schedule that the step finds.
+// gate returns what a closed relay covers in the schedule that the step finds.
 func (s *Step) gate(name string) record.Gate { return gate(s.graphs.Base, s.owners, name) }
 
-// gate gives the branches that a closed relay covers and where it is admitted (CP-100).
+// gate returns the branches that a closed relay covers and where it is admitted (CP-100).
 func gate(graph *registry.Graph, schedule *record.DomainSchedule, name string) record.Gate {
 	g := record.Gate{Relay: name}
 	key := model.Key{Kind: model.KindRelay, Name: name}
@@ -131,7 +131,7 @@ func gate(graph *registry.Graph, schedule *record.DomainSchedule, name string) r
 	return g
 }
 
-// Recovery gives the pause of a whole domain that replaces a change which could not be applied in place
+// Recovery returns the pause of a whole domain that replaces a change which could not be applied in place
 // (CP-134).
 func Recovery(before, after *state.Domain) (*record.Engagement, error) {
 	base, err := before.Graph()
@@ -152,7 +152,7 @@ func Recovery(before, after *state.Domain) (*record.Engagement, error) {
 	return e, nil
 }
 
-// contribution gives the part of an impact that comes from one model; that of a resource is all.
+// contribution returns the part of an impact that comes from one model; that of a resource is all.
 func contribution(impact *record.Impact, key model.Key) record.Impact {
 	if key.Kind == model.KindResource {
 		return *impact

@@ -67,7 +67,7 @@ type StepReport struct {
 
 // Inspect reads the report of a transaction of a user; operation 0 selects none. It fails with
 // failure.UnknownTransaction, failure.TransactionNotOwner, failure.OperationOutOfRange or
-// failure.NoReadableReport (control-plane table C4), and with failure.CorruptRecord rather than to give
+// failure.NoReadableReport, and with failure.CorruptRecord rather than to give
 // a part of a report.
 func Inspect(in Inputs, owner, id string, operation uint64, now time.Time) (*Inspection, error) {
 	t, err := in.View.Owned(id, owner)
@@ -119,7 +119,7 @@ func (r *Inspection) plan(in Inputs, t *record.Transaction) error {
 	return nil
 }
 
-// side gives a topology of the report.
+// side returns a topology of the report.
 func (r *Report) side(digest []byte) *record.Topology {
 	if t := r.Topologies[string(digest)]; t != nil {
 		return t
@@ -127,7 +127,7 @@ func (r *Report) side(digest []byte) *record.Topology {
 	return &record.Topology{}
 }
 
-// firstLine gives the text of the first of joined errors.
+// firstLine returns the text of the first of joined errors.
 func firstLine(err error) string {
 	if faults := state.Faults(err); len(faults) > 0 {
 		return faults[0].Message

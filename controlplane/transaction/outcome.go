@@ -10,7 +10,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// kindTexts are the kinds whose result texts are not their usual names (runtime semantics §16.2).
+// kindTexts are the kinds whose result texts are not their usual names.
 var kindTexts = map[model.Kind]string{
 	model.KindWireJsonSchema: "JSON wire schema", model.KindWireCborSchema: "CBOR wire schema", model.KindWireAvroSchema: "AVRO wire schema",
 }
@@ -22,7 +22,7 @@ func kindText(kind model.Kind) string {
 	return kind.Text()
 }
 
-// modelOutcome gives the result of one model statement (runtime semantics §16.2).
+// modelOutcome returns the result of one model statement.
 func modelOutcome(domain string, o registry.Outcome) record.Outcome {
 	text := fmt.Sprintf("stored model '%s' in domain '%s'", o.Key.Name, domain)
 	switch {

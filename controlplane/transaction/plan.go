@@ -141,7 +141,7 @@ func basis(in Inputs, d *state.Domain) []byte {
 	return h.Sum(nil)
 }
 
-// Preview gives the identity of a plan of a transaction.
+// Preview returns the identity of a plan of a transaction.
 func (p *Plan) Preview(id string, position uint64) record.Preview {
 	return record.Preview{Transaction: id, Position: position, Basis: p.Basis}
 }
@@ -293,7 +293,7 @@ func operations(first int, outcomes []registry.Outcome) []topology.Operation {
 	return list
 }
 
-// change gives the net change that is recorded.
+// change returns the net change that is recorded.
 func (s *simulation) change(r *quiesce.Result, graph *registry.Graph, placed *record.DomainSchedule) *record.ModelChange {
 	c := &record.ModelChange{
 		Domain: s.domain.Name, Base: s.plan.Base, Intakes: s.plan.Intakes, Drop: r.Dropped, Nodes: placed.Nodes,

@@ -5,8 +5,8 @@ import (
 	"nervix/generated/statement"
 )
 
-// Queueable tells whether a statement becomes the content of a transaction. It fails with
-// failure.NotQueueable for what a session must run outside of one (grammar reference §5.2).
+// Queueable reports whether a statement becomes the content of a transaction. It fails with
+// failure.NotQueueable for what a session must run outside of one.
 func Queueable(s statement.Statement) error {
 	if s.Class().IsQueued() {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"nervix/generated/record"
 )
 
-// Lines gives the report for people. A selected operation comes first, with its step.
+// Lines returns the report for people. A selected operation comes first, with its step.
 func (r *Inspection) Lines() []string {
 	pauses := r.pauses()
 	t := &text{}
@@ -72,7 +72,7 @@ func (r *Inspection) pauses() record.Impact {
 	return all
 }
 
-// ordered gives operations and steps with the selected operation and its step in front.
+// ordered returns operations and steps with the selected operation and its step in front.
 func (r *Inspection) ordered() ([]OperationReport, []StepReport) {
 	operations, steps := slices.Clone(r.Operations), slices.Clone(r.Steps)
 	if r.Selected == 0 {

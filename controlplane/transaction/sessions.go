@@ -27,7 +27,7 @@ func (b *Sessions) Bind(session, id string) {
 	b.transactions[session], b.sessions[id] = id, session
 }
 
-// Of gives the transaction that a session works in; empty for none. The first call after another
+// Of returns the transaction that a session works in; empty for none. The first call after another
 // session took it over fails with failure.TransactionTakenOver and drops the binding.
 func (b *Sessions) Of(session string) (string, error) {
 	b.mu.Lock()
@@ -51,7 +51,7 @@ func (b *Sessions) Peek(session string) (id string, displaced bool) {
 	return id, bound && b.sessions[id] != session
 }
 
-// Release ends the binding of a session and gives its transaction; empty for none or one that
+// Release ends the binding of a session and returns its transaction; empty for none or one that
 // another session took over.
 func (b *Sessions) Release(session string) string {
 	b.mu.Lock()

@@ -34,18 +34,18 @@ func List(v *state.View, now time.Time) []Summary {
 	return list
 }
 
-// since gives a time span in whole seconds; clocks of different leaders never make it negative.
+// since returns a time span in whole seconds; clocks of different leaders never make it negative.
 func since(now time.Time, millis int64) time.Duration {
 	return max(0, now.Sub(time.UnixMilli(millis)).Truncate(time.Second))
 }
 
-// String gives the line.
+// String returns the line.
 func (s Summary) String() string {
 	return fmt.Sprintf("%s owner=%s domain=%s state=%s pending=%d progress=%d/%d age=%s idle=%s",
 		s.ID, s.Owner, s.Domain, s.State, s.Pending, s.Applied, s.Steps, s.Age, s.Idle)
 }
 
-// Lines gives the output of SHOW TRANSACTIONS.
+// Lines returns the output of SHOW TRANSACTIONS.
 func Lines(v *state.View, now time.Time) []string {
 	lines := []string{}
 	for _, s := range List(v, now) {

@@ -26,7 +26,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// view gives a state with the domain d that statements lead to, an empty domain e and the paced
+// view returns a state with the domain d that statements lead to, an empty domain e and the paced
 // domain p. Every resource of the statements has two versions.
 func view(t testing.TB, base string) *state.View {
 	machine, err := state.Open(vfs.NewMem(), "state")
@@ -285,7 +285,7 @@ CREATE JUNCTION j FROM r UNBRANCHED TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE 
 	}
 }
 
-// damaged gives what a transaction that ended before COMMIT left, as far as it is still there.
+// damaged returns what a transaction that ended before COMMIT left, as far as it is still there.
 func damaged(operations, steps int) (*Inspection, *record.Transaction) {
 	r := &Inspection{}
 	for i := range steps {

@@ -202,7 +202,7 @@ func load(root string) (*catalog, error) {
 
 func (c *Common) complete() bool { return emit.IsCamel(c.Variant) && c.Name != "" && c.Doc != "" }
 
-// snake gives the path of a model field.
+// snake returns the path of a model field.
 func snake(name string) string {
 	var text strings.Builder
 	for i, r := range name {

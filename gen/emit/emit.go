@@ -39,7 +39,7 @@ func AddGo(output *spec.Output, name string, file *jen.File) error {
 	return output.Add(name, content)
 }
 
-// Doc gives a doc comment. Lines are wrapped; an empty line in a text starts a new paragraph.
+// Doc returns a doc comment. Lines are wrapped; an empty line in a text starts a new paragraph.
 func Doc(paragraphs ...string) jen.Code {
 	code := jen.Null()
 	for i, line := range DocLines(paragraphs...) {
@@ -51,7 +51,7 @@ func Doc(paragraphs ...string) jen.Code {
 	return code
 }
 
-// DocLines gives the lines of a doc comment, marker included.
+// DocLines returns the lines of a doc comment, marker included.
 func DocLines(paragraphs ...string) []string {
 	var lines []string
 	for _, text := range paragraphs {
@@ -130,7 +130,7 @@ func Lower(name string) string {
 	return string(runes)
 }
 
-// IsCamel tells whether a name is an exported Go identifier.
+// IsCamel reports whether a name is an exported Go identifier.
 func IsCamel(name string) bool {
 	for i, r := range name {
 		letter := r >= 'A' && r <= 'Z' || i > 0 && (r >= 'a' && r <= 'z' || r >= '0' && r <= '9')
@@ -141,7 +141,7 @@ func IsCamel(name string) bool {
 	return name != ""
 }
 
-// IsSnake tells whether a name is lower snake_case.
+// IsSnake reports whether a name is lower snake_case.
 func IsSnake(name string) bool {
 	for i, r := range name {
 		ok := r >= 'a' && r <= 'z' || i > 0 && (r >= '0' && r <= '9' || r == '_')

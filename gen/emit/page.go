@@ -55,7 +55,7 @@ func (p *Page) row(cells []string) {
 	p.text.WriteString("|\n")
 }
 
-// Bytes gives the finished page.
+// Bytes returns the finished page.
 func (p *Page) Bytes() []byte { return []byte(p.text.String()) }
 
 // Ticks renders a text as inline code; an empty text stays empty.

@@ -51,7 +51,7 @@ func Generate(root string) error {
 // classes emits the dispositions and classes with their meaning for clients.
 func classes(set *Set) *jen.File {
 	file := emit.NewFile("failure")
-	file.Add(emit.Doc("Disposition is what a failure means for the command that met it (table C1)."))
+	file.Add(emit.Doc("Disposition is what a failure means for the command that met it."))
 	file.Type().Id("Disposition").Uint8()
 	var names, docs, terminal []string
 	for _, d := range set.Dispositions {

@@ -127,7 +127,7 @@ func concat(pieces []piece) jen.Code {
 	return code
 }
 
-// emptyCheck gives the condition under which a hint is left out: every placeholder that can be
+// emptyCheck returns the condition under which a hint is left out: every placeholder that can be
 // empty is. A hint without such placeholders is always shown.
 func emptyCheck(pieces []piece) jen.Code {
 	var condition *jen.Statement

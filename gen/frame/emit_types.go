@@ -97,7 +97,7 @@ func (p *printer) types() {
 	}
 }
 
-// secret tells whether a table has a secret field.
+// secret reports whether a table has a secret field.
 func (t *Table) secret() bool {
 	return slices.ContainsFunc(t.Fields, func(field *Field) bool { return field.Secret })
 }

@@ -165,7 +165,7 @@ type releasedContract struct {
 // laterFrom tells that members from an index on came after a release.
 type laterFrom struct{ release, index int }
 
-// after gives the last release that lacks the member at an index; 0 for none.
+// after returns the last release that lacks the member at an index; 0 for none.
 func after(later []laterFrom, index int) int {
 	last := 0
 	for _, l := range later {
@@ -201,7 +201,7 @@ func (p *printer) released() {
 	p.line("p.refused = &MalformedError{Problem: ProblemUnknown, Table: table, Field: field}\n}")
 }
 
-// grown tells whether any part came after a release.
+// grown reports whether any part came after a release.
 func (s *Schema) grown() bool {
 	return slices.ContainsFunc(s.Tables, func(t *Table) bool {
 		return slices.ContainsFunc(t.Fields, func(f *Field) bool { return f.after > 0 })

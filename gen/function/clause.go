@@ -76,7 +76,7 @@ func clauseValue(context Context) jen.Dict {
 	return values
 }
 
-// scopeRows gives the rows of the scope table of the reference page.
+// scopeRows returns the rows of the scope table of the reference page.
 func scopeRows(catalogue *catalogue) [][]string {
 	var rows [][]string
 	for _, context := range catalogue.contexts {

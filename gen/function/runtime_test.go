@@ -139,7 +139,7 @@ func TestContexts(t *testing.T) {
 	require.False(t, now.Contexts.Has(function.ContextStateDefault))
 }
 
-// Every built-in of the language has a signature (grammar reference, 4.4).
+// Every built-in of the language has a signature.
 func TestBuiltIns(t *testing.T) {
 	const names = "abs acos ascii asin atan bit_length btrim ceil ceiling char_length coalesce concat contains cos count ends_with exp first " +
 		"floor initcap is_null last leak_sensitive left length ln log lookup_hash_map lower lpad ltrim md5 now nth nullif pow power read_header " +

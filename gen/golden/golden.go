@@ -37,7 +37,7 @@ func Check(t *testing.T, generate func(root string) error) {
 	require.Equal(t, expected, first)
 }
 
-// Fault runs a generator over a root that holds one spec file and gives its complaint.
+// Fault runs a generator over a root that holds one spec file and returns its complaint.
 func Fault(t *testing.T, generate func(root string) error, name, content string) string {
 	t.Helper()
 	root := t.TempDir()

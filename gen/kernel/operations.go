@@ -37,7 +37,7 @@ var operators = []operator{
 // classes lists the arithmetic classes; each is a Go constraint of runtime/program.
 var classes = []string{"narrowUnsigned", "narrowSigned", "wideUnsigned", "wideSigned", "float"}
 
-// compute gives the arithmetic of one operator in one class: statements that derive result from a
+// compute returns the arithmetic of one operator in one class: statements that derive result from a
 // and b and may mark suspect, the type of suspect, and the test of the mark after any number of
 // rows.
 func compute(name, class string) (suspect, statements, test string) {

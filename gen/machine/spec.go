@@ -44,7 +44,7 @@ type Transition struct {
 // same as target keeps the state in which the event arrived.
 const same = "SAME"
 
-// target gives the state that follows when the transition is taken in the given state.
+// target returns the state that follows when the transition is taken in the given state.
 func (t Transition) target(from string) string {
 	if t.To == same {
 		return from
@@ -52,7 +52,7 @@ func (t Transition) target(from string) string {
 	return t.To
 }
 
-// find gives the transition of an event in a state.
+// find returns the transition of an event in a state.
 func (m Machine) find(state, event string) (Transition, bool) {
 	for _, transition := range m.Transitions {
 		if transition.Event != event {

@@ -149,7 +149,7 @@ func TestRegistration(t *testing.T) {
 	require.InDelta(t, 1, testutil.ToFloat64(families.AuthenticationFailuresTotal), 0)
 }
 
-// values gives the gauges of a family.
+// values returns the gauges of a family.
 func values(t *testing.T, registry *prometheus.Registry, name string) []float64 {
 	t.Helper()
 	gathered, err := registry.Gather()

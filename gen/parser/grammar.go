@@ -7,7 +7,7 @@ import (
 
 const generatedBy = "// Code generated from spec/ by go generate. DO NOT EDIT.\n"
 
-// tokensGrammar gives the lexer grammar with the tokens of keywords.yaml. Words are declared only;
+// tokensGrammar returns the lexer grammar with the tokens of keywords.yaml. Words are declared only;
 // the lexer's word rule chooses among them by name.
 func tokensGrammar(w *words) string {
 	var text strings.Builder
@@ -32,7 +32,7 @@ func tokensGrammar(w *words) string {
 // place.
 const unknownRule = "\nUNKNOWN : . ;\n"
 
-// namesGrammar gives the name rules: a name is any word at all, so each rule is written as the
+// namesGrammar returns the name rules: a name is any word at all, so each rule is written as the
 // tokens that it does not accept.
 func namesGrammar(w *words) string {
 	var refused []string

@@ -194,7 +194,7 @@ func snake(name string) string {
 	return text.String()
 }
 
-// write gives the EBNF of a term; inside tells that it is part of a sequence.
+// write returns the EBNF of a term; inside tells that it is part of a sequence.
 func (t *term) write(spelling map[string]string, inside bool) string {
 	var parts []string
 	for _, part := range t.parts {
@@ -237,7 +237,7 @@ func (t *term) alternatives(parts []string, inside bool) string {
 	return text
 }
 
-// lines gives the EBNF of a rule, with long choices on a line per alternative.
+// lines returns the EBNF of a rule, with long choices on a line per alternative.
 func (p production) lines(spelling map[string]string) string {
 	name, width := snake(p.name), 100
 	whole := name + " = " + p.body.write(spelling, false) + " ;"
@@ -265,7 +265,7 @@ func (p production) lines(spelling map[string]string) string {
 	return strings.Join(lines, "\n") + " ;"
 }
 
-// simple tells whether all alternatives are single words, which are listed side by side.
+// simple reports whether all alternatives are single words, which are listed side by side.
 func (p production) simple() bool {
 	return !slices.ContainsFunc(p.body.parts, func(t *term) bool { return t.kind != symbol || unicode.IsLower(rune(t.text[0])) })
 }

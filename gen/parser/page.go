@@ -125,7 +125,7 @@ func contents(page *emit.Page, parts []part) {
 	page.Text(strings.Join(lines, "\n"))
 }
 
-// slug gives the anchor that a heading has.
+// slug returns the anchor that a heading has.
 func slug(title string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
@@ -190,7 +190,7 @@ func form(rule string) string {
 	return "`<word>`"
 }
 
-// spellings gives the texts of the tokens.
+// spellings returns the texts of the tokens.
 func (w *words) spellings() map[string]string {
 	spelling := map[string]string{
 		"NUMERAL": "<number>", "QUOTED": "<string>", "WORD": "<word>", "word": "<word>", "name": "<word>",

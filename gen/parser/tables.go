@@ -53,7 +53,7 @@ func addTables(output *spec.Output, file *spec.File[words], n *network) error {
 	return nil
 }
 
-// rule gives the parser's constant of a rule.
+// rule returns the parser's constant of a rule.
 func rule(name string) string { return "NsplParserRULE_" + name }
 
 func wordTables(w *words, n *network) []byte {

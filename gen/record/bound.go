@@ -37,7 +37,7 @@ func (b boundSpec) text() string {
 	return cmp.Or(b.Text, strconv.FormatUint(b.Most, 10))
 }
 
-// boundOf gives the bound that a field names; the zero value for none.
+// boundOf returns the bound that a field names; the zero value for none.
 func (p *pkg) boundOf(field *fieldDef) boundSpec {
 	if at := slices.IndexFunc(p.bounds, func(b boundSpec) bool { return b.Name == field.Bound }); at >= 0 {
 		return p.bounds[at]
@@ -111,10 +111,10 @@ func (p *pkg) checkBounds() (faults []error) {
 	return faults
 }
 
-// limited tells whether the bound of a field is below the range of its type.
+// limited reports whether the bound of a field is below the range of its type.
 func (p *pkg) limited(field *fieldDef) bool { return p.boundOf(field).Most > 0 }
 
-// holdsLimited tells whether a type has such a field at any depth.
+// holdsLimited reports whether a type has such a field at any depth.
 func (p *pkg) holdsLimited(ref typeRef) bool {
 	return slices.ContainsFunc(closure(ref), func(r typeRef) bool { return slices.ContainsFunc(r.fields(), p.limited) })
 }

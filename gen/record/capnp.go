@@ -28,7 +28,7 @@ func (t *schemaText) doc(indent, text string) {
 	}
 }
 
-// wireSchema gives the Cap'n Proto schema of a package.
+// wireSchema returns the Cap'n Proto schema of a package.
 func wireSchema(p *pkg) []byte {
 	text := &schemaText{}
 	text.line("# %s", spec.Header)

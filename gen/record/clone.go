@@ -61,7 +61,7 @@ func (f *fieldDef) clone(group *jen.Group) {
 	}
 }
 
-// plain tells whether assignment already copies the element deeply.
+// plain reports whether assignment already copies the element deeply.
 func (r typeRef) plain() bool {
 	return r.shape == enumShape || r.shape == scalarShape && r.name != "bytes"
 }

@@ -13,7 +13,7 @@ import (
 // toolchain is the module that holds the Go plug-in of the Cap'n Proto compiler and go.capnp.
 const toolchain = "capnproto.org/go/capnp/v3"
 
-// compileSchemas turns the schemas of all packages into Go and gives the result by package name.
+// compileSchemas turns the schemas of all packages into Go and returns the result by package name.
 func compileSchemas(packages []*pkg) (map[string][]byte, error) {
 	work, err := os.MkdirTemp("", "schemas")
 	if err != nil {

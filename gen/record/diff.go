@@ -41,12 +41,12 @@ func emitDiff(p *pkg) *jen.File {
 	return file
 }
 
-// classified tells whether changes of the struct have levels.
+// classified reports whether changes of the struct have levels.
 func (s *structDef) classified() bool {
 	return slices.ContainsFunc(s.fields, func(f *fieldDef) bool { return f.Quiesce != "" })
 }
 
-// nests tells whether a field is classified by the elements of the named type.
+// nests reports whether a field is classified by the elements of the named type.
 func (p *pkg) nests(name string) bool {
 	for _, def := range p.structs {
 		for _, field := range def.fields {
@@ -173,7 +173,7 @@ func emitUnionDiff(file *jen.File, union *unionDef) {
 	})
 }
 
-// refers tells whether the struct itself names a Model.
+// refers reports whether the struct itself names a Model.
 func (s *structDef) refers() bool {
 	return slices.ContainsFunc(s.fields, func(f *fieldDef) bool { return f.Ref != "" })
 }

@@ -61,7 +61,7 @@ func (f *fieldDef) equal() *jen.Statement {
 	))
 }
 
-// comparable tells whether == is deep equality of the element.
+// comparable reports whether == is deep equality of the element.
 func (r typeRef) comparable() bool {
 	return r.shape == enumShape || r.shape == scalarShape && r.name != "bytes" && r.name != "f64"
 }

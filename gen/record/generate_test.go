@@ -36,7 +36,7 @@ func TestGolden(t *testing.T) {
 	})
 }
 
-// fault generates from a spec in which one file was replaced and gives the complaint.
+// fault generates from a spec in which one file was replaced and returns the complaint.
 func fault(t *testing.T, content string) string {
 	t.Helper()
 	return golden.Fault(t, func(root string) error {

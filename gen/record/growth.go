@@ -41,7 +41,7 @@ func grow(packages []*pkg, releases []release) (faults []error) {
 	return faults
 }
 
-// isStored tells whether a store holds records of the package, by itself or in those of another one.
+// isStored reports whether a store holds records of the package, by itself or in those of another one.
 func (p *pkg) isStored(packages []*pkg) bool {
 	return p.stored || slices.ContainsFunc(packages, func(user *pkg) bool {
 		return slices.Contains(user.uses, p) && user.isStored(packages)
@@ -99,7 +99,7 @@ func (p *pkg) outlives(release string, released *releasedPackage) (faults []erro
 	return faults
 }
 
-// mandatory tells whether the field always has a value on the wire.
+// mandatory reports whether the field always has a value on the wire.
 func (f *fieldDef) mandatory() bool {
 	ref := f.resolved
 	return !ref.optional && !ref.list && (ref.shape == structShape || ref.shape == unionShape)
@@ -113,10 +113,10 @@ func (s *structDef) later() []*fieldDef {
 	return s.fields[s.first:]
 }
 
-// grown tells whether the length of the struct depends on its value.
+// grown reports whether the length of the struct depends on its value.
 func (s *structDef) grown() bool { return len(s.later()) > 0 }
 
-// grownStruct tells whether the type is such a struct.
+// grownStruct reports whether the type is such a struct.
 func (r typeRef) grownStruct() bool {
 	return r.shape == structShape && r.home.structNamed(r.name).grown()
 }

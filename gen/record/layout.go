@@ -57,7 +57,7 @@ func (l *layout) hole(width int) (at int, found bool) {
 	return at, found
 }
 
-// place gives how far the struct must reach to hold a field.
+// place returns how far the struct must reach to hold a field.
 func (l *layout) place(f *fieldDef) extent {
 	var flag extent
 	if f.flagged() {

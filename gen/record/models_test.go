@@ -72,7 +72,7 @@ func as[T model.Model](edit func(T)) func(model.Model) {
 	return func(m model.Model) { edit(m.(T)) }
 }
 
-// TestDiff follows table Q1 kind by kind.
+// TestDiff checks the quiesce levels kind by kind.
 func TestDiff(t *testing.T) {
 	for name, test := range map[string]change{
 		"unchanged": {junction(), func(model.Model) {}, ""},

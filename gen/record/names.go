@@ -5,7 +5,7 @@ import (
 	"unicode"
 )
 
-// snake gives the snake_case form of an UpperCamel name; runs of capitals are one word, so that
+// snake returns the snake_case form of an UpperCamel name; runs of capitals are one word, so that
 // MaxTTL becomes max_ttl and RFC3339 stays one word.
 func snake(name string) string {
 	runes := []rune(name)
@@ -41,10 +41,10 @@ func (f *fieldDef) path() string { return snake(f.Name) }
 // wireName is the field's name in the Cap'n Proto schema.
 func (f *fieldDef) wireName() string { return lowerCamel(snake(f.Name)) }
 
-// present is the name of the flag that tells whether an optional scalar has a value.
+// present is the name of the flag that reports whether an optional scalar has a value.
 func (f *fieldDef) present() string { return f.wireName() + "Present" }
 
-// flagged tells whether the field needs such a flag.
+// flagged reports whether the field needs such a flag.
 func (f *fieldDef) flagged() bool {
 	return f.resolved.optional && (f.resolved.shape == scalarShape || f.resolved.shape == enumShape)
 }

@@ -12,7 +12,7 @@ import (
 // redacted stands for a sensitive value in every text form.
 const redacted = "[redacted]"
 
-// sensitive tells whether the struct itself holds a sensitive value.
+// sensitive reports whether the struct itself holds a sensitive value.
 func (s *structDef) sensitive() bool {
 	return slices.ContainsFunc(s.fields, func(f *fieldDef) bool { return f.Sensitive })
 }
@@ -32,7 +32,7 @@ func guard(packages []*pkg) {
 	}
 }
 
-// guarded tells whether the field is sensitive or holds a guarded struct.
+// guarded reports whether the field is sensitive or holds a guarded struct.
 func (f *fieldDef) guarded() bool {
 	ref := f.resolved
 	switch {

@@ -207,7 +207,7 @@ func (u *unionDef) draw(group *jen.Group) {
 	})
 }
 
-// draw gives the expression that draws one field.
+// draw returns the expression that draws one field.
 func (f *fieldDef) draw() *jen.Statement {
 	ref, label := f.resolved, jen.Lit(f.Name)
 	deep := jen.Id("depth").Op(">").Lit(0)

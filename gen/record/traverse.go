@@ -47,7 +47,7 @@ func (t *traversal) find() {
 	}
 }
 
-// inner tells whether there are leaves below the field.
+// inner reports whether there are leaves below the field.
 func (t *traversal) inner(field *fieldDef) bool {
 	return field.resolved.home == t.p && t.reaches[field.resolved.name]
 }

@@ -75,7 +75,7 @@ func emitUnionWire(file *jen.File, p *pkg, union *unionDef) {
 	)
 }
 
-// creator gives the function that creates the struct of a member. That of a grown struct depends on
+// creator returns the function that creates the struct of a member. That of a grown struct depends on
 // its value.
 func creator(grown bool, name string, value *jen.Statement) *jen.Statement {
 	if !grown {

@@ -56,7 +56,7 @@ func Generate(root string) error {
 	return errors.Join(errors.Join(faults...), output.Add(index, page.Bytes()), output.Write())
 }
 
-// head gives the title of a page and the first sentence of its introduction.
+// head returns the title of a page and the first sentence of its introduction.
 func head(path string) (title, intro string, err error) {
 	text, err := os.ReadFile(path)
 	if err != nil {

@@ -36,7 +36,7 @@ func TestLimitsHaveDefaultsFlagsAndVariables(t *testing.T) {
 	}
 }
 
-// valueOf gives the text of a valid setting after flags and environment.
+// valueOf returns the text of a valid setting after flags and environment.
 func valueOf(t *testing.T, flag string, environment map[string]string, arguments ...string) string {
 	t.Helper()
 	server, flags := setting.NewServer(), pflag.NewFlagSet("server", pflag.ContinueOnError)

@@ -70,10 +70,10 @@ func (s Setting) Environment() string {
 // kinds are the types of settings.
 var kinds = []string{"string", "choice", "duration", "bytes", "int", "bool", "address", "path", "list"}
 
-// ordered tells whether values of a type have bounds.
+// ordered reports whether values of a type have bounds.
 func ordered(kind string) bool { return kind == "duration" || kind == "bytes" || kind == "int" }
 
-// textual tells whether values of a type are texts that may be empty.
+// textual reports whether values of a type are texts that may be empty.
 func textual(kind string) bool { return kind == "string" || kind == "address" || kind == "path" }
 
 func load(root string) ([]Binary, error) {

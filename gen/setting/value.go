@@ -15,7 +15,7 @@ var units = []struct {
 	factor int64
 }{{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}, {"B", 1}}
 
-// parse gives the value of an ordered or bool type as a number; texts give 0.
+// parse returns the value of an ordered or bool type as a number; texts give 0.
 func parse(kind, text string) (int64, error) {
 	switch kind {
 	case "duration":

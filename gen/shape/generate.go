@@ -132,7 +132,7 @@ func code(shapes []Shape) *jen.File {
 	return file
 }
 
-// literal gives the elements of a field in the order that reads best.
+// literal returns the elements of a field in the order that reads best.
 func literal(field Field) []jen.Code {
 	scalar := func() *jen.Statement {
 		kind := jen.Qual(datatype, "Kind"+field.Type[:1]+strings.ToLower(field.Type[1:]))

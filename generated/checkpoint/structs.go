@@ -3,7 +3,7 @@
 package checkpoint
 
 // Offsets: The positions of a source in a partitioned log, where the domain and not the log keeps
-// them (runtime semantics, section 7.3).
+// them.
 type Offsets struct {
 	// Topic: The log.
 	Topic string
@@ -46,8 +46,8 @@ type Section struct {
 	Departed []byte
 }
 
-// Series: One summary of what DESCRIBE shows (runtime semantics, section 17): of an edge of a
-// node, or of the queues of a relay. One with neither is forgotten.
+// Series: One summary of what DESCRIBE shows: of an edge of a node, or of the queues of a relay.
+// One with neither is forgotten.
 type Series struct {
 	// Kind: Kind of the node.
 	Kind string

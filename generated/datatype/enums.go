@@ -4,7 +4,7 @@ package datatype
 
 import "fmt"
 
-// Kind: The kind of an NSPL type; scalar kinds come first (expressions reference, section 2.1).
+// Kind: The kind of an NSPL type; scalar kinds come first.
 type Kind uint8
 
 // Values of Kind.

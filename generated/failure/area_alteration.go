@@ -11,7 +11,7 @@ import (
 
 // ForeignOperation reports: an operation belongs to another kind of model.
 //
-// Code foreign_operation, class Validation. Basis: nspl-grammar §3.
+// Code foreign_operation, class Validation.
 type ForeignOperation struct {
 	// Operation: the operation by its keywords.
 	Operation string
@@ -83,7 +83,7 @@ func (f *ForeignOperation) Locate(place Place) {
 
 // PartExists reports: an operation adds a part that is there, or gives it a name that is taken.
 //
-// Code part_exists, class Exists. Basis: nspl-grammar §5.4.
+// Code part_exists, class Exists.
 type PartExists struct {
 	// Owner: kind and name of the model.
 	Owner string
@@ -161,7 +161,7 @@ func (f *PartExists) Locate(place Place) {
 
 // PartMissing reports: an operation changes or drops a part that is not there.
 //
-// Code part_missing, class NotFound. Basis: nspl-grammar §5.4, CP-071.
+// Code part_missing, class NotFound. Basis: CP-071.
 type PartMissing struct {
 	// Owner: kind and name of the model.
 	Owner string
@@ -239,7 +239,7 @@ func (f *PartMissing) Locate(place Place) {
 
 // AmbiguousRoute reports: a route is named by a relay that several routes lead to.
 //
-// Code ambiguous_route, class Validation. Basis: nspl-grammar §5.4.
+// Code ambiguous_route, class Validation.
 type AmbiguousRoute struct {
 	// Owner: kind and name of the model.
 	Owner string
@@ -312,7 +312,7 @@ func (f *AmbiguousRoute) Locate(place Place) {
 
 // LastPart reports: an ALTER leaves a list empty that needs an element.
 //
-// Code last_part, class Validation. Basis: nspl-grammar §5.4.
+// Code last_part, class Validation.
 type LastPart struct {
 	// Owner: kind and name of the model.
 	Owner string
@@ -384,7 +384,7 @@ func (f *LastPart) Locate(place Place) {
 
 // UnfitSink reports: an operation of an emitter needs another sink.
 //
-// Code unfit_sink, class Validation. Basis: nspl-grammar §3.17, nspl-grammar §5.4.
+// Code unfit_sink, class Validation.
 type UnfitSink struct {
 	// Clause: the operation by its keywords.
 	Clause string

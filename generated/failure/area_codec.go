@@ -8,7 +8,7 @@ import "strconv"
 
 // DecodeFailed reports: a payload was not admitted; the cause says why.
 //
-// Code decode_failed, class Row. Basis: runtime-semantics §7.1.
+// Code decode_failed, class Row.
 type DecodeFailed struct {
 	Format   string
 	Ingestor string
@@ -66,7 +66,7 @@ func (f *DecodeFailed) WithCause(cause error) *DecodeFailed {
 
 // EncodeFailed reports: a row was not published; the cause says why.
 //
-// Code encode_failed, class Row. Basis: runtime-semantics §9.1.
+// Code encode_failed, class Row.
 type EncodeFailed struct {
 	Format  string
 	Emitter string
@@ -124,7 +124,7 @@ func (f *EncodeFailed) WithCause(cause error) *EncodeFailed {
 
 // MalformedPayload reports: the bytes are not a document of the format.
 //
-// Code malformed_payload, class Row. Basis: runtime-semantics §12.1.
+// Code malformed_payload, class Row.
 type MalformedPayload struct {
 	Format string
 	Offset int64
@@ -184,7 +184,7 @@ func (f *MalformedPayload) WithCause(cause error) *MalformedPayload {
 
 // NotAnObject reports: a schemaful codec needs an object at the top.
 //
-// Code not_an_object, class Row. Basis: runtime-semantics §12.1.
+// Code not_an_object, class Row.
 type NotAnObject struct {
 	cause error
 }
@@ -237,7 +237,7 @@ func (f *NotAnObject) WithCause(cause error) *NotAnObject {
 
 // UndeclaredField reports: a STRICT wire schema met an unknown field.
 //
-// Code undeclared_field, class Row. Basis: runtime-semantics §12.1.
+// Code undeclared_field, class Row.
 type UndeclaredField struct {
 	// Name: the name found in the payload. Sensitive: never part of a text or a projection.
 	Name  string
@@ -292,7 +292,7 @@ func (f *UndeclaredField) WithCause(cause error) *UndeclaredField {
 
 // MissingField reports: a required field is not in the payload.
 //
-// Code missing_field, class Row. Basis: runtime-semantics §12.1.
+// Code missing_field, class Row.
 type MissingField struct {
 	Name  string
 	cause error
@@ -348,7 +348,7 @@ func (f *MissingField) WithCause(cause error) *MissingField {
 
 // NullField reports: a required field is null in the payload or the row.
 //
-// Code null_field, class Row. Basis: runtime-semantics §12.1.
+// Code null_field, class Row.
 type NullField struct {
 	Name  string
 	cause error
@@ -404,7 +404,7 @@ func (f *NullField) WithCause(cause error) *NullField {
 
 // FieldType reports: a value has another type than the schema, or is out of range.
 //
-// Code field_type, class Row. Basis: runtime-semantics §12.1.
+// Code field_type, class Row.
 type FieldType struct {
 	Name     string
 	Expected string
@@ -518,7 +518,7 @@ func (f *DuplicateKey) WithCause(cause error) *DuplicateKey {
 
 // NonFiniteNumber reports: naN or an infinity cannot be encoded.
 //
-// Code non_finite_number, class Row. Basis: expressions §4.
+// Code non_finite_number, class Row.
 type NonFiniteNumber struct {
 	Name   string
 	Format string
@@ -689,7 +689,7 @@ func (f *PayloadTooDeep) WithCause(cause error) *PayloadTooDeep {
 // NotRepresentable reports: the value that a jaq program gave cannot be written in the format of
 // its codec.
 //
-// Code not_representable, class Row. Basis: runtime-semantics §12.3.
+// Code not_representable, class Row.
 type NotRepresentable struct {
 	Format string
 	Reason string
@@ -748,7 +748,7 @@ func (f *NotRepresentable) WithCause(cause error) *NotRepresentable {
 // TransformationFailed reports: a jaq program gave no value, several, an error or none in time.
 // What it said is left out, since it may repeat the record.
 //
-// Code transformation_failed, class Row. Basis: runtime-semantics §12.3.
+// Code transformation_failed, class Row.
 type TransformationFailed struct {
 	Reason string
 	cause  error
@@ -805,7 +805,7 @@ func (f *TransformationFailed) WithCause(cause error) *TransformationFailed {
 // CodecMismatch reports: a committed codec contradicts its schema; validation should have refused
 // it.
 //
-// Code codec_mismatch, class Internal. Basis: runtime-semantics §12.1.
+// Code codec_mismatch, class Internal.
 type CodecMismatch struct {
 	Codec string
 	// Name: the field.

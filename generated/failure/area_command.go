@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Area command: refusals and non-terminal outcomes of ordered commands (control-plane tables C1 and C2).
+// Area command: refusals and non-terminal outcomes of ordered commands.
 
 // InvalidExecutionReference reports: the reference is no UUIDv7, or was created too far in the
 // future.
@@ -522,7 +522,7 @@ func (f *ViewUnconfirmed) WithCause(cause error) *ViewUnconfirmed {
 
 // NotLeader reports: another node must run the command.
 //
-// Code not_a_leader, class Redirect. Basis: CC-023, runtime-semantics §16.2.
+// Code not_a_leader, class Redirect. Basis: CC-023.
 type NotLeader struct {
 	Leader string
 	// Address: the session address, or `unknown address`.
@@ -746,7 +746,7 @@ func (f *ProposalTooLarge) WithCause(cause error) *ProposalTooLarge {
 // PublicationFailed reports: the log refused the change with the schedule that follows from it;
 // models, schedule and execution are as before.
 //
-// Code publication_failed, class State. Basis: CP-420, runtime-semantics §16.2.
+// Code publication_failed, class State. Basis: CP-420.
 type PublicationFailed struct {
 	Domain string
 	cause  error
@@ -915,7 +915,7 @@ func (f *UnknownExecution) WithCause(cause error) *UnknownExecution {
 
 // InvalidTransition reports: a state machine has no such transition.
 //
-// Code invalid_transition, class State. Basis: control-plane-tables S.
+// Code invalid_transition, class State.
 type InvalidTransition struct {
 	Subject string
 	State   string
@@ -1146,7 +1146,7 @@ func (f *MachineryMissing) WithCause(cause error) *MachineryMissing {
 
 // UnknownNode reports: a statement names a node that does not exist.
 //
-// Code unknown_node, class NotFound. Basis: nspl-grammar §5.4.
+// Code unknown_node, class NotFound.
 type UnknownNode struct {
 	Node string
 	// Place is where in the submitted text or model the fault lies.
@@ -1214,7 +1214,7 @@ func (f *UnknownNode) Locate(place Place) {
 
 // LiveNode reports: DROP NODE names a node that is up.
 //
-// Code live_node, class State. Basis: runtime-semantics §16.2.
+// Code live_node, class State.
 type LiveNode struct {
 	Node string
 	// Place is where in the submitted text or model the fault lies.
@@ -1355,7 +1355,7 @@ func (f *WrongResetScope) Locate(place Place) {
 
 // NotDescribed reports: DESCRIBE names a kind that only SHOW CREATE shows.
 //
-// Code not_described, class Validation. Basis: nspl-grammar §3.23.
+// Code not_described, class Validation.
 type NotDescribed struct {
 	Kind string
 	// Place is where in the submitted text or model the fault lies.

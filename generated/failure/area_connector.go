@@ -11,7 +11,7 @@ import (
 
 // ConnectorSettingMissing reports: a setting that the system requires is absent.
 //
-// Code connector_setting_missing, class External. Basis: nspl-grammar §3.8.
+// Code connector_setting_missing, class External.
 type ConnectorSettingMissing struct {
 	Client  string
 	Setting string
@@ -69,7 +69,7 @@ func (f *ConnectorSettingMissing) WithCause(cause error) *ConnectorSettingMissin
 
 // ConnectorSetting reports: a setting has a value that the connector cannot use.
 //
-// Code connector_setting, class External. Basis: nspl-grammar §3.8, runtime-semantics §18.
+// Code connector_setting, class External.
 type ConnectorSetting struct {
 	Client  string
 	Setting string
@@ -130,7 +130,7 @@ func (f *ConnectorSetting) WithCause(cause error) *ConnectorSetting {
 
 // ClientTemplate reports: a template of a client cannot be expanded where the client is used.
 //
-// Code client_template, class External. Basis: nspl-grammar §3.8, runtime-semantics §18.
+// Code client_template, class External.
 type ClientTemplate struct {
 	Client  string
 	Setting string
@@ -192,8 +192,7 @@ func (f *ClientTemplate) WithCause(cause error) *ClientTemplate {
 // SourceNotStarted reports: the client of a source cannot be used as it is; it is tried again
 // with backoff.
 //
-// Code source_not_started, class External. Basis: runtime-semantics §7.3, runtime-semantics
-// §18.
+// Code source_not_started, class External.
 type SourceNotStarted struct {
 	Ingestor string
 	cause    error
@@ -250,7 +249,7 @@ func (f *SourceNotStarted) WithCause(cause error) *SourceNotStarted {
 // SinkNotStarted reports: the client of a sink cannot be used as it is; it is tried again with
 // every delivery.
 //
-// Code sink_not_started, class External. Basis: runtime-semantics §18.
+// Code sink_not_started, class External.
 type SinkNotStarted struct {
 	Emitter string
 	cause   error
@@ -306,7 +305,7 @@ func (f *SinkNotStarted) WithCause(cause error) *SinkNotStarted {
 
 // SlowConsumer reports: a source without flow control overran its bounded buffer.
 //
-// Code slow_consumer, class Limit. Basis: runtime-semantics §7.3.
+// Code slow_consumer, class Limit.
 type SlowConsumer struct {
 	Ingestor string
 	// Dropped: messages lost since the start of the source.
@@ -365,7 +364,7 @@ func (f *SlowConsumer) WithCause(cause error) *SlowConsumer {
 
 // HoldOverflow reports: messages arrived during a hold and the quiesce mode dropped them.
 //
-// Code hold_overflow, class Limit. Basis: nspl-grammar §3.9, CP-224.
+// Code hold_overflow, class Limit. Basis: CP-224.
 type HoldOverflow struct {
 	Ingestor string
 	Dropped  uint64
@@ -423,7 +422,7 @@ func (f *HoldOverflow) WithCause(cause error) *HoldOverflow {
 
 // NoStream reports: a confirming NATS emitter needs a JetStream stream on its subject.
 //
-// Code no_stream, class External. Basis: runtime-semantics §9.2.
+// Code no_stream, class External.
 type NoStream struct {
 	Subject string
 	cause   error
@@ -479,7 +478,7 @@ func (f *NoStream) WithCause(cause error) *NoStream {
 
 // InvalidHeader reports: a header cannot be written to the sink.
 //
-// Code invalid_header, class Row. Basis: runtime-semantics §9.2.
+// Code invalid_header, class Row.
 type InvalidHeader struct {
 	Reason string
 	cause  error
@@ -535,7 +534,7 @@ func (f *InvalidHeader) WithCause(cause error) *InvalidHeader {
 
 // MessageTooLarge reports: the size of one record was refused definitively.
 //
-// Code message_too_large, class Row. Basis: runtime-semantics §9.2.
+// Code message_too_large, class Row.
 type MessageTooLarge struct {
 	cause error
 }
@@ -588,7 +587,7 @@ func (f *MessageTooLarge) WithCause(cause error) *MessageTooLarge {
 
 // Unconfirmed reports: a confirmation did not arrive in time; the message is sent again.
 //
-// Code unconfirmed, class External. Basis: runtime-semantics §9.2.
+// Code unconfirmed, class External.
 type Unconfirmed struct {
 	Waited time.Duration
 	cause  error

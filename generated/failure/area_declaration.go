@@ -6,7 +6,7 @@ package failure
 
 // FaultyProgram reports: a jaq program of a codec or signaling protocol is faulty.
 //
-// Code faulty_program, class Validation. Basis: nspl-grammar §5.4.
+// Code faulty_program, class Validation.
 type FaultyProgram struct {
 	Reason string
 	// Place is where in the submitted text or model the fault lies.
@@ -74,7 +74,7 @@ func (f *FaultyProgram) Locate(place Place) {
 
 // CodecDirection reports: a codec is used in a direction for which it has no jaq program.
 //
-// Code codec_direction, class Validation. Basis: nspl-grammar §5.4, runtime-semantics §12.3.
+// Code codec_direction, class Validation.
 type CodecDirection struct {
 	Codec string
 	// Use: decode or encode.
@@ -149,7 +149,7 @@ func (f *CodecDirection) Locate(place Place) {
 // SyslogField reports: the schema of a SYSLOG codec declares something that syslog records do not
 // have.
 //
-// Code syslog_field, class Validation. Basis: nspl-grammar §5.4.
+// Code syslog_field, class Validation.
 type SyslogField struct {
 	Name   string
 	Reason string
@@ -220,7 +220,7 @@ func (f *SyslogField) Locate(place Place) {
 // InvalidWireName reports: NAMED gives a key that the wire format does not allow or that another
 // field has.
 //
-// Code invalid_wire_name, class Validation. Basis: nspl-grammar §3.2.
+// Code invalid_wire_name, class Validation.
 type InvalidWireName struct {
 	Name   string
 	Key    string
@@ -292,7 +292,7 @@ func (f *InvalidWireName) Locate(place Place) {
 
 // UnfitClient reports: a source or sink needs something of the settings of its client.
 //
-// Code unfit_client, class Validation. Basis: nspl-grammar §3.8, nspl-grammar §3.17.
+// Code unfit_client, class Validation.
 type UnfitClient struct {
 	Client  string
 	Setting string
@@ -365,7 +365,7 @@ func (f *UnfitClient) Locate(place Place) {
 
 // UnfitEntity reports: the entity prefix of a statement does not fit the source of the ingestor.
 //
-// Code unfit_entity, class Validation. Basis: nspl-grammar §3.9.
+// Code unfit_entity, class Validation.
 type UnfitEntity struct {
 	Ingestor string
 	// Entity: the prefix as written.
@@ -442,7 +442,7 @@ func (f *UnfitEntity) Locate(place Place) {
 
 // UnfitRequest reports: a written part of an HTTP request breaks the rules of HTTP sinks.
 //
-// Code unfit_request, class Validation. Basis: nspl-grammar §3.17.
+// Code unfit_request, class Validation.
 type UnfitRequest struct {
 	// Part: the part, such as `METHOD 'GET'`.
 	Part string
@@ -514,7 +514,7 @@ func (f *UnfitRequest) Locate(place Place) {
 
 // MissingTimestamp reports: the clock of a paced domain needs the event time of every ingestor.
 //
-// Code missing_timestamp, class Validation. Basis: runtime-semantics §7.2.
+// Code missing_timestamp, class Validation.
 type MissingTimestamp struct {
 	Domain   string
 	Ingestor string
@@ -584,7 +584,7 @@ func (f *MissingTimestamp) Locate(place Place) {
 
 // MissingColumn reports: the columns of a row sink do not fit its conflict clause.
 //
-// Code missing_column, class Validation. Basis: nspl-grammar §3.17.
+// Code missing_column, class Validation.
 type MissingColumn struct {
 	Clause      string
 	Requirement string
@@ -654,7 +654,7 @@ func (f *MissingColumn) Locate(place Place) {
 
 // PlacementMember reports: a placement names something that is not placed, or is not one thing.
 //
-// Code placement_member, class Validation. Basis: nspl-grammar §5.4.
+// Code placement_member, class Validation.
 type PlacementMember struct {
 	Placement string
 	Member    string
@@ -802,7 +802,7 @@ func (f *PlacementConflict) Locate(place Place) {
 
 // UnboundResource reports: REBIND RESOURCE names a model that does not use the resource.
 //
-// Code unbound_resource, class Validation. Basis: nspl-grammar §5.4.
+// Code unbound_resource, class Validation.
 type UnboundResource struct {
 	// Owner: kind and name of the model.
 	Owner    string
@@ -873,7 +873,7 @@ func (f *UnboundResource) Locate(place Place) {
 
 // ResourceWithoutVersion reports: LATEST has nothing to lead to.
 //
-// Code resource_without_version, class Validation. Basis: nspl-grammar §3.4.
+// Code resource_without_version, class Validation.
 type ResourceWithoutVersion struct {
 	Resource string
 	// Place is where in the submitted text or model the fault lies.

@@ -8,7 +8,7 @@ import "strconv"
 
 // DomainRunning reports: START on a running domain.
 //
-// Code domain_running, class State. Basis: runtime-semantics §10.
+// Code domain_running, class State.
 type DomainRunning struct {
 	Domain string
 	cause  error
@@ -64,7 +64,7 @@ func (f *DomainRunning) WithCause(cause error) *DomainRunning {
 
 // DomainStopped reports: STOP on a stopped domain.
 //
-// Code domain_stopped, class State. Basis: runtime-semantics §10.
+// Code domain_stopped, class State.
 type DomainStopped struct {
 	Domain string
 	cause  error
@@ -120,7 +120,7 @@ func (f *DomainStopped) WithCause(cause error) *DomainStopped {
 
 // DomainPaused reports: a lifecycle statement meets an alteration.
 //
-// Code domain_paused, class State. Basis: runtime-semantics §10.
+// Code domain_paused, class State.
 type DomainPaused struct {
 	Domain string
 	cause  error
@@ -176,7 +176,7 @@ func (f *DomainPaused) WithCause(cause error) *DomainPaused {
 
 // AlterationInProgress reports: another alteration holds the lock of the domain.
 //
-// Code alteration_in_progress, class Busy. Basis: CP-218, runtime-semantics §16.2.
+// Code alteration_in_progress, class Busy. Basis: CP-218.
 type AlterationInProgress struct {
 	Domain string
 	cause  error
@@ -232,7 +232,7 @@ func (f *AlterationInProgress) WithCause(cause error) *AlterationInProgress {
 
 // DrainTimeout reports: work did not leave a paused domain in time; the old graph resumed.
 //
-// Code drain_timeout, class Timeout. Basis: CP-414, runtime-semantics §16.2.
+// Code drain_timeout, class Timeout. Basis: CP-414.
 type DrainTimeout struct {
 	Domain      string
 	Node        string
@@ -299,7 +299,7 @@ func (f *DrainTimeout) WithCause(cause error) *DrainTimeout {
 // EntityDrainTimeout reports: work did not leave the affected nodes in time; the old tasks
 // resumed.
 //
-// Code entity_drain_timeout, class Timeout. Basis: CP-412, runtime-semantics §16.2.
+// Code entity_drain_timeout, class Timeout. Basis: CP-412.
 type EntityDrainTimeout struct {
 	Domain string
 	// Detail: counts by kind of work, and what each busy emitter does.

@@ -8,7 +8,7 @@ import "strconv"
 
 // Syntax reports: the parser cannot continue at the place.
 //
-// Code syntax, class Syntax. Basis: nspl-grammar §7.1.
+// Code syntax, class Syntax.
 type Syntax struct {
 	// Found: what stands there, quoted, or `end of input`.
 	Found string
@@ -302,7 +302,7 @@ func (f *UnterminatedText) Locate(place Place) {
 // InvalidLiteral reports: a number, duration, size, instant or string literal is out of range or
 // malformed.
 //
-// Code invalid_literal, class Syntax. Basis: expressions §1.
+// Code invalid_literal, class Syntax.
 type InvalidLiteral struct {
 	// Form: the kind of literal.
 	Form string
@@ -377,7 +377,7 @@ func (f *InvalidLiteral) Locate(place Place) {
 
 // InvalidInstant reports: START AT names an instant that cannot be read or stored.
 //
-// Code invalid_instant, class Validation. Basis: nspl-grammar §1.9.
+// Code invalid_instant, class Validation.
 type InvalidInstant struct {
 	// Text: the instant as written.
 	Text string
@@ -449,7 +449,7 @@ func (f *InvalidInstant) Locate(place Place) {
 
 // InvalidName reports: a word is reserved or malformed in a position that needs a name.
 //
-// Code invalid_name, class Syntax. Basis: nspl-grammar §1.
+// Code invalid_name, class Syntax.
 type InvalidName struct {
 	Name string
 	// Use: what the name was needed for, such as `relay name`.
@@ -925,7 +925,7 @@ func (f *InvalidEncoding) Locate(place Place) {
 
 // ClientStatement reports: a statement that only a client understands reached a server.
 //
-// Code client_statement, class Syntax. Basis: nspl-grammar §5.1.
+// Code client_statement, class Syntax.
 type ClientStatement struct {
 	Form string
 	// Place is where in the submitted text or model the fault lies.

@@ -8,7 +8,7 @@ import "strings"
 
 // DuplicateModel reports: CREATE names an existing model of the kind.
 //
-// Code duplicate_model, class Exists. Basis: nspl-grammar §5.3, runtime-semantics §16.2.
+// Code duplicate_model, class Exists.
 type DuplicateModel struct {
 	Kind   string
 	Model  string
@@ -80,7 +80,7 @@ func (f *DuplicateModel) Locate(place Place) {
 
 // UnknownModel reports: a statement addresses a model that does not exist.
 //
-// Code unknown_model, class NotFound. Basis: nspl-grammar §5.3.
+// Code unknown_model, class NotFound.
 type UnknownModel struct {
 	Kind       string
 	Model      string
@@ -157,7 +157,7 @@ func (f *UnknownModel) Locate(place Place) {
 
 // UnknownReference reports: a model names another one that does not exist.
 //
-// Code unknown_reference, class Validation. Basis: nspl-grammar §5.3.
+// Code unknown_reference, class Validation.
 type UnknownReference struct {
 	// Referrer: kind and name of the referring model.
 	Referrer string
@@ -236,7 +236,7 @@ func (f *UnknownReference) Locate(place Place) {
 
 // WrongReferenceKind reports: a model names another one of the wrong kind.
 //
-// Code wrong_reference_kind, class Validation. Basis: nspl-grammar §5.3.
+// Code wrong_reference_kind, class Validation.
 type WrongReferenceKind struct {
 	Referrer string
 	Kind     string
@@ -310,7 +310,7 @@ func (f *WrongReferenceKind) Locate(place Place) {
 
 // ModelInUse reports: DROP names a model that others require.
 //
-// Code model_in_use, class State. Basis: nspl-grammar §5.3.
+// Code model_in_use, class State.
 type ModelInUse struct {
 	Kind   string
 	Model  string
@@ -385,7 +385,7 @@ func (f *ModelInUse) Locate(place Place) {
 
 // BranchMismatch reports: a node and a relay do not agree on the branch.
 //
-// Code branch_mismatch, class Validation. Basis: runtime-semantics §4.
+// Code branch_mismatch, class Validation.
 type BranchMismatch struct {
 	Referrer string
 	// Expected: `UNBRANCHED` or `BRANCHED BY b`.
@@ -460,7 +460,7 @@ func (f *BranchMismatch) Locate(place Place) {
 
 // SchemaMismatch reports: two schemas that must agree differ.
 //
-// Code schema_mismatch, class Validation. Basis: runtime-semantics §12.1.
+// Code schema_mismatch, class Validation.
 type SchemaMismatch struct {
 	Subject string
 	Target  string
@@ -532,7 +532,7 @@ func (f *SchemaMismatch) Locate(place Place) {
 
 // EndpointCollision reports: a host name or path is bound twice.
 //
-// Code endpoint_collision, class Validation. Basis: runtime-semantics §13.
+// Code endpoint_collision, class Validation.
 type EndpointCollision struct {
 	// Subject: `host name` or `endpoint path`.
 	Subject string
@@ -605,7 +605,7 @@ func (f *EndpointCollision) Locate(place Place) {
 
 // DuplicateUser reports: CREATE USER names an existing user.
 //
-// Code duplicate_user, class Exists. Basis: runtime-semantics §16.2.
+// Code duplicate_user, class Exists.
 type DuplicateUser struct {
 	User string
 	// Place is where in the submitted text or model the fault lies.
@@ -673,7 +673,7 @@ func (f *DuplicateUser) Locate(place Place) {
 
 // DuplicateDomain reports: CREATE DOMAIN names an existing domain.
 //
-// Code duplicate_domain, class Exists. Basis: runtime-semantics §16.2.
+// Code duplicate_domain, class Exists.
 type DuplicateDomain struct {
 	Domain string
 	// Place is where in the submitted text or model the fault lies.
@@ -867,7 +867,7 @@ func (f *NoSelectedDomain) WithCause(cause error) *NoSelectedDomain {
 
 // InvalidBindings reports: DESCRIBE RELAY … WHERE does not name exactly one concrete branch.
 //
-// Code invalid_bindings, class Validation. Basis: nspl-grammar §5.4.
+// Code invalid_bindings, class Validation.
 type InvalidBindings struct {
 	Relay  string
 	Reason string
@@ -937,7 +937,7 @@ func (f *InvalidBindings) Locate(place Place) {
 
 // WrongResetKey reports: RESET … FOR BRANCH VALUES does not name exactly one concrete branch.
 //
-// Code wrong_reset_key, class Validation. Basis: nspl-grammar §5.4.
+// Code wrong_reset_key, class Validation.
 type WrongResetKey struct {
 	Processor string
 	Reason    string
@@ -1007,7 +1007,7 @@ func (f *WrongResetKey) Locate(place Place) {
 
 // WrongLookupKey reports: the literal of LOOKUP is of another type than the key field.
 //
-// Code wrong_lookup_key, class Validation. Basis: nspl-grammar §5.4.
+// Code wrong_lookup_key, class Validation.
 type WrongLookupKey struct {
 	HashMap string
 	Field   string
@@ -1080,7 +1080,7 @@ func (f *WrongLookupKey) Locate(place Place) {
 // RelocationMember reports: a relocation names something that has no owner of its own, or an
 // exception for something that does not move.
 //
-// Code relocation_member, class Validation. Basis: nspl-grammar §5.4.
+// Code relocation_member, class Validation.
 type RelocationMember struct {
 	Member string
 	Reason string

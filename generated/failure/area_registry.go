@@ -78,7 +78,7 @@ func (f *BrokenModel) Locate(place Place) {
 
 // MissingPart reports: a list that must not be empty is.
 //
-// Code missing_part, class Validation. Basis: nspl-grammar §5.4.
+// Code missing_part, class Validation.
 type MissingPart struct {
 	Part string
 	// Place is where in the submitted text or model the fault lies.
@@ -146,7 +146,7 @@ func (f *MissingPart) Locate(place Place) {
 
 // OutOfRange reports: a count, size, span or length is outside of its range.
 //
-// Code out_of_range, class Validation. Basis: nspl-grammar §5.4.
+// Code out_of_range, class Validation.
 type OutOfRange struct {
 	// Subject: the value by its keywords.
 	Subject string
@@ -218,7 +218,7 @@ func (f *OutOfRange) Locate(place Place) {
 
 // InvalidModelName reports: a stored name breaks the rules of names.
 //
-// Code invalid_model_name, class Validation. Basis: nspl-grammar §1.4.
+// Code invalid_model_name, class Validation.
 type InvalidModelName struct {
 	Name   string
 	Kind   string
@@ -290,7 +290,7 @@ func (f *InvalidModelName) Locate(place Place) {
 
 // DuplicateItem reports: a list that must not repeat an item does.
 //
-// Code duplicate_item, class Validation. Basis: nspl-grammar §5.4.
+// Code duplicate_item, class Validation.
 type DuplicateItem struct {
 	Item string
 	Name string
@@ -360,7 +360,7 @@ func (f *DuplicateItem) Locate(place Place) {
 
 // CodecField reports: the fields of the two sides of a codec are different sets.
 //
-// Code codec_field, class Validation. Basis: nspl-grammar §5.4.
+// Code codec_field, class Validation.
 type CodecField struct {
 	Name    string
 	Present string
@@ -432,7 +432,7 @@ func (f *CodecField) Locate(place Place) {
 
 // CodecType reports: a wire type and a schema type do not convert into each other.
 //
-// Code codec_type, class Validation. Basis: nspl-grammar §5.4.
+// Code codec_type, class Validation.
 type CodecType struct {
 	Name   string
 	Wire   string
@@ -509,7 +509,7 @@ func (f *CodecType) Locate(place Place) {
 
 // CodecOptional reports: the two sides of a codec differ in OPTIONAL.
 //
-// Code codec_optional, class Validation. Basis: nspl-grammar §5.4.
+// Code codec_optional, class Validation.
 type CodecOptional struct {
 	Name string
 	Side string
@@ -579,7 +579,7 @@ func (f *CodecOptional) Locate(place Place) {
 
 // CodecEncoding reports: ENCODE names a field that it does not apply to.
 //
-// Code codec_encoding, class Validation. Basis: nspl-grammar §5.4.
+// Code codec_encoding, class Validation.
 type CodecEncoding struct {
 	Name   string
 	Reason string
@@ -649,7 +649,7 @@ func (f *CodecEncoding) Locate(place Place) {
 
 // IncompatibleClient reports: a source or sink names a client of another system.
 //
-// Code incompatible_client, class Validation. Basis: nspl-grammar §5.4.
+// Code incompatible_client, class Validation.
 type IncompatibleClient struct {
 	Clause   string
 	Client   string
@@ -723,7 +723,7 @@ func (f *IncompatibleClient) Locate(place Place) {
 
 // UnsupportedMode reports: a source or sink does not know the mode.
 //
-// Code unsupported_mode, class Validation. Basis: nspl-grammar §3.9, nspl-grammar §3.17.
+// Code unsupported_mode, class Validation.
 type UnsupportedMode struct {
 	System  string
 	Mode    string
@@ -798,7 +798,7 @@ func (f *UnsupportedMode) Locate(place Place) {
 
 // MissingQuiesce reports: an ingestor does not say what its source meets during a pause.
 //
-// Code missing_quiesce, class Validation. Basis: CP-224, nspl-grammar B D1.
+// Code missing_quiesce, class Validation. Basis: CP-224.
 type MissingQuiesce struct {
 	Source string
 	// Offered: the forms that the source offers.
@@ -872,7 +872,7 @@ func (f *MissingQuiesce) Locate(place Place) {
 
 // UnsupportedQuiesce reports: a source does not know the quiesce mode.
 //
-// Code unsupported_quiesce, class Validation. Basis: nspl-grammar §3.9.
+// Code unsupported_quiesce, class Validation.
 type UnsupportedQuiesce struct {
 	Source  string
 	Mode    string
@@ -948,7 +948,7 @@ func (f *UnsupportedQuiesce) Locate(place Place) {
 // QuiesceOverflow reports: a quiesce buffer lacks its overflow policy, or has one that the source
 // does not know.
 //
-// Code quiesce_overflow, class Validation. Basis: nspl-grammar §3.9.
+// Code quiesce_overflow, class Validation.
 type QuiesceOverflow struct {
 	Source      string
 	Requirement string
@@ -1019,7 +1019,7 @@ func (f *QuiesceOverflow) Locate(place Place) {
 // MisplacedClause reports: a clause is missing where it is needed, or present where it has no
 // meaning.
 //
-// Code misplaced_clause, class Validation. Basis: nspl-grammar §2.5.
+// Code misplaced_clause, class Validation.
 type MisplacedClause struct {
 	Clause      string
 	Requirement string

@@ -8,7 +8,7 @@ import "strconv"
 
 // DuplicateResource reports: CREATE RESOURCE names an existing one.
 //
-// Code duplicate_resource, class Exists. Basis: runtime-semantics §16.2.
+// Code duplicate_resource, class Exists.
 type DuplicateResource struct {
 	Resource string
 	// Place is where in the submitted text or model the fault lies.
@@ -76,7 +76,7 @@ func (f *DuplicateResource) Locate(place Place) {
 
 // UnknownResource reports: a statement names a resource that was not declared.
 //
-// Code unknown_resource, class NotFound. Basis: nspl-grammar §5.4.
+// Code unknown_resource, class NotFound.
 type UnknownResource struct {
 	Resource string
 	Domain   string
@@ -149,7 +149,7 @@ func (f *UnknownResource) Locate(place Place) {
 
 // UnknownResourceVersion reports: a statement names a version that was not uploaded.
 //
-// Code unknown_resource_version, class NotFound. Basis: scenarios, resource_describe.
+// Code unknown_resource_version, class NotFound.
 type UnknownResourceVersion struct {
 	Resource string
 	Version  uint64
@@ -598,7 +598,7 @@ func (f *ResourceFileTooLarge) Locate(place Place) {
 // HashMapContent reports: a record does not decode, or has no key; the cause says which. Records
 // are counted from 1.
 //
-// Code hash_map_content, class Validation. Basis: CC-119, CP-219, runtime-semantics §8.10.
+// Code hash_map_content, class Validation. Basis: CC-119, CP-219.
 type HashMapContent struct {
 	HashMap string
 	Record  uint64
@@ -739,7 +739,7 @@ func (f *UnboundContent) Locate(place Place) {
 
 // CertificateBundle reports: a virtual host binds files that are no certificate with its key.
 //
-// Code certificate_bundle, class Validation. Basis: CP-219, nspl-grammar §3.5.
+// Code certificate_bundle, class Validation. Basis: CP-219.
 type CertificateBundle struct {
 	Resource string
 	Version  uint64
@@ -813,7 +813,7 @@ func (f *CertificateBundle) Locate(place Place) {
 
 // UnknownLookupKey reports: LOOKUP finds no record; the key of a sensitive field is not repeated.
 //
-// Code unknown_lookup_key, class NotFound. Basis: scenarios, lookup.
+// Code unknown_lookup_key, class NotFound.
 type UnknownLookupKey struct {
 	HashMap string
 	// Key: *** for a sensitive field.
@@ -884,7 +884,7 @@ func (f *UnknownLookupKey) Locate(place Place) {
 
 // ProtobufSource reports: a schema of a Protobuf codec is faulty or imports what is not there.
 //
-// Code protobuf_source, class Validation. Basis: nspl-grammar §5.4, CP-219.
+// Code protobuf_source, class Validation. Basis: CP-219.
 type ProtobufSource struct {
 	File string
 	// Reason: what the compiler says, with its place.
@@ -955,7 +955,7 @@ func (f *ProtobufSource) Locate(place Place) {
 
 // UnknownMessage reports: a Protobuf codec names a message that its files do not have.
 //
-// Code unknown_message, class NotFound. Basis: nspl-grammar §5.4, CP-219.
+// Code unknown_message, class NotFound. Basis: CP-219.
 type UnknownMessage struct {
 	// Symbol: the full name.
 	Symbol string

@@ -8,7 +8,7 @@ import "strings"
 
 // DivisionByZero reports: an integer is divided by zero.
 //
-// Code division_by_zero, class Row. Basis: expressions §7.
+// Code division_by_zero, class Row.
 type DivisionByZero struct {
 	cause error
 }
@@ -61,7 +61,7 @@ func (f *DivisionByZero) WithCause(cause error) *DivisionByZero {
 
 // Overflow reports: an integer result does not fit its type.
 //
-// Code overflow, class Row. Basis: expressions §7.
+// Code overflow, class Row.
 type Overflow struct {
 	Operation string
 	Type      string
@@ -119,7 +119,7 @@ func (f *Overflow) WithCause(cause error) *Overflow {
 
 // CastFailed reports: a value has no counterpart in the target type.
 //
-// Code cast_failed, class Row. Basis: expressions §4, expressions §7.
+// Code cast_failed, class Row.
 type CastFailed struct {
 	Type  string
 	cause error
@@ -175,7 +175,7 @@ func (f *CastFailed) WithCause(cause error) *CastFailed {
 
 // InvalidArgument reports: an operation is not defined for the value.
 //
-// Code invalid_argument, class Row. Basis: expressions §7.
+// Code invalid_argument, class Row.
 type InvalidArgument struct {
 	Operation string
 	Reason    string
@@ -233,7 +233,7 @@ func (f *InvalidArgument) WithCause(cause error) *InvalidArgument {
 
 // Finalization reports: a required output field ended up null.
 //
-// Code finalization, class Row. Basis: expressions §2.2.
+// Code finalization, class Row.
 type Finalization struct {
 	// Names: the offending `output.<field>` paths.
 	Names []string
@@ -290,7 +290,7 @@ func (f *Finalization) WithCause(cause error) *Finalization {
 
 // WindowNullArgument reports: a window aggregate got a null; the message is not added.
 //
-// Code window_null_argument, class Row. Basis: expressions §11.
+// Code window_null_argument, class Row.
 type WindowNullArgument struct {
 	Function string
 	cause    error
@@ -346,7 +346,7 @@ func (f *WindowNullArgument) WithCause(cause error) *WindowNullArgument {
 
 // NullTimestamp reports: a record has no event time; it is not admitted.
 //
-// Code null_timestamp, class Row. Basis: runtime-semantics §7.2.
+// Code null_timestamp, class Row.
 type NullTimestamp struct {
 	Ingestor string
 	cause    error
@@ -402,7 +402,7 @@ func (f *NullTimestamp) WithCause(cause error) *NullTimestamp {
 
 // EventOutsideTicks reports: the time of an event is not that of its domain.
 //
-// Code event_outside_ticks, class Row. Basis: runtime-semantics §10.
+// Code event_outside_ticks, class Row.
 type EventOutsideTicks struct {
 	Domain   string
 	Ingestor string

@@ -180,7 +180,7 @@ func (f *CertificateInstallation) WithCause(cause error) *CertificateInstallatio
 // SecureListenerOff reports: a running domain is to take records for a virtual host with TLS on a
 // node that does not listen for them.
 //
-// Code secure_listener_off, class State. Basis: runtime-semantics §13.
+// Code secure_listener_off, class State.
 type SecureListenerOff struct {
 	// Node: kind and name of the model.
 	Node  string
@@ -235,7 +235,7 @@ func (f *SecureListenerOff) WithCause(cause error) *SecureListenerOff {
 	return f
 }
 
-// BuildStep reports: the step of a build that failed (table C6).
+// BuildStep reports: the step of a build that failed.
 //
 // Code build_step, class External. Basis: EP-143, EP-145.
 type BuildStep struct {
@@ -416,7 +416,7 @@ func (f *InvalidProgram) WithCause(cause error) *InvalidProgram {
 
 // SourceUnavailable reports: an external source cannot be reached; it is retried with backoff.
 //
-// Code source_unavailable, class External. Basis: runtime-semantics §7.3.
+// Code source_unavailable, class External.
 type SourceUnavailable struct {
 	Ingestor string
 	cause    error
@@ -472,7 +472,7 @@ func (f *SourceUnavailable) WithCause(cause error) *SourceUnavailable {
 
 // SinkUnavailable reports: an external sink cannot be reached; delivery is retried with backoff.
 //
-// Code sink_unavailable, class External. Basis: runtime-semantics §9.1.
+// Code sink_unavailable, class External.
 type SinkUnavailable struct {
 	Emitter string
 	cause   error
@@ -528,7 +528,7 @@ func (f *SinkUnavailable) WithCause(cause error) *SinkUnavailable {
 
 // SinkRejected reports: the sink refused one record definitively.
 //
-// Code sink_rejected, class Row. Basis: runtime-semantics §9.2.
+// Code sink_rejected, class Row.
 type SinkRejected struct {
 	Emitter string
 	Reason  string
@@ -586,7 +586,7 @@ func (f *SinkRejected) WithCause(cause error) *SinkRejected {
 
 // ExternalMissing reports: a topic, stream or queue must exist and does not.
 //
-// Code external_missing, class External. Basis: runtime-semantics §9.2.
+// Code external_missing, class External.
 type ExternalMissing struct {
 	Kind  string
 	Name  string
@@ -645,7 +645,7 @@ func (f *ExternalMissing) WithCause(cause error) *ExternalMissing {
 // InvalidClientConfiguration reports: a client configuration fails at run time; values are never
 // shown.
 //
-// Code invalid_client_configuration, class External. Basis: runtime-semantics §18.
+// Code invalid_client_configuration, class External.
 type InvalidClientConfiguration struct {
 	Client string
 	cause  error
@@ -701,7 +701,7 @@ func (f *InvalidClientConfiguration) WithCause(cause error) *InvalidClientConfig
 
 // AckTimeout reports: a record made no progress for its ACK timeout.
 //
-// Code ack_timeout, class Timeout. Basis: runtime-semantics §5.
+// Code ack_timeout, class Timeout.
 type AckTimeout struct {
 	Elapsed time.Duration
 	cause   error
@@ -811,7 +811,7 @@ func (f *ExecutionStopped) WithCause(cause error) *ExecutionStopped {
 
 // BranchEvicted reports: a record waited in a concrete branch when that ended.
 //
-// Code branch_evicted, class Cancelled. Basis: runtime-semantics §4.
+// Code branch_evicted, class Cancelled.
 type BranchEvicted struct {
 	cause error
 }

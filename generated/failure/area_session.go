@@ -8,7 +8,7 @@ import "strconv"
 
 // AuthenticationFailed reports: unknown user or wrong password; the text never tells which.
 //
-// Code authentication_failed, class Authentication. Basis: scenarios, authentication.
+// Code authentication_failed, class Authentication.
 type AuthenticationFailed struct {
 	// User: the name that was tried. Sensitive: never part of a text or a projection.
 	User  string
@@ -63,7 +63,7 @@ func (f *AuthenticationFailed) WithCause(cause error) *AuthenticationFailed {
 
 // AuthenticationThrottled reports: attempts come faster than the bound for one user.
 //
-// Code authentication_throttled, class Authentication. Basis: scenarios, authentication.
+// Code authentication_throttled, class Authentication.
 type AuthenticationThrottled struct {
 	cause error
 }
@@ -729,7 +729,7 @@ func (f *ConnectionLost) WithCause(cause error) *ConnectionLost {
 
 // DuplicateSubscription reports: CREATE SUBSCRIPTION names an existing one of the session.
 //
-// Code duplicate_subscription, class Exists. Basis: runtime-semantics §11.
+// Code duplicate_subscription, class Exists.
 type DuplicateSubscription struct {
 	Subscription string
 	// Place is where in the submitted text or model the fault lies.
@@ -797,7 +797,7 @@ func (f *DuplicateSubscription) Locate(place Place) {
 
 // UnknownSubscription reports: DELETE SUBSCRIPTION names none of the session.
 //
-// Code unknown_subscription, class NotFound. Basis: runtime-semantics §11.
+// Code unknown_subscription, class NotFound.
 type UnknownSubscription struct {
 	Subscription string
 	// Place is where in the submitted text or model the fault lies.
@@ -865,7 +865,7 @@ func (f *UnknownSubscription) Locate(place Place) {
 
 // SubscriptionInvalid reports: the predicate of a subscription is not valid; the cause says why.
 //
-// Code subscription_invalid, class Validation. Basis: runtime-semantics §11.
+// Code subscription_invalid, class Validation.
 type SubscriptionInvalid struct {
 	Subscription string
 	// Place is where in the submitted text or model the fault lies.
@@ -933,7 +933,7 @@ func (f *SubscriptionInvalid) Locate(place Place) {
 
 // SubscriptionInactive reports: a subscription needs a running relay.
 //
-// Code subscription_inactive, class State. Basis: runtime-semantics §11.
+// Code subscription_inactive, class State.
 type SubscriptionInactive struct {
 	Relay  string
 	Domain string
@@ -1003,7 +1003,7 @@ func (f *SubscriptionInactive) Locate(place Place) {
 
 // SubscriptionEnded reports: the relay of a subscription was rebuilt or dropped.
 //
-// Code subscription_ended, class State. Basis: runtime-semantics §11.
+// Code subscription_ended, class State.
 type SubscriptionEnded struct {
 	Subscription string
 	Reason       string

@@ -4,11 +4,11 @@ package failure
 
 import "strconv"
 
-// Area transaction: refusals of transactions and of their inspection (control-plane tables C3 and C4).
+// Area transaction: refusals of transactions and of their inspection.
 
 // TransactionActive reports: BEGIN inside a transaction.
 //
-// Code transaction_active, class State. Basis: CP-041, runtime-semantics §16.2.
+// Code transaction_active, class State. Basis: CP-041.
 type TransactionActive struct {
 	cause error
 }
@@ -114,7 +114,7 @@ func (f *NoTransaction) WithCause(cause error) *NoTransaction {
 
 // ImplicitBatch reports: several statements outside of a transaction.
 //
-// Code implicit_batch, class State. Basis: CP-042, runtime-semantics §16.2.
+// Code implicit_batch, class State. Basis: CP-042.
 type ImplicitBatch struct {
 	cause error
 }
@@ -1038,7 +1038,7 @@ func (f *TransactionTerminal) WithCause(cause error) *TransactionTerminal {
 
 // TransactionCommitting reports: APPEND or REVERT while COMMIT runs.
 //
-// Code transaction_committing, class State. Basis: control-plane-tables S1.
+// Code transaction_committing, class State.
 type TransactionCommitting struct {
 	Transaction string
 	cause       error

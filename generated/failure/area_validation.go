@@ -11,7 +11,7 @@ import (
 
 // UnknownIdentifier reports: an expression names a field that its scope does not have.
 //
-// Code unknown_identifier, class Validation. Basis: expressions §13.
+// Code unknown_identifier, class Validation.
 type UnknownIdentifier struct {
 	Name string
 	// Suggestion: the nearest known name, or empty.
@@ -85,7 +85,7 @@ func (f *UnknownIdentifier) Locate(place Place) {
 
 // WrongStream reports: an expression reads a scope that its context does not offer.
 //
-// Code wrong_stream, class Validation. Basis: expressions §9, expressions §13.
+// Code wrong_stream, class Validation.
 type WrongStream struct {
 	Scope string
 	// Context: the clause by its keywords.
@@ -161,7 +161,7 @@ func (f *WrongStream) Locate(place Place) {
 
 // UnknownSet reports: an assignment targets an unknown output field.
 //
-// Code unknown_set, class Validation. Basis: expressions §8, expressions §13.
+// Code unknown_set, class Validation.
 type UnknownSet struct {
 	Name string
 	// Target: the schema assigned to.
@@ -237,7 +237,7 @@ func (f *UnknownSet) Locate(place Place) {
 
 // MissingSet reports: a branch or error construction leaves a required field out.
 //
-// Code missing_set, class Validation. Basis: expressions §8, expressions §13.
+// Code missing_set, class Validation.
 type MissingSet struct {
 	Name   string
 	Target string
@@ -307,7 +307,7 @@ func (f *MissingSet) Locate(place Place) {
 
 // TypeMismatch reports: two types that must be identical differ; there is no implicit conversion.
 //
-// Code type_mismatch, class Validation. Basis: expressions §5, expressions §13.
+// Code type_mismatch, class Validation.
 type TypeMismatch struct {
 	// Expected: the type in canonical text.
 	Expected string
@@ -385,7 +385,7 @@ func (f *TypeMismatch) Locate(place Place) {
 
 // UnsupportedUnary reports: a unary operator is applied to a type it does not know.
 //
-// Code unsupported_unary, class Validation. Basis: expressions §13.
+// Code unsupported_unary, class Validation.
 type UnsupportedUnary struct {
 	Operator string
 	Type     string
@@ -455,7 +455,7 @@ func (f *UnsupportedUnary) Locate(place Place) {
 
 // UnsupportedBinary reports: a binary operator is applied to a type it does not know.
 //
-// Code unsupported_binary, class Validation. Basis: expressions §13.
+// Code unsupported_binary, class Validation.
 type UnsupportedBinary struct {
 	Operator string
 	Type     string
@@ -525,7 +525,7 @@ func (f *UnsupportedBinary) Locate(place Place) {
 
 // UnsupportedCast reports: no conversion is defined between the types.
 //
-// Code unsupported_cast, class Validation. Basis: expressions §4, expressions §13.
+// Code unsupported_cast, class Validation.
 type UnsupportedCast struct {
 	From string
 	To   string
@@ -595,7 +595,7 @@ func (f *UnsupportedCast) Locate(place Place) {
 
 // UnsupportedFunction reports: no signature of a function takes the argument types.
 //
-// Code unsupported_function, class Validation. Basis: expressions §10, expressions §13.
+// Code unsupported_function, class Validation.
 type UnsupportedFunction struct {
 	Function string
 	// Arguments: the argument types.
@@ -671,7 +671,7 @@ func (f *UnsupportedFunction) Locate(place Place) {
 
 // UnknownFunction reports: no built-in function has the name.
 //
-// Code unknown_function, class Validation. Basis: expressions §10, expressions §13.
+// Code unknown_function, class Validation.
 type UnknownFunction struct {
 	Function string
 	Advice   string
@@ -744,7 +744,7 @@ func (f *UnknownFunction) Locate(place Place) {
 
 // InvalidFunctionArity reports: a function is called with a number of arguments it does not take.
 //
-// Code invalid_function_arity, class Validation. Basis: expressions §13.
+// Code invalid_function_arity, class Validation.
 type InvalidFunctionArity struct {
 	Function string
 	// Expected: the accepted numbers, such as `2 or 3`.
@@ -817,8 +817,7 @@ func (f *InvalidFunctionArity) Locate(place Place) {
 
 // UnsupportedFunctionContext reports: a function is used where the language does not allow it.
 //
-// Code unsupported_function_context, class Validation. Basis: expressions §12.2, expressions
-// §13.
+// Code unsupported_function_context, class Validation.
 type UnsupportedFunctionContext struct {
 	Function string
 	Context  string
@@ -888,7 +887,7 @@ func (f *UnsupportedFunctionContext) Locate(place Place) {
 
 // UnsupportedInvokeContext reports: headers are written to a sink that has none.
 //
-// Code unsupported_invoke_context, class Validation. Basis: expressions §13.
+// Code unsupported_invoke_context, class Validation.
 type UnsupportedInvokeContext struct {
 	Sink string
 	// Place is where in the submitted text or model the fault lies.
@@ -956,7 +955,7 @@ func (f *UnsupportedInvokeContext) Locate(place Place) {
 
 // UnsupportedInvocation reports: INVOKE names something other than a side-effect call.
 //
-// Code unsupported_invocation, class Validation. Basis: expressions §13.
+// Code unsupported_invocation, class Validation.
 type UnsupportedInvocation struct {
 	Function string
 	// Place is where in the submitted text or model the fault lies.
@@ -1024,7 +1023,7 @@ func (f *UnsupportedInvocation) Locate(place Place) {
 
 // NullableHeaderArgument reports: a header name or value is not statically non-null.
 //
-// Code nullable_header_argument, class Validation. Basis: expressions §10.1, expressions §13.
+// Code nullable_header_argument, class Validation.
 type NullableHeaderArgument struct {
 	Argument string
 	// Place is where in the submitted text or model the fault lies.
@@ -1092,7 +1091,7 @@ func (f *NullableHeaderArgument) Locate(place Place) {
 
 // InvalidSideEffectCall reports: a side-effect call is part of an expression.
 //
-// Code invalid_side_effect_call, class Validation. Basis: expressions §10.1, expressions §13.
+// Code invalid_side_effect_call, class Validation.
 type InvalidSideEffectCall struct {
 	Function string
 	// Place is where in the submitted text or model the fault lies.
@@ -1160,7 +1159,7 @@ func (f *InvalidSideEffectCall) Locate(place Place) {
 
 // InvalidFilter reports: a predicate is not BOOL.
 //
-// Code invalid_filter, class Validation. Basis: expressions §13.
+// Code invalid_filter, class Validation.
 type InvalidFilter struct {
 	Found string
 	// Place is where in the submitted text or model the fault lies.
@@ -1228,7 +1227,7 @@ func (f *InvalidFilter) Locate(place Place) {
 
 // InvalidCondition reports: the condition of IF or a searched CASE is not BOOL.
 //
-// Code invalid_condition, class Validation. Basis: expressions §6, expressions §13.
+// Code invalid_condition, class Validation.
 type InvalidCondition struct {
 	Found string
 	// Place is where in the submitted text or model the fault lies.
@@ -1296,7 +1295,7 @@ func (f *InvalidCondition) Locate(place Place) {
 
 // InvalidCase reports: the arms of a CASE do not fit together.
 //
-// Code invalid_case, class Validation. Basis: expressions §6, expressions §13.
+// Code invalid_case, class Validation.
 type InvalidCase struct {
 	Reason string
 	// Place is where in the submitted text or model the fault lies.
@@ -1364,7 +1363,7 @@ func (f *InvalidCase) Locate(place Place) {
 
 // UntypedNull reports: NULL stands where nothing gives it a type.
 //
-// Code untyped_null, class Validation. Basis: expressions §1, expressions §13.
+// Code untyped_null, class Validation.
 type UntypedNull struct {
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
@@ -1429,7 +1428,7 @@ func (f *UntypedNull) Locate(place Place) {
 
 // UnsupportedType reports: a construct does not take values of the type.
 //
-// Code unsupported_type, class Validation. Basis: expressions §6, expressions §13.
+// Code unsupported_type, class Validation.
 type UnsupportedType struct {
 	Construct string
 	Type      string
@@ -1499,7 +1498,7 @@ func (f *UnsupportedType) Locate(place Place) {
 
 // NullForRequiredField reports: a value that may be null is assigned to a required field.
 //
-// Code null_for_required_field, class Validation. Basis: expressions §2.2, expressions §13.
+// Code null_for_required_field, class Validation.
 type NullForRequiredField struct {
 	Name string
 	// Place is where in the submitted text or model the fault lies.
@@ -1567,7 +1566,7 @@ func (f *NullForRequiredField) Locate(place Place) {
 
 // UninitializedRequiredField reports: a construction ends without a value for a required field.
 //
-// Code uninitialized_required_field, class Validation. Basis: expressions §8, expressions §13.
+// Code uninitialized_required_field, class Validation.
 type UninitializedRequiredField struct {
 	Name   string
 	Target string
@@ -1643,7 +1642,7 @@ func (f *UninitializedRequiredField) Locate(place Place) {
 
 // SensitiveLeak reports: a sensitive value flows to a place that is not declared sensitive.
 //
-// Code sensitive_leak, class Validation. Basis: expressions §2.3, expressions §13.
+// Code sensitive_leak, class Validation.
 type SensitiveLeak struct {
 	// Target: the field or output, by name.
 	Target string
@@ -1712,7 +1711,7 @@ func (f *SensitiveLeak) Locate(place Place) {
 
 // UnknownSensitiveField reports: a declassification names a field that needs none.
 //
-// Code unknown_sensitive_field, class Validation. Basis: expressions §2.3, expressions §13.
+// Code unknown_sensitive_field, class Validation.
 type UnknownSensitiveField struct {
 	Name string
 	// Place is where in the submitted text or model the fault lies.
@@ -1780,7 +1779,7 @@ func (f *UnknownSensitiveField) Locate(place Place) {
 
 // DuplicateField reports: a list that must name every field once repeats one.
 //
-// Code duplicate_field, class Validation. Basis: expressions §8.
+// Code duplicate_field, class Validation.
 type DuplicateField struct {
 	Name      string
 	Construct string
@@ -1850,7 +1849,7 @@ func (f *DuplicateField) Locate(place Place) {
 
 // InheritMismatch reports: INHERIT selects a field that input and output do not declare alike.
 //
-// Code inherit_mismatch, class Validation. Basis: expressions §8.
+// Code inherit_mismatch, class Validation.
 type InheritMismatch struct {
 	Name   string
 	Reason string
@@ -1920,7 +1919,7 @@ func (f *InheritMismatch) Locate(place Place) {
 
 // MissingAggregate reports: a window route reads no aggregate.
 //
-// Code missing_aggregate, class Validation. Basis: expressions §8.
+// Code missing_aggregate, class Validation.
 type MissingAggregate struct {
 	// Name: the target relay.
 	Name string
@@ -1989,7 +1988,7 @@ func (f *MissingAggregate) Locate(place Place) {
 
 // NestedAggregate reports: aggregates nest.
 //
-// Code nested_aggregate, class Validation. Basis: expressions §8.
+// Code nested_aggregate, class Validation.
 type NestedAggregate struct {
 	Function string
 	// Place is where in the submitted text or model the fault lies.
@@ -2058,7 +2057,7 @@ func (f *NestedAggregate) Locate(place Place) {
 // UninitializedRead reports: an expression reads an output field that no earlier step
 // initialised.
 //
-// Code uninitialized_read, class Validation. Basis: expressions §8.
+// Code uninitialized_read, class Validation.
 type UninitializedRead struct {
 	Name string
 	// Place is where in the submitted text or model the fault lies.
@@ -2195,7 +2194,7 @@ func (f *ExpressionTooDeep) Locate(place Place) {
 // UndeclaredState reports: an expression reads the materialized state of a relay that its node
 // does not depend on.
 //
-// Code undeclared_state, class Validation. Basis: expressions §9, nspl-grammar §5.4.
+// Code undeclared_state, class Validation.
 type UndeclaredState struct {
 	Relay  string
 	Advice string
@@ -2268,7 +2267,7 @@ func (f *UndeclaredState) Locate(place Place) {
 
 // ConstantArgument reports: an argument that must be a constant is none, or is out of its range.
 //
-// Code constant_argument, class Validation. Basis: expressions §10.1, expressions §11.
+// Code constant_argument, class Validation.
 type ConstantArgument struct {
 	Function string
 	// Position: counted from 1.
@@ -2341,7 +2340,7 @@ func (f *ConstantArgument) Locate(place Place) {
 
 // NestedLookup reports: hash map lookups nest.
 //
-// Code nested_lookup, class Validation. Basis: expressions §10.1.
+// Code nested_lookup, class Validation.
 type NestedLookup struct {
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
@@ -2407,7 +2406,7 @@ func (f *NestedLookup) Locate(place Place) {
 // MisplacedArrayLiteral reports: an array literal is an operand, an argument or a value of
 // another clause.
 //
-// Code misplaced_array_literal, class Validation. Basis: expressions §1, nspl-grammar §4.3.
+// Code misplaced_array_literal, class Validation.
 type MisplacedArrayLiteral struct {
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
@@ -2472,7 +2471,7 @@ func (f *MisplacedArrayLiteral) Locate(place Place) {
 
 // StateNotMaterialized reports: a node depends on state that its relay does not keep.
 //
-// Code state_not_materialized, class Validation. Basis: nspl-grammar §5.4.
+// Code state_not_materialized, class Validation.
 type StateNotMaterialized struct {
 	Relay string
 	// Place is where in the submitted text or model the fault lies.
@@ -2540,7 +2539,7 @@ func (f *StateNotMaterialized) Locate(place Place) {
 
 // InvalidTensor reports: the tensors of an inferencer do not fit together.
 //
-// Code invalid_tensor, class Validation. Basis: nspl-grammar §5.4.
+// Code invalid_tensor, class Validation.
 type InvalidTensor struct {
 	Name string
 	// Requirement: the fault as a predicate.

@@ -4,7 +4,7 @@ package failure
 
 import codes "google.golang.org/grpc/codes"
 
-// Disposition is what a failure means for the command that met it (table C1).
+// Disposition is what a failure means for the command that met it.
 type Disposition uint8
 
 // The values of Disposition.

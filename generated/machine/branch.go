@@ -4,8 +4,6 @@ package machine
 
 // BranchState is a state of the machine branch: one concrete branch instance of a branch
 // declaration on its owner.
-//
-// Basis: runtime-semantics §4.
 type BranchState uint8
 
 // The values of BranchState.

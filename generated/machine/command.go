@@ -5,7 +5,7 @@ package machine
 // CommandState is a state of the machine command: the execution of one ordered command under its
 // execution reference.
 //
-// Basis: control-plane-tables S4, CC-035.
+// Basis: CC-035.
 type CommandState uint8
 
 // The values of CommandState.

@@ -4,8 +4,6 @@ package machine
 
 // ConnectionState is a state of the machine connection: the connection of an emitter or client
 // ingestor to its external system, as DESCRIBE shows it.
-//
-// Basis: runtime-semantics §7.3, runtime-semantics §9.1.
 type ConnectionState uint8
 
 // The values of ConnectionState.

@@ -5,8 +5,6 @@ package machine
 // DomainState is a state of the machine domain: the replicated status of a domain. Starting and
 // stopping are not statuses of their own - START and STOP answer only when every node has
 // finished, and until then their command execution is applying.
-//
-// Basis: runtime-semantics §10, control-plane-tables R1.
 type DomainState uint8
 
 // The values of DomainState.

@@ -4,8 +4,6 @@ package machine
 
 // EngagementState is a state of the machine engagement: one attempt to pause for a step of a
 // committing transaction.
-//
-// Basis: control-plane-tables S3.
 type EngagementState uint8
 
 // The values of EngagementState.

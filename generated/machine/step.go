@@ -4,8 +4,6 @@ package machine
 
 // StepState is a state of the machine step: one frozen step of a committing transaction or of an
 // ordinary command's attempt.
-//
-// Basis: control-plane-tables S2.
 type StepState uint8
 
 // The values of StepState.

@@ -4,8 +4,6 @@ package machine
 
 // TransactionState is a state of the machine transaction: a replicated transaction from BEGIN,
 // which creates it, to the removal of its record.
-//
-// Basis: control-plane-tables S1.
 type TransactionState uint8
 
 // The values of TransactionState.

@@ -4,8 +4,8 @@ package model
 
 import "fmt"
 
-// Level: How much work a change pauses (control-plane table Q0, CP-227 to CP-256). Levels are
-// ordered; a batch takes the highest (CP-223).
+// Level: How much work a change pauses (CP-227 to CP-256). Levels are ordered; a batch takes the
+// highest (CP-223).
 type Level uint8
 
 // Values of Level.
@@ -63,7 +63,7 @@ func ParseLevel(name string) (Level, bool) {
 	return 0, false
 }
 
-// Scope: Where a field reference reads from (grammar reference, section 4.5).
+// Scope: Where a field reference reads from.
 type Scope uint8
 
 // Values of Scope.
@@ -305,8 +305,8 @@ func ParseBinaryOperator(name string) (BinaryOperator, bool) {
 	return 0, false
 }
 
-// Kind: The kind of a Model. A Model's key is its domain, kind and name (grammar reference, 5.3).
-// A RESOURCE is referred to like a Model but is none: it is content with versions.
+// Kind: The kind of a Model. A Model's key is its domain, kind and name. A RESOURCE is referred
+// to like a Model but is none: it is content with versions.
 type Kind uint8
 
 // Values of Kind.

@@ -4,7 +4,7 @@ package model
 
 import "nervix/generated/datatype"
 
-// Change: One changed aspect of a Model (control-plane table Q1).
+// Change: One changed aspect of a Model.
 type Change struct {
 	// Path: The changed field, such as routes[0].flush; empty when the Models differ in kind.
 	Path string
@@ -16,7 +16,7 @@ type Change struct {
 	Purges bool
 }
 
-// Reference: One use of a Model by another (grammar reference, 5.3).
+// Reference: One use of a Model by another.
 type Reference struct {
 	// Kind: Kind of the used Model.
 	Kind Kind
@@ -28,7 +28,7 @@ type Reference struct {
 	Path string
 }
 
-// Schema: A named list of typed fields (grammar reference, 3.2).
+// Schema: A named list of typed fields.
 type Schema struct {
 	// Name: Name in the domain.
 	Name string
@@ -174,7 +174,7 @@ type WireAVROField struct {
 	External *string
 }
 
-// Codec: Binds a wire form to a schema (grammar reference, 3.3).
+// Codec: Binds a wire form to a schema.
 type Codec struct {
 	// Name: Name in the domain.
 	Name string
@@ -253,7 +253,7 @@ type WireProtobuf struct {
 // WireSyslog: A codec over RFC 5424 syslog records.
 type WireSyslog struct{}
 
-// ResourceBinding: One version of an uploaded resource (grammar reference, 3.4).
+// ResourceBinding: One version of an uploaded resource.
 type ResourceBinding struct {
 	// Resource: The resource.
 	Resource string
@@ -261,7 +261,7 @@ type ResourceBinding struct {
 	Version uint64
 }
 
-// Client: Connection settings (grammar reference, 3.8).
+// Client: Connection settings.
 type Client struct {
 	// Name: Name in the domain.
 	Name string
@@ -301,7 +301,7 @@ type ConfigEntry struct {
 	Value string
 }
 
-// Vhost: Host names of the intake listener (grammar reference, 3.5).
+// Vhost: Host names of the intake listener.
 type Vhost struct {
 	// Name: Name in the domain.
 	Name string
@@ -369,7 +369,7 @@ func (m *Endpoint) ModelKey() Key {
 	}
 }
 
-// SignalingProtocol: The handshake of a WebSocket before its data (grammar reference, 3.6).
+// SignalingProtocol: The handshake of a WebSocket before its data.
 type SignalingProtocol struct {
 	// Name: Name in the domain.
 	Name string
@@ -435,7 +435,7 @@ type SignalingWait struct {
 	AcceptData bool
 }
 
-// Branch: A key space; its name is its identity (grammar reference, 3.7).
+// Branch: A key space; its name is its identity.
 type Branch struct {
 	// Name: Name in the domain.
 	Name string
@@ -471,7 +471,7 @@ type Branching struct {
 	Branch string
 }
 
-// Relay: A bounded fan-out of batches (grammar reference, 3.7).
+// Relay: A bounded fan-out of batches.
 type Relay struct {
 	// Name: Name in the domain.
 	Name string
@@ -503,7 +503,7 @@ func (m *Relay) ModelKey() Key {
 	}
 }
 
-// Placement: Where groups of nodes should run (grammar reference, 3.18).
+// Placement: Where groups of nodes should run.
 type Placement struct {
 	// Name: Name in the domain.
 	Name string
@@ -535,7 +535,7 @@ func (m *Placement) ModelKey() Key {
 	}
 }
 
-// HashMap: A lookup table from a resource (grammar reference, 3.19).
+// HashMap: A lookup table from a resource.
 type HashMap struct {
 	// Name: Name in the domain.
 	Name string
@@ -567,7 +567,7 @@ func (m *HashMap) ModelKey() Key {
 	}
 }
 
-// UDF: A user-defined function (grammar reference, 3.20).
+// UDF: A user-defined function.
 type UDF struct {
 	// Name: Name in the domain.
 	Name string
@@ -814,7 +814,7 @@ type Assignment struct {
 	Value Expression
 }
 
-// Construction: How a route builds its output row (grammar reference, 2.3).
+// Construction: How a route builds its output row.
 type Construction struct {
 	// Inherit: Fields taken over from the input.
 	Inherit Inherit
@@ -901,7 +901,7 @@ type Key struct {
 	Name string
 }
 
-// Junction: Stateless transforming fan-out (grammar reference, 3.11).
+// Junction: Stateless transforming fan-out.
 type Junction struct {
 	// Name: Name in the domain.
 	Name string
@@ -939,7 +939,7 @@ func (m *Junction) ModelKey() Key {
 	}
 }
 
-// Deduplicator: Suppresses rows whose key was seen recently (grammar reference, 3.11).
+// Deduplicator: Suppresses rows whose key was seen recently.
 type Deduplicator struct {
 	// Name: Name in the domain.
 	Name string
@@ -981,7 +981,7 @@ func (m *Deduplicator) ModelKey() Key {
 	}
 }
 
-// Reorderer: Brings rows into order within a time (grammar reference, 3.11).
+// Reorderer: Brings rows into order within a time.
 type Reorderer struct {
 	// Name: Name in the domain.
 	Name string
@@ -1043,7 +1043,7 @@ type WindowRoute struct {
 	MessageError MessageError
 }
 
-// WindowProcessor: Aggregates over windows of rows (grammar reference, 3.12).
+// WindowProcessor: Aggregates over windows of rows.
 type WindowProcessor struct {
 	// Name: Name in the domain.
 	Name string
@@ -1104,7 +1104,7 @@ type CorrelatorSide struct {
 	Timeout TimeoutAction
 }
 
-// Correlator: Pairs rows of two sides (grammar reference, 3.13).
+// Correlator: Pairs rows of two sides.
 type Correlator struct {
 	// Name: Name in the domain.
 	Name string
@@ -1170,7 +1170,7 @@ type TensorInput struct {
 	Value Expression
 }
 
-// Inferencer: Runs a model of a resource over rows (grammar reference, 3.14).
+// Inferencer: Runs a model of a resource over rows.
 type Inferencer struct {
 	// Name: Name in the domain.
 	Name string
@@ -1228,7 +1228,7 @@ type GuestRoute struct {
 	MessageError MessageError
 }
 
-// WASMProcessor: Runs a guest module over rows (grammar reference, 3.15).
+// WASMProcessor: Runs a guest module over rows.
 type WASMProcessor struct {
 	// Name: Name in the domain.
 	Name string
@@ -1545,7 +1545,7 @@ type ClientBatch struct {
 	MaxSize ByteSize
 }
 
-// Emitter: A sink (grammar reference, 3.17).
+// Emitter: A sink.
 type Emitter struct {
 	// Name: Name in the domain.
 	Name string
@@ -1818,7 +1818,7 @@ type EntryRoute struct {
 	MessageError MessageError
 }
 
-// Ingestor: A source with its routes (grammar reference, 3.9).
+// Ingestor: A source with its routes.
 type Ingestor struct {
 	// Name: Name in the domain.
 	Name string
@@ -1856,7 +1856,7 @@ func (m *Ingestor) ModelKey() Key {
 	}
 }
 
-// Reingestor: Moves rows to other branches (grammar reference, 3.10).
+// Reingestor: Moves rows to other branches.
 type Reingestor struct {
 	// Name: Name in the domain.
 	Name string
@@ -1892,7 +1892,7 @@ func (m *Reingestor) ModelKey() Key {
 	}
 }
 
-// Generator: Emits rows from materialized state by the clock (grammar reference, 3.16).
+// Generator: Emits rows from materialized state by the clock.
 type Generator struct {
 	// Name: Name in the domain.
 	Name string

@@ -58,7 +58,7 @@ func ParseLifecycle(name string) (Lifecycle, bool) {
 	return 0, false
 }
 
-// StepKind: What a step of a transaction does (control-plane tables E).
+// StepKind: What a step of a transaction does.
 type StepKind uint8
 
 // Values of StepKind.
@@ -124,7 +124,7 @@ func ParseStepKind(name string) (StepKind, bool) {
 	return 0, false
 }
 
-// EdgeKind: What passes along an edge of a reported topology (control-plane tables E).
+// EdgeKind: What passes along an edge of a reported topology.
 type EdgeKind uint8
 
 // Values of EdgeKind.
@@ -190,7 +190,7 @@ func ParseEdgeKind(name string) (EdgeKind, bool) {
 	return 0, false
 }
 
-// DomainStatus: Lifecycle of a domain (table R1).
+// DomainStatus: Lifecycle of a domain.
 type DomainStatus uint8
 
 // Values of DomainStatus.

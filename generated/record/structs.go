@@ -7,7 +7,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// Settings: Limits that every leader admits by (control-plane tables T1 and T2, CP-181).
+// Settings: Limits that every leader admits by (CP-181).
 type Settings struct {
 	// RetryValidity: Milliseconds a command may be repeated and its result be read.
 	RetryValidity int64
@@ -191,8 +191,7 @@ type Outcome struct {
 	Current *Preview
 }
 
-// Execution: One ordered command under its reference; an expired one keeps only the reference
-// (S4).
+// Execution: One ordered command under its reference; an expired one keeps only the reference.
 type Execution struct {
 	// Reference: UUIDv7.
 	Reference string
@@ -232,7 +231,7 @@ type Execution struct {
 	Finished int64
 }
 
-// Transaction: A replicated transaction or its tombstone (S1).
+// Transaction: A replicated transaction or its tombstone.
 type Transaction struct {
 	// ID: UUIDv7.
 	ID string
@@ -325,8 +324,8 @@ type Step struct {
 	Notes []string
 }
 
-// Engagement: One attempt to pause for a step (S3). It is stored apart from the plan, which it
-// never changes (CP-130).
+// Engagement: One attempt to pause for a step. It is stored apart from the plan, which it never
+// changes (CP-130).
 type Engagement struct {
 	// Transaction: The transaction.
 	Transaction string
@@ -582,7 +581,7 @@ type Enrol struct {
 	User UserCreation
 }
 
-// Admit: Admits a command under its reference (C2).
+// Admit: Admits a command under its reference.
 type Admit struct {
 	// Execution: The new execution.
 	Execution Execution
@@ -731,7 +730,7 @@ type StoreReport struct {
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the
-// UTC that has passed since Wall (runtime semantics, section 10). All parts are nanoseconds.
+// UTC that has passed since Wall. All parts are nanoseconds.
 type DomainClock struct {
 	// Period: Domain time between ticks; above 0.
 	Period int64
@@ -754,7 +753,7 @@ type SourceOrigin struct {
 	At *int64
 }
 
-// ScheduledNode: Where one node of the graph runs (table R8).
+// ScheduledNode: Where one node of the graph runs.
 type ScheduledNode struct {
 	// Key: The node.
 	Key model.Key

@@ -148,8 +148,7 @@ func ParseUnaryOperation(name string) (UnaryOperation, bool) {
 	return 0, false
 }
 
-// BinaryOperation: Operations on two columns of the identical type (expressions reference,
-// section 5).
+// BinaryOperation: Operations on two columns of the identical type.
 type BinaryOperation uint8
 
 // Values of BinaryOperation.
@@ -895,7 +894,7 @@ func ParseOverflow(name string) (Overflow, bool) {
 	return 0, false
 }
 
-// Aggregate: Window accumulators (expressions reference, section 11).
+// Aggregate: Window accumulators.
 type Aggregate uint8
 
 // Values of Aggregate.

@@ -22,7 +22,7 @@ type Dynamic struct {
 	Nodes []DynamicNode
 }
 
-// EntitySwap: Nodes were added, removed or changed in structure (D1).
+// EntitySwap: Nodes were added, removed or changed in structure.
 type EntitySwap struct {
 	// Added: New nodes.
 	Added []Identity
@@ -30,7 +30,7 @@ type EntitySwap struct {
 	Changed []Identity
 	// Removed: Ended nodes.
 	Removed []Identity
-	// Dynamic: Nodes that only take a new plan identity, between batches (D2).
+	// Dynamic: Nodes that only take a new plan identity, between batches.
 	Dynamic []Identity
 	// GateRelays: Relays whose admission is closed during the swap.
 	GateRelays []string
@@ -163,8 +163,8 @@ type ChooseArm struct {
 }
 
 // ChooseStep: A conditional; the first matching arm wins. Every arm is computed for the whole
-// batch, but a row error counts only in conditions that were reached and in the selected result
-// (expressions reference, section 6). Simple CASE is lowered to equality conditions.
+// batch, but a row error counts only in conditions that were reached and in the selected result.
+// Simple CASE is lowered to equality conditions.
 type ChooseStep struct {
 	// Arms: At least one.
 	Arms []ChooseArm
@@ -220,7 +220,7 @@ type AssignColumn struct {
 	Fields []string
 }
 
-// Construction: Builds output rows from input rows (expressions reference, section 8).
+// Construction: Builds output rows from input rows.
 type Construction struct {
 	// Registers: Number of registers over all blocks.
 	Registers uint32
@@ -313,7 +313,7 @@ type StateMeaning struct {
 	Released []byte
 }
 
-// Branch: A key space (R3).
+// Branch: A key space.
 type Branch struct {
 	// Name: Identity.
 	Name string
@@ -400,7 +400,7 @@ type ProtobufWire struct {
 // SyslogWire: Syslog messages of RFC 5424, whose parts are fields by their names.
 type SyslogWire struct{}
 
-// Codec: A conversion between payloads and rows (R3).
+// Codec: A conversion between payloads and rows.
 type Codec struct {
 	// Name: Codec name.
 	Name string
@@ -418,7 +418,7 @@ type ResourceVersion struct {
 	Version uint64
 }
 
-// HashMap: A lookup table of the records in one file (R3).
+// HashMap: A lookup table of the records in one file.
 type HashMap struct {
 	// Name: Hash map name.
 	Name string
@@ -440,7 +440,7 @@ type Setting struct {
 	Value string
 }
 
-// Client: Connection settings of an external system (R2).
+// Client: Connection settings of an external system.
 type Client struct {
 	// Name: Client name.
 	Name string
@@ -452,7 +452,7 @@ type Client struct {
 	Settings []Setting
 }
 
-// Endpoint: An intake route (R1).
+// Endpoint: An intake route.
 type Endpoint struct {
 	// Name: Endpoint name.
 	Name string
@@ -466,8 +466,8 @@ type Endpoint struct {
 	Secure bool
 }
 
-// Certificate: What the HTTPS listener presents for a virtual host (R1). It is no part of any
-// node, so that another version exchanges none.
+// Certificate: What the HTTPS listener presents for a virtual host. It is no part of any node, so
+// that another version exchanges none.
 type Certificate struct {
 	// Vhost: Vhost name.
 	Vhost string
@@ -477,7 +477,7 @@ type Certificate struct {
 	Content ResourceVersion
 }
 
-// Identity: Identity of a node inside its domain (R8).
+// Identity: Identity of a node inside its domain.
 type Identity struct {
 	// Kind: Kind.
 	Kind NodeKind
@@ -485,7 +485,7 @@ type Identity struct {
 	Name string
 }
 
-// Placement: Where a node runs (R8).
+// Placement: Where a node runs.
 type Placement struct {
 	// Primary: Owning node; empty when every live node runs it.
 	Primary string
@@ -511,7 +511,7 @@ type Flush struct {
 	MaxBytes uint64
 }
 
-// ErrorPolicy: Treatment of failed rows (R7).
+// ErrorPolicy: Treatment of failed rows.
 type ErrorPolicy struct {
 	// Action: The action.
 	Action ErrorAction
@@ -521,7 +521,7 @@ type ErrorPolicy struct {
 	Construction *Construction
 }
 
-// Relay: A bounded fan-out (R3).
+// Relay: A bounded fan-out.
 type Relay struct {
 	// Name: Relay name.
 	Name string
@@ -647,7 +647,7 @@ type Quiesce struct {
 	RetryAfter int64
 }
 
-// Ingestor: Entrypoint plan (R4).
+// Ingestor: Entrypoint plan.
 type Ingestor struct {
 	// Source: The connector's settings.
 	Source Source
@@ -670,10 +670,10 @@ type Ingestor struct {
 	GeneralError ErrorAction
 }
 
-// Junction: Processor plan of a junction (R6).
+// Junction: Processor plan of a junction.
 type Junction struct{}
 
-// Deduplicator: Processor plan of a deduplicator (R6).
+// Deduplicator: Processor plan of a deduplicator.
 type Deduplicator struct {
 	// Keys: Key tuple.
 	Keys Values
@@ -683,7 +683,7 @@ type Deduplicator struct {
 	MaxTime int64
 }
 
-// Reorderer: Processor plan of a reorderer (R6).
+// Reorderer: Processor plan of a reorderer.
 type Reorderer struct {
 	// By: Ordering tuple.
 	By Values
@@ -693,11 +693,11 @@ type Reorderer struct {
 	MaxTime int64
 }
 
-// Reingest: Processor plan of a reingestor (R6), whose routes choose the branch of their rows.
+// Reingest: Processor plan of a reingestor, whose routes choose the branch of their rows.
 type Reingest struct{}
 
-// Correlator: Processor plan of a correlator (R6). The inputs are those of the left side, then
-// those of the right.
+// Correlator: Processor plan of a correlator. The inputs are those of the left side, then those
+// of the right.
 type Correlator struct {
 	// Right: Index of the first input of the right side.
 	Right uint32
@@ -715,8 +715,8 @@ type Correlator struct {
 	RightTimeout *uint32
 }
 
-// Generator: Plan of a generator (R4), which has no inputs; its only dependency is the state that
-// it reads.
+// Generator: Plan of a generator, which has no inputs; its only dependency is the state that it
+// reads.
 type Generator struct {
 	// Interval: Nanoseconds of domain time between rounds.
 	Interval int64
@@ -757,7 +757,7 @@ type Accumulator struct {
 	Type datatype.Type
 }
 
-// WindowProcessor: Processor plan of a window processor (R6).
+// WindowProcessor: Processor plan of a window processor.
 type WindowProcessor struct {
 	// Width: When a window is complete.
 	Width WindowBound
@@ -773,7 +773,7 @@ type WindowProcessor struct {
 	StateFingerprint []byte
 }
 
-// Processor: What all processors share (R6).
+// Processor: What all processors share.
 type Processor struct {
 	// Detached: Upstream is acknowledged at fan-out.
 	Detached bool
@@ -807,7 +807,7 @@ type NatsSink struct {
 	Subject string
 }
 
-// Emitter: Emitter plan (R5).
+// Emitter: Emitter plan.
 type Emitter struct {
 	// Detached: Upstream is acknowledged at fan-out.
 	Detached bool
@@ -839,7 +839,7 @@ type RelayNode struct {
 	Relay uint32
 }
 
-// Node: One node of the node table (R8).
+// Node: One node of the node table.
 type Node struct {
 	// Identity: Kind and name.
 	Identity Identity

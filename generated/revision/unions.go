@@ -2,7 +2,7 @@
 
 package revision
 
-// Change: Kinds of change (D1).
+// Change: Kinds of change.
 //
 // It is sealed; its variants are pointers to the structs listed in its visitor.
 type Change interface {

@@ -15,7 +15,7 @@ type Server struct {
 	// DBPath: directory of everything durable; consensus keeps its part in the directory consensus
 	// below it. Relative to the working directory, so that servers started in different directories
 	// never share a store. Flag --db-path, environment NERVIX_DB_PATH, default nervix-data, not
-	// empty. Basis: CP-026, control-plane-tables T3.
+	// empty. Basis: CP-026.
 	DBPath string
 	// NodeID: name of the node in its cluster; it must not change during the life of a store. Flag
 	// --node-id, environment NERVIX_NODE_ID, default node-1, not empty.
@@ -30,12 +30,10 @@ type Server struct {
 	// environment NERVIX_HTTP_LISTEN, default 127.0.0.1:8080.
 	HTTPListen string
 	// HTTPSListen: address of the endpoint listener for virtual hosts with TLS; empty turns it off.
-	// Flag --https-listen, environment NERVIX_HTTPS_LISTEN, default 127.0.0.1:8443. Basis:
-	// runtime-semantics §13.
+	// Flag --https-listen, environment NERVIX_HTTPS_LISTEN, default 127.0.0.1:8443.
 	HTTPSListen string
 	// ObservabilityListen: address of /livez, /readyz and /metrics; empty turns it off. Flag
 	// --observability-listen, environment NERVIX_OBSERVABILITY_LISTEN, default 127.0.0.1:47392.
-	// Basis: runtime-semantics §13.2.
 	ObservabilityListen string
 	// SuperuserName: name of the user that exists from the first start. Flag --superuser-name,
 	// environment NERVIX_SUPERUSER_NAME, default admin, not empty.
@@ -118,7 +116,7 @@ type Server struct {
 	// rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a
 	// crash may lose of it. Keys that a source waits for are written at once. Flag
 	// --state-snapshot-interval, environment NERVIX_STATE_SNAPSHOT_INTERVAL, default 1s, at least
-	// 10ms, at most 10m. Basis: runtime-semantics §1.
+	// 10ms, at most 10m.
 	StateSnapshotInterval time.Duration
 	// ResourceMaxFiles: files of one uploaded version. Flag --resource-max-files, environment
 	// NERVIX_RESOURCE_MAX_FILES, default 10000, at least 1, at most 65536.
@@ -136,20 +134,19 @@ type Server struct {
 	MemoryLimit Bytes
 	// MemoryHighWatermark: memory in use from which on every ingestor and generator pauses. 0B takes
 	// four fifths of the limit. Flag --memory-high-watermark, environment
-	// NERVIX_MEMORY_HIGH_WATERMARK, default 0B. Basis: runtime-semantics §7.5.
+	// NERVIX_MEMORY_HIGH_WATERMARK, default 0B.
 	MemoryHighWatermark Bytes
 	// MemoryLowWatermark: memory in use from which on paused ingestors resume. 0B takes seven eighths
 	// of the high watermark. Flag --memory-low-watermark, environment NERVIX_MEMORY_LOW_WATERMARK,
-	// default 0B. Basis: runtime-semantics §7.5.
+	// default 0B.
 	MemoryLowWatermark Bytes
 	// BranchScanInterval: longest time between two scans for expired branches. Flag
 	// --branch-scan-interval, environment NERVIX_BRANCH_SCAN_INTERVAL, default 30s, at least 10ms, at
-	// most 1h. Basis: runtime-semantics §4.
+	// most 1h.
 	BranchScanInterval time.Duration
 	// DeriveQuiesce: accepts ingestors without ON QUIESCE and supplies SUSPEND where the source
 	// offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for
-	// endpoints. Flag --derive-quiesce, environment NERVIX_DERIVE_QUIESCE, default false. Basis:
-	// nspl-grammar D1.
+	// endpoints. Flag --derive-quiesce, environment NERVIX_DERIVE_QUIESCE, default false.
 	DeriveQuiesce bool
 	// TransactionIdleTimeout: inactivity after which an OPEN transaction becomes EXPIRED. Flag
 	// --transaction-idle-timeout, environment NERVIX_TRANSACTION_IDLE_TIMEOUT, default 30m, at least

@@ -29,8 +29,7 @@ const (
 	ErrorRecordOccurredAt = 6
 )
 
-// ErrorRecord gives what an error route reads in the scope error: one failed message. Basis:
-// expressions §7.
+// ErrorRecord gives what an error route reads in the scope error: one failed message.
 func ErrorRecord() *revision.Schema {
 	return &revision.Schema{Fields: []revision.Field{
 		{Name: "reference", Type: datatype.Type{Kind: datatype.KindString}},
@@ -68,7 +67,7 @@ const (
 )
 
 // SyslogRecord gives what a SYSLOG codec reads and writes: the parts of one RFC 5424 message. Its
-// schema may declare any of these fields with exactly these types. Basis: nspl-grammar §5.4.
+// schema may declare any of these fields with exactly these types.
 func SyslogRecord() *revision.Schema {
 	return &revision.Schema{Fields: []revision.Field{
 		{Name: "facility", Type: datatype.Type{Kind: datatype.KindU8}},

@@ -4,7 +4,7 @@ package statement
 
 import "fmt"
 
-// Class: How a statement is admitted and routed (grammar reference, 5.1).
+// Class: How a statement is admitted and routed.
 type Class uint8
 
 // Values of Class.
@@ -213,7 +213,7 @@ func ParseFormat(name string) (Format, bool) {
 }
 
 // Entity: The connector and entity that a statement names an ingestor by; it must fit the
-// ingestor's source (grammar reference, 3.9).
+// ingestor's source.
 type Entity uint8
 
 // Values of Entity.

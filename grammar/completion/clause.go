@@ -63,12 +63,12 @@ func (r *reading) clause() *clause.Clause {
 	return nil
 }
 
-// ingests tells whether the statement is about an ingestor.
+// ingests reports whether the statement is about an ingestor.
 func (r *reading) ingests() bool {
 	return r.within(nspl.NsplParserRULE_createIngestor, nspl.NsplParserRULE_alterIngestor)
 }
 
-// node gives what the routes around the cursor hold.
+// node returns what the routes around the cursor hold.
 func (r *reading) node() node {
 	for _, level := range r.levels {
 		if found, ok := nodes[level.Rule]; ok {

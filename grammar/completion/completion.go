@@ -43,7 +43,7 @@ type Suggestion struct {
 // budget bounds the walk for one completion.
 const budget = 300_000
 
-// Complete gives the suggestions for the text before the cursor, a byte offset, ordered by kind
+// Complete returns the suggestions for the text before the cursor, a byte offset, ordered by kind
 // and text. It is empty where nothing can be offered: inside a string or comment, or after a
 // mistake. Whatever it offers can be continued to a statement.
 func Complete(text string, cursor int, catalogue Catalogue) []Suggestion {

@@ -8,7 +8,7 @@ import (
 	"nervix/generated/nspl"
 )
 
-// dead tells whether a keyword fits the grammar and can still lead to no statement, because of what
+// dead reports whether a keyword fits the grammar and can still lead to no statement, because of what
 // was written before: the checks behind the grammar refuse it whatever follows.
 func (r *reading) dead(word string) bool {
 	switch {
@@ -39,13 +39,13 @@ func (r *reading) deadQuality(word string) bool {
 	return word == "RETRY"
 }
 
-// durable tells whether an MQTT source keeps what it has not acknowledged.
+// durable reports whether an MQTT source keeps what it has not acknowledged.
 func (r *reading) durable() bool {
 	source, _ := r.in(nspl.NsplParserRULE_mqttSource)
 	return r.follows(source.Start, "session", "persistent") && r.follows(source.Start, "qos", "1")
 }
 
-// follows tells whether two words stand one after the other from a token on.
+// follows reports whether two words stand one after the other from a token on.
 func (r *reading) follows(start int, first, second string) bool {
 	for i := start; i+1 < len(r.c.fragment.Spans); i++ {
 		if r.word(i) == first && r.word(i+1) == second {
@@ -63,7 +63,7 @@ func (r *reading) deadStep(word string) bool {
 	return step >= 0 && (word == "MESSAGES" || word == "DURATION") && !slices.Contains(words[:step], strings.ToLower(word))
 }
 
-// words gives the tokens from one on.
+// words returns the tokens from one on.
 func (r *reading) words(start int) []string {
 	var words []string
 	for i := start; i < len(r.c.fragment.Spans); i++ {
@@ -72,7 +72,7 @@ func (r *reading) words(start int) []string {
 	return words
 }
 
-// updatable tells whether a sink has columns that conflict and another one to update. MySQL takes
+// updatable reports whether a sink has columns that conflict and another one to update. MySQL takes
 // no columns: it finds out itself.
 func (r *reading) updatable() bool {
 	if r.within(nspl.NsplParserRULE_mysqlSink) {
@@ -93,7 +93,7 @@ func (r *reading) updatable() bool {
 	return false
 }
 
-// severalPrograms tells whether a WAIT step has more than one program, so that nothing single is
+// severalPrograms reports whether a WAIT step has more than one program, so that nothing single is
 // left to capture.
 func (r *reading) severalPrograms() bool {
 	step, _ := r.in(nspl.NsplParserRULE_signalingStep)
@@ -119,7 +119,7 @@ func (r *reading) deadQuiesce(word string) bool {
 	return first && r.behind(1) == "quiesce"
 }
 
-// source gives the source of the ingestor that the statement is about; nil when it is not named.
+// source returns the source of the ingestor that the statement is about; nil when it is not named.
 func (r *reading) source() *connector.Source {
 	for i := range r.c.fragment.Spans {
 		if r.word(i) != "from" {

@@ -99,7 +99,7 @@ type piece struct {
 	hint string
 }
 
-// before gives the shortest text that leads from the start to a state.
+// before returns the shortest text that leads from the start to a state.
 func (n *network) before(state int) []piece {
 	step := n.from[state]
 	if step[0] >= 0 {
@@ -111,7 +111,7 @@ func (n *network) before(state int) []piece {
 	return nil
 }
 
-// after gives the shortest text that leads from a state to the end of the sentence.
+// after returns the shortest text that leads from a state to the end of the sentence.
 func (n *network) after(state int) []piece {
 	pieces := n.finish(state)
 	if call, called := n.into[nspl.StateAt(state).Rule]; called {
@@ -120,7 +120,7 @@ func (n *network) after(state int) []piece {
 	return pieces
 }
 
-// finish gives the shortest text from a state to the end of its rule.
+// finish returns the shortest text from a state to the end of its rule.
 func (n *network) finish(state int) []piece {
 	var pieces []piece
 	for !nspl.StateAt(state).Stop {
@@ -130,7 +130,7 @@ func (n *network) finish(state int) []piece {
 	return pieces
 }
 
-// pass gives the shortest text of an edge.
+// pass returns the shortest text of an edge.
 func (n *network) pass(state, number int) []piece {
 	edge := &nspl.StateAt(state).Edges[number]
 	switch edge.Kind {
@@ -147,7 +147,7 @@ func (n *network) pass(state, number int) []piece {
 	return nil
 }
 
-// single gives the text of a token in a rule; the end of the text has none.
+// single returns the text of a token in a rule; the end of the text has none.
 func single(rule, token int) []piece {
 	spelling := nspl.TokenOf(token)
 	switch {
@@ -168,7 +168,7 @@ var literals = map[int]string{
 	nspl.NsplParserRULE_valueItem: "'c'", nspl.NsplParserRULE_conflictTarget: "'c'", nspl.NsplParserRULE_defaultSet: "'f?'",
 }
 
-// filling gives a content for the slots that stand for one thing. A question mark is made distinct.
+// filling returns a content for the slots that stand for one thing. A question mark is made distinct.
 func filling(rule int) (piece, bool) {
 	slot, ok := nspl.SlotOf(rule)
 	if !ok || slot.Open {
@@ -234,12 +234,12 @@ func (n *network) branches() []branch {
 	return list
 }
 
-// through gives the shortest sentence that takes a branch.
+// through returns the shortest sentence that takes a branch.
 func (n *network) through(b branch) []piece {
 	return slices.Concat(n.before(b.state), b.middle, n.after(nspl.StateAt(b.state).Edges[b.edge].Target))
 }
 
-// rest gives the shortest text that completes a statement where a walk ended, and a key for the
+// rest returns the shortest text that completes a statement where a walk ended, and a key for the
 // place: what may follow there and the rules around the cheapest of it.
 func (n *network) rest(answer follow.Answer) (pieces []piece, key string) {
 	least := far

@@ -35,16 +35,16 @@ func (c *completer) reading(way follow.Way) *reading {
 	return &reading{c: c, levels: way.Levels(), named: way.Named()}
 }
 
-// in gives the innermost rule around the cursor that is one of those given.
+// in returns the innermost rule around the cursor that is one of those given.
 func (r *reading) in(rules ...int) (follow.Level, bool) { return follow.Within(r.levels, rules...) }
 
-// within tells whether the cursor is in one of the rules.
+// within reports whether the cursor is in one of the rules.
 func (r *reading) within(rules ...int) bool {
 	_, ok := r.in(rules...)
 	return ok
 }
 
-// word gives a token of the statement in lower case; empty outside of it.
+// word returns a token of the statement in lower case; empty outside of it.
 func (r *reading) word(token int) string {
 	if token < 0 || token >= len(r.c.fragment.Spans) {
 		return ""
@@ -53,10 +53,10 @@ func (r *reading) word(token int) string {
 	return strings.ToLower(r.c.text[span.Start:span.End])
 }
 
-// behind gives the token that stands n tokens before the cursor.
+// behind returns the token that stands n tokens before the cursor.
 func (r *reading) behind(n int) string { return r.word(len(r.c.fragment.Spans) - n) }
 
-// names gives the names of a kind that stand directly in a rule, such as the relays of inputs.
+// names returns the names of a kind that stand directly in a rule, such as the relays of inputs.
 func (r *reading) names(kind nspl.SlotKind, rules ...int) []string {
 	var list []string
 	for _, n := range r.named {
@@ -67,7 +67,7 @@ func (r *reading) names(kind nspl.SlotKind, rules ...int) []string {
 	return list
 }
 
-// nameIn gives the last name of a kind that stands in exactly this rule of the text.
+// nameIn returns the last name of a kind that stands in exactly this rule of the text.
 func (r *reading) nameIn(kind nspl.SlotKind, level follow.Level) string {
 	for _, n := range slices.Backward(r.named) {
 		if n.Slot.Kind == kind && slices.Contains(n.Levels, level) {
@@ -77,7 +77,7 @@ func (r *reading) nameIn(kind nspl.SlotKind, level follow.Level) string {
 	return ""
 }
 
-// altered gives the node that the statement changes.
+// altered returns the node that the statement changes.
 func (r *reading) altered() (kind nspl.SlotKind, name string, ok bool) {
 	for _, level := range r.levels {
 		if kind, ok := alteredKinds[level.Rule]; ok {
@@ -87,7 +87,7 @@ func (r *reading) altered() (kind nspl.SlotKind, name string, ok bool) {
 	return "", "", false
 }
 
-// fields gives the fields of everything named, each name once.
+// fields returns the fields of everything named, each name once.
 func (r *reading) fields(kind nspl.SlotKind, names ...string) []Column {
 	var list []Column
 	for _, name := range names {

@@ -13,7 +13,7 @@ import (
 	"nervix/grammar/follow"
 )
 
-// scope tells whether a scope can be read at the cursor, and what it reads.
+// scope reports whether a scope can be read at the cursor, and what it reads.
 func (r *reading) scope(word string) (detail string, ok bool) {
 	scope, known := model.ParseScope(strings.ToUpper(word))
 	at := r.clause()
@@ -35,7 +35,7 @@ var details = map[clause.Reading]string{
 	clause.Right: "the right row", clause.Error: "the error", clause.Partial: "the unfinished row",
 }
 
-// read gives the fields that a scope reads at the cursor; the scope is BARE for unqualified names.
+// read returns the fields that a scope reads at the cursor; the scope is BARE for unqualified names.
 func (r *reading) read(scope model.Scope) []Column {
 	at := r.clause()
 	if at == nil {
@@ -96,7 +96,7 @@ func ColumnType(field *model.SchemaField) string {
 	return text
 }
 
-// input gives the fields of the row that the node or statement reads.
+// input returns the fields of the row that the node or statement reads.
 func (r *reading) input() []Column {
 	switch {
 	case r.within(nspl.NsplParserRULE_createIngestor, nspl.NsplParserRULE_alterIngestor):
@@ -124,7 +124,7 @@ func (r *reading) input() []Column {
 	return nil
 }
 
-// sided gives the input relays of one side of a correlator.
+// sided returns the input relays of one side of a correlator.
 func (r *reading) sided(side string) []string {
 	var relays []string
 	for _, n := range r.named {
@@ -136,7 +136,7 @@ func (r *reading) sided(side string) []string {
 	return relays
 }
 
-// output gives the fields of the row that the route or emitter makes.
+// output returns the fields of the row that the route or emitter makes.
 func (r *reading) output() []Column {
 	if level, ok := r.in(routeRules...); ok {
 		return r.fields(nspl.SlotRelay, r.target(level))
@@ -150,7 +150,7 @@ func (r *reading) output() []Column {
 	return nil
 }
 
-// target gives the relay that a route leads to: the first name in it.
+// target returns the relay that a route leads to: the first name in it.
 func (r *reading) target(route follow.Level) string {
 	for _, n := range r.named {
 		if n.Slot.Kind == nspl.SlotRelay && n.Levels[0] == route {
@@ -160,7 +160,7 @@ func (r *reading) target(route follow.Level) string {
 	return ""
 }
 
-// built gives the fields of the row that the clause itself constructs.
+// built returns the fields of the row that the clause itself constructs.
 func (r *reading) built() []Column {
 	if level, ok := r.in(nspl.NsplParserRULE_messageError); ok {
 		return r.fields(nspl.SlotRelay, r.nameIn(nspl.SlotRelay, level))
@@ -174,7 +174,7 @@ func (r *reading) built() []Column {
 	return r.output()
 }
 
-// branch gives the fields of the branch key.
+// branch returns the fields of the branch key.
 func (r *reading) branch() []Column {
 	if level, ok := r.in(nspl.NsplParserRULE_entryBranch); ok {
 		return r.fields(nspl.SlotBranch, r.nameIn(nspl.SlotBranch, level))
@@ -193,7 +193,7 @@ func (r *reading) branch() []Column {
 	return nil
 }
 
-// states gives the relays whose materialized state the node may read.
+// states returns the relays whose materialized state the node may read.
 func (r *reading) states() []string {
 	relays := r.names(nspl.SlotRelay, nspl.NsplParserRULE_stateDependency, nspl.NsplParserRULE_createGenerator)
 	if len(relays) > 0 {
@@ -205,7 +205,7 @@ func (r *reading) states() []string {
 	return relays
 }
 
-// metadata gives the fields of the source's metadata; nil when it has none.
+// metadata returns the fields of the source's metadata; nil when it has none.
 func (r *reading) metadata() []Column {
 	if source := r.source(); source != nil && len(source.Metadata) > 0 {
 		return columns(source.Metadata)

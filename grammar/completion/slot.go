@@ -97,7 +97,7 @@ func (c *completer) functions(r *reading) {
 	}
 }
 
-// assignable gives the fields that a field slot takes: those that can be read, assigned or
+// assignable returns the fields that a field slot takes: those that can be read, assigned or
 // altered there.
 func (r *reading) assignable(around int) []Column {
 	switch around {
@@ -122,7 +122,7 @@ func (r *reading) assignable(around int) []Column {
 	return r.declared(around)
 }
 
-// inheritable gives the fields that input and output declare alike and that are not listed yet.
+// inheritable returns the fields that input and output declare alike and that are not listed yet.
 func (r *reading) inheritable() []Column {
 	var list []Column
 	inherit, _ := r.in(nspl.NsplParserRULE_inherit)
@@ -142,7 +142,7 @@ func (r *reading) inheritable() []Column {
 // open leaves the sensitivity out of a type.
 func open(text string) string { return strings.TrimSuffix(text, " SENSITIVE") }
 
-// declared gives the fields of what a statement outside of expressions is about.
+// declared returns the fields of what a statement outside of expressions is about.
 func (r *reading) declared(around int) []Column {
 	switch around {
 	case nspl.NsplParserRULE_encodeRule:
@@ -159,7 +159,7 @@ func (r *reading) declared(around int) []Column {
 	return r.last(nspl.SlotSchema, nspl.SlotWireJsonSchema, nspl.SlotWireCborSchema, nspl.SlotWireAvroSchema)
 }
 
-// last gives the fields of the last thing of the kinds that was named.
+// last returns the fields of the last thing of the kinds that was named.
 func (r *reading) last(kinds ...nspl.SlotKind) []Column {
 	for _, n := range slices.Backward(r.named) {
 		if slices.Contains(kinds, n.Slot.Kind) {

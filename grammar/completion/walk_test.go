@@ -87,7 +87,7 @@ func words(text string) []piece {
 	return pieces
 }
 
-// follow types a sentence as it is offered, and tries every other offer on the way. It gives what
+// follow types a sentence as it is offered, and tries every other offer on the way. It returns what
 // was not offered.
 func (w *walker) follow(pieces []piece) (missing string) {
 	whole := sentence(pieces)
@@ -177,7 +177,7 @@ func (w *walker) finish(prefix string, offer completion.Suggestion) {
 	}
 }
 
-// content gives a text that a hint asks for.
+// content returns a text that a hint asks for.
 func content(hint string) string {
 	switch {
 	case hint == "an RFC 3339 instant in quotes":

@@ -85,7 +85,7 @@ func (p *printer) failure(f failure.Projection) {
 	}
 }
 
-// origin gives the failure that all others follow from.
+// origin returns the failure that all others follow from.
 func origin(f failure.Projection) failure.Projection {
 	for len(f.Causes) > 0 {
 		f = f.Causes[0]
@@ -108,7 +108,7 @@ func (p *printer) causes(causes []failure.Projection, above failure.Place, margi
 	}
 }
 
-// excerpt shows the line of a place and gives the margin for what follows.
+// excerpt shows the line of a place and returns the margin for what follows.
 func (p *printer) excerpt(place failure.Place) string {
 	start, end := place.Start, min(max(place.End, place.Start+1), len(p.text))
 	first := strings.LastIndexByte(p.text[:start], '\n') + 1

@@ -21,11 +21,11 @@ type Named struct {
 // Way is one reading of the text that leads to an item.
 type Way struct{ at place }
 
-// Levels gives the rules around the item, the innermost first. The first level of a slot is the
+// Levels returns the rules around the item, the innermost first. The first level of a slot is the
 // slot itself.
 func (w Way) Levels() []Level { return levels(w.at.frame) }
 
-// Named gives the slots that were filled before the item, in written order.
+// Named returns the slots that were filled before the item, in written order.
 func (w Way) Named() []Named {
 	var list []Named
 	for n := w.at.names; n != nil; n = n.before {
@@ -36,7 +36,7 @@ func (w Way) Named() []Named {
 	return list
 }
 
-// States gives the states of the network to go on from: that of the innermost rule first, then
+// States returns the states of the network to go on from: that of the innermost rule first, then
 // those behind the enclosing calls.
 func (w Way) States() []int {
 	states := []int{w.at.state}
@@ -54,7 +54,7 @@ func levels(f *frame) []Level {
 	return list
 }
 
-// Within gives the innermost of the levels that is one of the rules.
+// Within returns the innermost of the levels that is one of the rules.
 func Within(levels []Level, rules ...int) (Level, bool) {
 	for _, level := range levels {
 		if slices.Contains(rules, level.Rule) {
@@ -67,7 +67,7 @@ func Within(levels []Level, rules ...int) (Level, bool) {
 // longestPhrase bounds the words of a phrase.
 const longestPhrase = 8
 
-// Phrase gives the keywords that must follow the item one after the other: the rest of a phrase
+// Phrase returns the keywords that must follow the item one after the other: the rest of a phrase
 // such as ON MESSAGE ERROR. It ends where there is a choice, a slot, a mark or the end of the
 // item's rule.
 func (w Way) Phrase() []string {

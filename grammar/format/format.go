@@ -16,7 +16,7 @@ const step = 2
 // longestReport is how many mistakes are gathered before the rest of a text is left alone.
 const longestReport = 100
 
-// Text gives a text in canonical form. It fails with the mistakes of the text, which are those of
+// Text returns a text in canonical form. It fails with the mistakes of the text, which are those of
 // grammar.Parse.
 //
 // A statement that fits stands on one line; a longer one has a line per clause, and a clause that
@@ -101,7 +101,7 @@ type comment struct {
 	lines int
 }
 
-// comments gives the comments of a gap between two tokens, and the number of line ends behind the
+// comments returns the comments of a gap between two tokens, and the number of line ends behind the
 // last one. A gap holds nothing but white space, comments and semicolons.
 func comments(text string, start, end int) (found []comment, lines int) {
 	for at := start; at < end; at++ {

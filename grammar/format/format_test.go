@@ -34,7 +34,7 @@ func TestLayout(t *testing.T) {
 
 var entryHead = regexp.MustCompile(`(?m)^// [PS][0-9]{3}.*$`)
 
-// corpus gives the statements of the language's corpus that parse.
+// corpus returns the statements of the language's corpus that parse.
 func corpus(t testing.TB) []string {
 	var all []string
 	for _, name := range []string{"parses.nspl", "semantic.nspl"} {
@@ -90,7 +90,7 @@ func statements(t require.TestingT, text string) []statement.Statement {
 	return all
 }
 
-// comments gives the comments of a text in order, found independently of the formatter: what
+// comments returns the comments of a text in order, found independently of the formatter: what
 // begins with two slashes outside of all tokens.
 func comments(t require.TestingT, text string) []string {
 	var all []string

@@ -63,7 +63,7 @@ func (l *layout) measure() measures {
 	return m
 }
 
-// fits tells whether a unit fits behind what a line holds already, together with what follows it on
+// fits reports whether a unit fits behind what a line holds already, together with what follows it on
 // the line.
 func (p *printer) fits(u unit, follow int) bool {
 	if p.through[u.last] > p.before[u.first] {
@@ -137,7 +137,7 @@ func (p *printer) token(i int) {
 	}
 }
 
-// indentOf gives the indentation of the lines that a unit around the current token starts.
+// indentOf returns the indentation of the lines that a unit around the current token starts.
 func (p *printer) indentOf(unit int) int {
 	for i := len(p.stack) - 1; ; i-- {
 		if p.stack[i].unit == unit {

@@ -42,7 +42,7 @@ type outliner struct {
 	joined bool
 }
 
-// open begins a unit with the next token and gives its number.
+// open begins a unit with the next token and returns its number.
 func (o *outliner) open() int {
 	o.units = append(o.units, unit{first: len(o.tokens)})
 	return len(o.units) - 1

@@ -3,7 +3,7 @@ package near
 // longest bounds the words that are compared, in bytes.
 const longest = 128
 
-// Nearest gives the candidate with the fewest edits to a misspelled word, the first one of several;
+// Nearest returns the candidate with the fewest edits to a misspelled word, the first one of several;
 // empty when every candidate is further away than a third of the word.
 func Nearest(word string, candidates []string) string {
 	best, limit := "", len(word)/3

@@ -112,7 +112,7 @@ func ByteSize(text string) (model.ByteSize, error) {
 	return model.ByteSize{Text: text, Bytes: value.Uint64()}, nil
 }
 
-// byteFactor gives the bytes of a unit, which is compared without regard to case.
+// byteFactor returns the bytes of a unit, which is compared without regard to case.
 func byteFactor(word string) (*big.Int, bool) {
 	word = strings.ToLower(word)
 	if word == "b" {
@@ -135,7 +135,7 @@ func byteFactor(word string) (*big.Int, bool) {
 // longestNumber bounds the digits of a quantity, far above any value that is in range.
 const longestNumber = 64
 
-// scaled gives number × factor, which must be whole.
+// scaled returns number × factor, which must be whole.
 func scaled(number string, factor *big.Int) (*big.Int, error) {
 	if len(number) > longestNumber {
 		return nil, ErrRange

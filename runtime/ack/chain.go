@@ -21,7 +21,7 @@ func Intercept(parent Set, rows int, settled func(row int, err error, share Shar
 	return Records(child)
 }
 
-// Join gives a set of n rows, each of which stands for a group of shares: when row i settles, all
+// Join returns a set of n rows, each of which stands for a group of shares: when row i settles, all
 // shares of groups[i] are resolved with its outcome. It is how one output row acknowledges the
 // many input rows that it was computed from. Nil groups are untracked rows.
 func Join(groups [][]Share) Set {
@@ -47,11 +47,11 @@ func Join(groups [][]Share) Set {
 	return Records(child)
 }
 
-// Unobserved tells whether nobody waits for single records of the set: its source does not
+// Unobserved reports whether nobody waits for single records of the set: its source does not
 // acknowledge. Such rows need not be held open by retained state.
 func (s Set) Unobserved() bool { return s.shares == nil }
 
-// unobserved tells whether no set of the list is awaited record by record.
+// unobserved reports whether no set of the list is awaited record by record.
 func unobserved(sets []Set) bool {
 	for _, set := range sets {
 		if set.shares != nil {

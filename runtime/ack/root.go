@@ -28,7 +28,7 @@ type Root struct {
 
 	failed atomic.Bool // some record has failed, so that errors is worth a look
 
-	lock     sync.Mutex
+	mu       sync.Mutex
 	errors   map[int]error
 	finished bool          // every record is settled
 	done     chan struct{} // closed when finished; nil while nobody waits
@@ -80,8 +80,8 @@ func (r *Root) Len() int { return len(r.records) }
 
 // Done is closed when every record is settled.
 func (r *Root) Done() <-chan struct{} {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if r.done == nil {
 		r.done = make(chan struct{})
 		if r.finished {
@@ -91,24 +91,24 @@ func (r *Root) Done() <-chan struct{} {
 	return r.done
 }
 
-// Err gives the failure of a settled record; nil means success. Call it after Done or Abandon: a record
-// that is being failed at the same time by somebody else is never taken for a success.
+// Err returns the failure of a settled record; nil means success. Call it after Done or Abandon: a record
+// that is being failed at the same time by another goroutine is never taken for a success.
 func (r *Root) Err(i int) error {
 	if r.records[i].outcome.Load() != failed {
 		return nil
 	}
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	return r.errors[i]
 }
 
-// Failed tells whether any record failed so far.
+// Failed reports whether any record failed so far.
 func (r *Root) Failed() bool { return r.failed.Load() }
 
 // failures is the number of records that failed so far.
 func (r *Root) failures() int {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	return len(r.errors)
 }
 
@@ -124,7 +124,7 @@ func (r *Root) Alive() {
 func (r *Root) Silence() time.Duration { return time.Duration(monotonic() - r.progress.Load()) }
 
 // Wait returns when every record is settled, when silence reaches the timeout (a timeout of zero
-// waits for ever) or when the context ends; it tells whether all records are settled. Records
+// waits for ever) or when the context ends; it reports whether all records are settled. Records
 // that are still open afterwards are failed with Abandon.
 func (r *Root) Wait(ctx context.Context, timeout time.Duration) (bool, error) {
 	if timeout <= 0 {
@@ -196,10 +196,10 @@ func (r *Root) settle(i int, err error) {
 	}
 }
 
-// fail gives a record its failure and tells whether it had no outcome yet.
+// fail gives a record its failure and reports whether it had no outcome yet.
 func (r *Root) fail(i int, err error) bool {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	if !r.records[i].outcome.CompareAndSwap(pending, failed) {
 		return false
 	}
@@ -215,11 +215,11 @@ func (r *Root) finish() {
 	if r.tracker != nil && r.Failed() && !r.counter {
 		r.tracker.failures.Add(1)
 	}
-	r.lock.Lock()
+	r.mu.Lock()
 	if r.finished = true; r.done != nil {
 		close(r.done)
 	}
-	r.lock.Unlock()
+	r.mu.Unlock()
 	if r.tracker != nil {
 		r.tracker.remove(r)
 	}

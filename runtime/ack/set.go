@@ -11,7 +11,7 @@ type Share struct {
 // Set holds one share per row of a batch. The zero Set of a batch without acknowledgement
 // dependencies has any number of rows, none of which resolves anything.
 //
-// A Set is owned by the batch that carries it. Whoever consumes the batch resolves each share
+// A Set is owned by the batch that carries it. The consumer of the batch resolves each share
 // exactly once, or passes it on.
 type Set struct {
 	shares []Share
@@ -21,7 +21,7 @@ type Set struct {
 	rows    int
 }
 
-// Records gives the shares of all records of a root, one row each, in order.
+// Records returns the shares of all records of a root, one row each, in order.
 func Records(root *Root) Set {
 	shares := make([]Share, root.Len())
 	for i := range shares {
@@ -30,7 +30,7 @@ func Records(root *Root) Set {
 	return Set{shares: shares}
 }
 
-// Uniform gives rows shares of record 0 of a fresh root with a single record.
+// Uniform returns rows shares of record 0 of a fresh root with a single record.
 func Uniform(root *Root, rows int) Set {
 	if rows == 0 {
 		root.resolve(0, 1, nil)
@@ -41,10 +41,10 @@ func Uniform(root *Root, rows int) Set {
 	return Set{uniform: Share{root: root}, rows: rows}
 }
 
-// Tracked tells whether the set carries any acknowledgement dependency.
+// Tracked reports whether the set carries any acknowledgement dependency.
 func (s Set) Tracked() bool { return s.shares != nil || s.uniform.root != nil }
 
-// Row gives the share of one row.
+// Row returns the share of one row.
 func (s Set) Row(i int) Share {
 	if s.shares != nil {
 		return s.shares[i]
@@ -105,7 +105,7 @@ func (s Set) Take(selected []int32) Set {
 	return Set{shares: taken}
 }
 
-// Copy gives a set of the selected rows without resolving or opening anything. The caller must
+// Copy returns a set of the selected rows without resolving or opening anything. The caller must
 // have forked the receiver for every use of its rows.
 func (s Set) Copy(selected []int32) Set {
 	if s.uniform.root != nil {
@@ -121,7 +121,7 @@ func (s Set) Copy(selected []int32) Set {
 	return Set{shares: copied}
 }
 
-// Clone gives a set of all rows that shares no storage with the receiver; see Copy.
+// Clone returns a set of all rows that shares no storage with the receiver; see Copy.
 func (s Set) Clone() Set {
 	if s.shares == nil {
 		return s
@@ -169,7 +169,7 @@ func (s Share) Fork(n int) {
 	}
 }
 
-// Awaited tells whether a source hears of the outcome of the share. A batch may mix such rows with others.
+// Awaited reports whether a source hears of the outcome of the share. A batch may mix such rows with others.
 func (s Share) Awaited() bool {
 	if s.root == nil || s.root.counter {
 		return false
@@ -177,7 +177,7 @@ func (s Share) Awaited() bool {
 	return s.root.above == nil || slices.ContainsFunc(s.root.above(int(s.index)), Share.Awaited)
 }
 
-// Replayable tells whether sources deliver again everything that the row was made from, should it fail.
+// Replayable reports whether sources deliver again everything that the row was made from, should it fail.
 func (s Share) Replayable() bool {
 	if s.root == nil || s.root.above == nil {
 		return s.Awaited()
@@ -196,8 +196,8 @@ func (s Set) Unawaited(rows int) int {
 	return rows
 }
 
-// Abandoned tells whether nobody waits for the outcome of an open share any more: every record of a
-// source that it stands for has failed in an attempt that is over, and comes again. While the attempt
+// Abandoned reports whether nobody waits for the outcome of an open share any more: every record of a
+// source that it stands for has failed in an attempt that is over, and is redelivered. While the attempt
 // goes on, its other records may need the row, such as to fill a window. A row to which a source without
 // acknowledgement contributed is never abandoned.
 func (s Share) Abandoned() bool {
@@ -216,7 +216,7 @@ func (s Share) Abandoned() bool {
 	return len(above) > 0
 }
 
-// Within tells whether the outcome of the share counts for the record of another one: they are claims on
+// Within reports whether the outcome of the share counts for the record of another one: they are claims on
 // one record, or the share belongs to something that was made from that record.
 func (s Share) Within(other Share) bool {
 	switch {

@@ -9,21 +9,21 @@ import (
 // Tracker knows the roots that are not settled, so that drains can wait for them, report what is
 // outstanding, and keep attempts alive while the process still holds their rows.
 type Tracker struct {
-	// Settled is told of every root that ends: how many of its records succeeded and failed. It
-	// must be quick. Nil is told nothing; it is set before the first root.
+	// Settled is called for every root that ends, with how many of its records succeeded and failed. It
+	// must be quick. It may be nil; it is set before the first root.
 	Settled func(succeeded, failed int)
 
 	failures atomic.Uint64
 
-	lock sync.Mutex
+	mu   sync.Mutex
 	open map[*Root]struct{}
 	idle chan struct{} // closed when nothing is open any more; nil while nobody waits
 }
 
 // Outstanding is the number of roots with open records.
 func (t *Tracker) Outstanding() int {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	return len(t.open)
 }
 
@@ -32,8 +32,8 @@ func (t *Tracker) Failures() uint64 { return t.failures.Load() }
 
 // Alive reports progress for every open root.
 func (t *Tracker) Alive() {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	for root := range t.open {
 		root.Alive()
 	}
@@ -41,20 +41,20 @@ func (t *Tracker) Alive() {
 
 // Abandon fails every open record, such as those retained by state when a domain stops.
 func (t *Tracker) Abandon(err error) {
-	t.lock.Lock()
+	t.mu.Lock()
 	roots := make([]*Root, 0, len(t.open))
 	for root := range t.open {
 		roots = append(roots, root)
 	}
-	t.lock.Unlock()
+	t.mu.Unlock()
 	for _, root := range roots {
 		root.Abandon(err)
 	}
 }
 
 func (t *Tracker) add(root *Root) {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	if t.open == nil {
 		t.open = map[*Root]struct{}{}
 	}
@@ -62,8 +62,8 @@ func (t *Tracker) add(root *Root) {
 }
 
 func (t *Tracker) remove(root *Root) {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	delete(t.open, root)
 	if t.Settled != nil {
 		t.Settled(len(root.records)-root.failures(), root.failures())
@@ -77,16 +77,16 @@ func (t *Tracker) remove(root *Root) {
 // Wait returns when nothing is outstanding or the context ends.
 func (t *Tracker) Wait(ctx context.Context) error {
 	for {
-		t.lock.Lock()
+		t.mu.Lock()
 		if len(t.open) == 0 {
-			t.lock.Unlock()
+			t.mu.Unlock()
 			return nil
 		}
 		if t.idle == nil {
 			t.idle = make(chan struct{})
 		}
 		idle := t.idle
-		t.lock.Unlock()
+		t.mu.Unlock()
 		select {
 		case <-idle:
 		case <-ctx.Done():

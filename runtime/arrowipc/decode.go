@@ -49,7 +49,7 @@ func Decode(data []byte) (arrow.RecordBatch, error) {
 }
 
 // message reads one encapsulated message: a marker, the size of the metadata, the metadata and
-// the body. It gives the header table of the wanted kind.
+// the body. It returns the header table of the wanted kind.
 func message(data []byte, kind int64) (header table, body, rest []byte, err error) {
 	if len(data) < 8 || binary.LittleEndian.Uint32(data) != 0xffffffff {
 		return table{}, nil, nil, malformed("message without a marker")

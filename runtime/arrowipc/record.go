@@ -142,7 +142,7 @@ func (b *batch) validity(length, nulls int64) (*memory.Buffer, error) {
 	return memory.NewBufferBytes(bits), nil
 }
 
-// offsets reads length+1 ascending offsets and gives the last one.
+// offsets reads length+1 ascending offsets and returns the last one.
 func (b *batch) offsets(length int64) ([]byte, int64, error) {
 	if length == 0 {
 		// A column without values may leave its only offset out.

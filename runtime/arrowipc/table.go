@@ -27,7 +27,7 @@ func tableAt(data []byte, position int) (table, error) {
 	return table{data: data, position: position, vtable: vtable, vtableEnd: end}, nil
 }
 
-// field gives the position of a field of the given size, or 0 when it is absent.
+// field returns the position of a field of the given size, or 0 when it is absent.
 func (t table) field(slot, size int) (int, error) {
 	entry := t.vtable + 4 + 2*slot
 	if entry+2 > t.vtableEnd {
@@ -78,7 +78,7 @@ func follow(data []byte, at int) (int, error) {
 	return at + int(distance), nil
 }
 
-// child gives a nested table; it must be present.
+// child returns a nested table; it must be present.
 func (t table) child(slot int) (table, error) {
 	at, err := t.target(slot)
 	if err != nil {
@@ -90,7 +90,7 @@ func (t table) child(slot int) (table, error) {
 	return tableAt(t.data, at)
 }
 
-// vector gives the first element and the count of a vector of elements of the given size.
+// vector returns the first element and the count of a vector of elements of the given size.
 func (t table) vector(slot, size int) (first, count int, err error) {
 	at, err := t.target(slot)
 	if err != nil || at == 0 {

@@ -31,7 +31,7 @@ type Keys struct {
 	Row []uint32
 }
 
-// Key gives the branch of a row; nil is unbranched.
+// Key returns the branch of a row; nil is unbranched.
 func (k Keys) Key(row int) *branch.Key {
 	if len(k.Table) == 0 {
 		return nil
@@ -42,10 +42,10 @@ func (k Keys) Key(row int) *branch.Key {
 	return k.Table[k.Row[row]]
 }
 
-// Single tells whether all rows belong to one branch, or to none.
+// Single reports whether all rows belong to one branch, or to none.
 func (k Keys) Single() bool { return len(k.Table) <= 1 || k.Row == nil }
 
-// Take gives the keys of the selected rows with a table of those that remain.
+// Take returns the keys of the selected rows with a table of those that remain.
 func (k Keys) Take(selected []int32) Keys {
 	if k.Single() {
 		return k

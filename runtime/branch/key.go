@@ -26,7 +26,7 @@ type Key struct {
 	evicted atomic.Bool
 }
 
-// String gives the canonical text; a nil key is unbranched and empty.
+// String returns the canonical text; a nil key is unbranched and empty.
 func (k *Key) String() string {
 	if k == nil {
 		return ""
@@ -34,7 +34,7 @@ func (k *Key) String() string {
 	return k.Text
 }
 
-// Life gives the incarnation; 0 when unbranched.
+// Life returns the incarnation; 0 when unbranched.
 func (k *Key) Life() uint64 {
 	if k == nil {
 		return 0
@@ -42,6 +42,6 @@ func (k *Key) Life() uint64 {
 	return k.Incarnation
 }
 
-// Evicted tells whether the branch has ended. Rows that were already on their way may still
+// Evicted reports whether the branch has ended. Rows that were already on their way may still
 // arrive; the state that they touch is dropped afterwards.
 func (k *Key) Evicted() bool { return k != nil && k.evicted.Load() }

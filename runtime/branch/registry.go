@@ -32,7 +32,7 @@ type Eviction struct {
 // Registry interns the concrete branches of one declared branch and bounds their number and idle
 // time. It is safe for concurrent use.
 type Registry struct {
-	// Account is told the bytes that the keys need; nil tells nobody. It is set before the first key.
+	// Account counts the bytes that the keys need; it may be nil. It is set before the first key.
 	Account *budget.Account
 
 	name  string
@@ -40,7 +40,7 @@ type Registry struct {
 	kinds []datatype.Kind
 	shape *arrow.Schema // of saved branches
 
-	lock    sync.Mutex
+	mu      sync.Mutex
 	ttl     int64
 	limit   uint64
 	last    uint64 // incarnation of the youngest key
@@ -74,18 +74,18 @@ func NewRegistry(plan *revision.Branch, schema *revision.Schema) *Registry {
 	return r
 }
 
-// SetBounds changes the idle time and the number of branches; it gives those that must make room.
+// SetBounds changes the idle time and the number of branches; it returns those that must make room.
 func (r *Registry) SetBounds(plan *revision.Branch) []Eviction {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.ttl, r.limit = plan.TTL, plan.MaxInstances
 	return r.shrink()
 }
 
 // End evicts every branch: the declaration has another key or is gone.
 func (r *Registry) End() {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for r.recent.Len() > 0 {
 		r.evict(r.recent.Front().Value.(*entry), TTL)
 	}
@@ -96,24 +96,24 @@ func (r *Registry) Name() string { return r.name }
 
 // Len is the number of live concrete branches.
 func (r *Registry) Len() int {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	return len(r.entries)
 }
 
 // Uncount closes the account of a registry that nobody keeps any more; what still happens to it is
 // not counted.
 func (r *Registry) Uncount() {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.Account.Close()
 	r.Account = nil
 }
 
-// Find gives the live key with this canonical text, or nil.
+// Find returns the live key with this canonical text, or nil.
 func (r *Registry) Find(text string) *Key {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for _, entry := range r.entries {
 		if entry.key.Text == text {
 			return entry.key
@@ -127,8 +127,8 @@ func (r *Registry) Find(text string) *Key {
 // appearance, the index per row (nil when there is one key), and the branches that had to make
 // room.
 func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, []uint32, []Eviction) {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.batch++
 	var table []*Key
 	index := make([]uint32, rows)
@@ -199,11 +199,11 @@ func (r *Registry) evict(victim *entry, reason Reason) Eviction {
 	return Eviction{Key: victim.key, Reason: reason}
 }
 
-// Rewind dates the branches whose last ingestion lies after the domain time now at now: the clock
+// Rewind clamps the last ingestion of every branch to the domain time now: the clock
 // has started again from an earlier time.
 func (r *Registry) Rewind(now int64) {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	for at := r.recent.Back(); at != nil; at = at.Prev() {
 		latest := at.Value.(*entry)
 		if latest.last <= now {
@@ -217,8 +217,8 @@ func (r *Registry) Rewind(now int64) {
 // It also gives the time until the next branch could expire: one that begins right afterwards
 // lives for a whole TTL.
 func (r *Registry) Expire(now int64) ([]Eviction, time.Duration) {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	var evictions []Eviction
 	for r.recent.Len() > 0 {
 		oldest := r.recent.Front().Value.(*entry)

@@ -14,9 +14,9 @@ import (
 )
 
 // saved is what a registry knows of its saved form: the inventory of branches with their last
-// ingestion, least recently ingested first (runtime semantics, section 4).
+// ingestion, least recently ingested first.
 type saved struct {
-	kept  bool     // somebody saves it
+	kept  bool     // a checkpointer saves it
 	batch uint64   // entries of later batches are not saved yet
 	gone  []uint64 // incarnations that ended since
 }
@@ -46,7 +46,7 @@ func savedShape(schema *revision.Schema) *arrow.Schema {
 	return arrow.NewSchema(fields, nil)
 }
 
-// Shape gives the columns of saved branches.
+// Shape returns the columns of saved branches.
 func (r *Registry) Shape() nodestate.Shape { return nodestate.Shape{Rows: r.shape} }
 
 // Urgent never delivers: the inventory may lag.
@@ -57,15 +57,15 @@ func (r *Registry) Kept() {}
 
 // Released tells that changes are not collected any more.
 func (r *Registry) Released() {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.saved = saved{}
 }
 
-// Capture gives the branches that rows entered since the previous call, and those that ended.
+// Capture returns the branches that rows entered since the previous call, and those that ended.
 func (r *Registry) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	var entries []entry
 	// The order of the list is that of the batches.
 	for element := r.recent.Back(); element != nil; element = element.Prev() {
@@ -87,7 +87,7 @@ func (r *Registry) Capture(_ context.Context, whole bool) (nodestate.Changes, er
 	return changes, nil
 }
 
-// table gives the saved form of entries.
+// table returns the saved form of entries.
 func (r *Registry) table(entries []entry) nodestate.Table {
 	builder := array.NewRecordBuilder(memory.DefaultAllocator, r.shape)
 	for i := range entries {
@@ -102,8 +102,8 @@ func (r *Registry) table(entries []entry) nodestate.Table {
 
 // Restore takes over saved branches. It is called before the first Assign.
 func (r *Registry) Restore(s nodestate.Section) error {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	gone := map[uint64]bool{}
 	for _, incarnation := range s.Gone {
 		gone[incarnation] = true
@@ -137,10 +137,10 @@ func (r *Registry) Restore(s nodestate.Section) error {
 	return nil
 }
 
-// Live gives the live keys by incarnation.
+// Live returns the live keys by incarnation.
 func (r *Registry) Live() map[uint64]*Key {
-	r.lock.Lock()
-	defer r.lock.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	live := make(map[uint64]*Key, len(r.entries))
 	for _, entry := range r.entries {
 		live[entry.key.Incarnation] = entry.key

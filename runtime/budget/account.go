@@ -19,13 +19,13 @@ func (b *Budget) Open(kind, domain, owner string) *Account {
 		return nil
 	}
 	a := &Account{budget: b, kind: kind, domain: domain, owner: owner, sum: b.byKind[kind]}
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	b.accounts[a] = struct{}{}
 	return a
 }
 
-// Watch opens an account for what a client library holds, which nobody is told about: it is read at every
+// Watch opens an account for what a client library holds, which the library does not announce: it is read at every
 // look at the watermarks, until stop is called. read must be quick and must not call the budget.
 func (b *Budget) Watch(kind, domain, owner string, read func() int64) (stop func()) {
 	if b == nil {
@@ -113,7 +113,7 @@ func (a *Account) Close() {
 		return
 	}
 	a.Add(-a.bytes.Load())
-	a.budget.lock.Lock()
-	defer a.budget.lock.Unlock()
+	a.budget.mu.Lock()
+	defer a.budget.mu.Unlock()
 	delete(a.budget.accounts, a)
 }

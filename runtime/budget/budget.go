@@ -25,13 +25,13 @@ type Config struct {
 	Heap func(fresh bool) int64
 	// Metrics show the budget; nil shows nothing.
 	Metrics *metric.Families
-	// Logger is told when pressure begins and ends. Default slog.Default().
+	// Logger logs when pressure begins and ends. Default slog.Default().
 	Logger *slog.Logger
 }
 
 const (
 	// checkInterval is the time between two looks at the watermarks, resumeJitter the longest one
-	// between two resumed ingestors (runtime semantics, section 7.5).
+	// between two resumed ingestors.
 	checkInterval = 500 * time.Millisecond
 	resumeJitter  = time.Second
 )
@@ -45,7 +45,7 @@ type Budget struct {
 	// crossed is filled when the accounts reach the high watermark.
 	crossed chan struct{}
 
-	lock     sync.Mutex
+	mu       sync.Mutex
 	accounts map[*Account]struct{}
 	intakes  []*intake // in the order in which they enlisted
 	active   bool      // some intake is paused
@@ -110,8 +110,8 @@ type Holding struct {
 // Holdings lists the accounts that hold something, the largest first.
 func (b *Budget) Holdings() []Holding {
 	b.sample()
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	return b.holdings()
 }
 

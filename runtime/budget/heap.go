@@ -12,7 +12,7 @@ import (
 
 // heap reads what the Go runtime knows about its memory.
 type heap struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	samples []metrics.Sample
 	cycles  uint64 // collections at the last call of live
 }
@@ -42,11 +42,11 @@ func newHeap() *heap {
 	return h
 }
 
-// live gives the bytes of the objects that the last collection found and of the stacks. A fresh
+// live returns the bytes of the objects that the last collection found and of the stacks. A fresh
 // figure needs a collection since the last call, and makes one when there was none.
 func (h *heap) live(fresh bool) int64 {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	metrics.Read(h.samples)
 	if fresh && h.figure(collections) == h.cycles {
 		runtime.GC()
@@ -56,14 +56,14 @@ func (h *heap) live(fresh bool) int64 {
 	return int64(h.figure(liveObjects) + h.figure(stacks))
 }
 
-// figure gives one of the figures; the lock is held.
+// figure returns one of the figures; the lock is held.
 func (h *heap) figure(at int) uint64 { return h.samples[at].Value.Uint64() }
 
 // watch reads a sum of the figures, or what is left of their sum below the total.
 func (h *heap) watch(rest bool, of ...int) func() float64 {
 	return func() float64 {
-		h.lock.Lock()
-		defer h.lock.Unlock()
+		h.mu.Lock()
+		defer h.mu.Unlock()
 		metrics.Read(h.samples)
 		sum := uint64(0)
 		for _, at := range of {
@@ -109,7 +109,7 @@ func (b *Budget) expose(families *metric.Families) {
 // unknownMemory is what a system is taken to have that does not tell.
 const unknownMemory = 2 << 30
 
-// available gives the memory that the control group, or else the system, offers, in bytes.
+// available returns the memory that the control group, or else the system, offers, in bytes.
 func available() int64 {
 	offered, err := memlimit.FromSystem()
 	if err != nil || offered == 0 {

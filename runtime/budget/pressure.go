@@ -27,16 +27,16 @@ func (b *Budget) Enlist(i Intake) (leave func()) {
 	if b == nil {
 		return func() {}
 	}
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	enlisted := &intake{Intake: i}
 	b.intakes = append(b.intakes, enlisted)
 	if b.active {
 		enlisted.pause()
 	}
 	return func() {
-		b.lock.Lock()
-		defer b.lock.Unlock()
+		b.mu.Lock()
+		defer b.mu.Unlock()
 		b.intakes = slices.DeleteFunc(b.intakes, func(other *intake) bool { return other == enlisted })
 	}
 }
@@ -48,10 +48,10 @@ func (i *intake) pause() {
 	}
 }
 
-// Pressed tells whether pressure pauses an intake, or would.
+// Pressed reports whether pressure pauses an intake, or would.
 func (b *Budget) Pressed() bool {
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	return b.active
 }
 
@@ -88,8 +88,8 @@ func (b *Budget) lying() int64 { return b.byKind[metric.HoldingClients].Load() }
 func (b *Budget) check() {
 	b.sample()
 	used := b.used(b.Pressed())
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	if b.active {
 		used -= b.lying()
 	}
@@ -118,8 +118,8 @@ func (b *Budget) pauseAll(used int64) {
 
 // resumeOne lets the next paused intake go on; after the last one pressure is over.
 func (b *Budget) resumeOne() {
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	if !b.resuming || b.reserved.Load()-b.lying() >= b.config.High {
 		return
 	}

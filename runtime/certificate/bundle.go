@@ -94,7 +94,7 @@ func certificates(file string, data []byte) ([]*x509.Certificate, *failure.Certi
 	return list, nil
 }
 
-// issued tells whether the chain of a certificate leads to one of its authorities.
+// issued reports whether the chain of a certificate leads to one of its authorities.
 func issued(chain, authorities []*x509.Certificate) bool {
 	current := chain[0]
 	for range chain {

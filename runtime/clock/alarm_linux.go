@@ -15,7 +15,7 @@ import (
 // The zero Alarm is ready and a nil one does nothing. Its goroutine starts with the first wait;
 // Close ends it.
 type Alarm struct {
-	lock   sync.Mutex
+	mu     sync.Mutex
 	file   *os.File // nil until the first wait and after Close
 	fd     int
 	closed bool
@@ -34,8 +34,8 @@ func (a *Alarm) Within(wait time.Duration) {
 	if now == now.Round(0) {
 		return // fake time has no monotonic reading; it is exact, and a timer of the system would stop it
 	}
-	a.lock.Lock()
-	defer a.lock.Unlock()
+	a.mu.Lock()
+	defer a.mu.Unlock()
 	if !a.open() {
 		return
 	}
@@ -81,8 +81,8 @@ func (a *Alarm) ring(file *os.File) {
 
 // again arms the alarm for the waits that have not ended.
 func (a *Alarm) again() {
-	a.lock.Lock()
-	defer a.lock.Unlock()
+	a.mu.Lock()
+	defer a.mu.Unlock()
 	now := time.Since(epoch)
 	a.armed = 0
 	if rest := a.last - now; rest > 0 && !a.closed {
@@ -93,10 +93,10 @@ func (a *Alarm) again() {
 
 // Close ends the alarm and waits for its goroutine; later waits are coarse.
 func (a *Alarm) Close() {
-	a.lock.Lock()
+	a.mu.Lock()
 	file := a.file
 	a.closed, a.file = true, nil
-	a.lock.Unlock()
+	a.mu.Unlock()
 	if file != nil {
 		// Closing a timer cannot lose anything.
 		_ = file.Close()

@@ -15,7 +15,7 @@ type Clock interface {
 	Until(instant int64) time.Duration
 }
 
-// Add gives an instant that lies a time after another. Beyond the range of instants it is the last
+// Add returns an instant that lies a time after another. Beyond the range of instants it is the last
 // one, or the first.
 func Add(instant, after int64) int64 {
 	sum := instant + after
@@ -28,7 +28,7 @@ func Add(instant, after int64) int64 {
 	return sum
 }
 
-// Sub gives the time from one instant to another, at most the longest one there is.
+// Sub returns the time from one instant to another, at most the longest one there is.
 func Sub(to, from int64) int64 {
 	difference := to - from
 	switch {

@@ -1,4 +1,4 @@
-// Package clock gives domain time (runtime semantics, section 10).
+// Package clock gives domain time.
 //
 // An unpaced domain runs on the wall clock. A paced one runs on a clock that START sets and that
 // the control plane stores as a mapping from UTC to domain time; every node derives the same time

@@ -36,7 +36,7 @@ func NewPaced(mapping *revision.Clock) *Paced {
 	return p
 }
 
-// Mapping gives what the clock runs by.
+// Mapping returns what the clock runs by.
 func (p *Paced) Mapping() *revision.Clock { return &p.mapping }
 
 // elapsed is the UTC that has passed since START; it is negative where the wall is still behind the
@@ -90,7 +90,7 @@ type Admission struct {
 	oldest, newest      int64 // numbers of ticks
 }
 
-// Admission gives what is taken now.
+// Admission returns what is taken now.
 func (p *Paced) Admission() Admission {
 	now := p.Now()
 	last := Sub(now, p.mapping.Logical) / p.mapping.Period // START is tick 0
@@ -101,13 +101,13 @@ func (p *Paced) Admission() Admission {
 	}
 }
 
-// Admits tells whether an event of this time is taken.
+// Admits reports whether an event of this time is taken.
 func (a *Admission) Admits(instant int64) bool {
 	before := Sub(instant, a.start) / a.period
 	return a.near(instant, before) || a.near(instant, before+1)
 }
 
-// near tells whether the tick of a number, or the one nearest to it, is at most SKEW away.
+// near reports whether the tick of a number, or the one nearest to it, is at most SKEW away.
 func (a *Admission) near(instant, number int64) bool {
 	tick := a.start + min(max(number, a.oldest), a.newest)*a.period
 	return max(Sub(instant, tick), Sub(tick, instant)) <= a.skew

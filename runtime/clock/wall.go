@@ -28,7 +28,7 @@ type system struct {
 	latest atomic.Int64 // the highest wall time that was read
 }
 
-// advance gives a wall time, or a later one that was read before. Other readers may overtake the one that
+// advance returns a wall time, or a later one that was read before. Other readers may overtake the one that
 // changes the course, and go further on the old course than the new one has come.
 func (s *system) advance(now int64) int64 {
 	for {
@@ -46,7 +46,7 @@ type course struct {
 	utc, lead int64     // at that moment
 }
 
-// read gives the wall time, and how far it is ahead of the system's UTC.
+// read returns the wall time, and how far it is ahead of the system's UTC.
 func (w Wall) read() (wall, lead int64) {
 	s := cmp.Or(w.system, &machine)
 	for {
@@ -79,7 +79,7 @@ func (w Wall) Now() int64 {
 	return now
 }
 
-// At gives the wall time of a recent reading of the system's UTC. A reading from before a step back has
+// At returns the wall time of a recent reading of the system's UTC. A reading from before a step back has
 // the lead in it already, so the lead takes no reading beyond the present.
 func (w Wall) At(utc int64) int64 {
 	now, lead := w.read()

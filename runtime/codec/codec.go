@@ -14,11 +14,11 @@ type Decoder interface {
 	// Append decodes one record into one row. On a failure the batch is as it was before. The
 	// payload is free after the return.
 	Append(payload []byte) error
-	// AppendLines decodes one record per line and gives the number of records, failed ones
+	// AppendLines decodes one record per line and returns the number of records, failed ones
 	// included. Blank lines are no records. A failed record is reported with its index among the
 	// records of the call and leaves no row. The body is free after the return.
 	AppendLines(body []byte, onError func(record int, err error)) (records int)
-	// Another gives a decoder of the same codec with an empty batch. What is compiled is shared.
+	// Another returns a decoder of the same codec with an empty batch. What is compiled is shared.
 	Another() Decoder
 	// Rows is the number of decoded records that wait for Finish.
 	Rows() int
@@ -29,7 +29,7 @@ type Decoder interface {
 // Sequencer is a decoder of records that tell their ends, so that a file may hold one behind the
 // other.
 type Sequencer interface {
-	// AppendFirst decodes the record at the start of a sequence like Decoder.Append, and gives its
+	// AppendFirst decodes the record at the start of a sequence like Decoder.Append, and returns its
 	// size in bytes.
 	AppendFirst(sequence []byte) (size int, err error)
 }
@@ -48,7 +48,7 @@ type RowError struct {
 	Err error
 }
 
-// Lines gives every line of a body that is not blank to a decoder's Append, as AppendLines wants it.
+// Lines passes every line of a body that is not blank to a decoder's Append, as AppendLines wants it.
 func Lines(to Decoder, body []byte, onError func(record int, err error)) (records int) {
 	for line := range bytes.SplitSeq(body, []byte("\n")) {
 		if len(bytes.Trim(line, " \t\r")) == 0 {

@@ -61,7 +61,7 @@ func (c *Column) another() Column {
 	return made
 }
 
-// offsetted tells whether rows have ends.
+// offsetted reports whether rows have ends.
 func (c *Column) offsetted() bool {
 	return c.Kind == datatype.KindString || c.Kind == datatype.KindVec
 }
@@ -126,7 +126,7 @@ func (c *Column) EndText(row int) bool {
 	return true
 }
 
-// Element makes room for the next element of the collection that is being written, and gives its
+// Element makes room for the next element of the collection that is being written, and returns its
 // index in Items. It reports false when the column has no room for it in this batch.
 func (c *Column) Element() (index int, ok bool) {
 	items := c.Items

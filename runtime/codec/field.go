@@ -44,7 +44,7 @@ func Fields(codec string, wire *revision.FieldWire, schema *revision.Schema) ([]
 	return fields, nil
 }
 
-// fits tells whether a wire type carries a kind without coercion. Instants inside of collections
+// fits reports whether a wire type carries a kind without coercion. Instants inside of collections
 // are RFC 3339 texts.
 func fits(wire *revision.WireField, kind datatype.Kind) bool {
 	switch wire.Type {

@@ -12,7 +12,7 @@ func (p Path) At(i int) { p[len(p)-1] = i }
 func (p *Path) Leave()  { *p = (*p)[:len(*p)-1] }
 func (p *Path) Reset()  { *p = (*p)[:0] }
 
-// Name gives the name of a field with the indexes of the current element, as in "grid[2][0]".
+// Name returns the name of a field with the indexes of the current element, as in "grid[2][0]".
 func (p Path) Name(field string) string {
 	if len(p) == 0 {
 		return field

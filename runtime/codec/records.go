@@ -57,7 +57,7 @@ func (r *Records) Write(
 	return r.Buffer, r.Ends, r.Errors
 }
 
-// Rows gives the rows that a call of Encode writes.
+// Rows returns the rows that a call of Encode writes.
 func Rows(rows int, selection []int32) iter.Seq[int] {
 	return func(yield func(int) bool) {
 		if selection == nil {

@@ -80,12 +80,12 @@ func (v *View) Release() {
 	}
 }
 
-// Null tells whether a row is null. Elements of collections never are.
+// Null reports whether a row is null. Elements of collections never are.
 func (v *View) Null(row int) bool {
 	return v.validity != nil && !bitutil.BitIsSet(v.validity, v.offset+row)
 }
 
-// Span gives the rows of Items that a collection consists of.
+// Span returns the rows of Items that a collection consists of.
 func (v *View) Span(row int) (from, to int) {
 	row += v.offset
 	if v.Kind == datatype.KindArray {
@@ -94,35 +94,35 @@ func (v *View) Span(row int) (from, to int) {
 	return int(v.offsets[row]), int(v.offsets[row+1])
 }
 
-// Text gives a STRING, which borrows the column.
+// Text returns a STRING, which borrows the column.
 func (v *View) Text(row int) string {
 	row += v.offset
 	text := v.values[v.offsets[row]:v.offsets[row+1]]
 	return unsafe.String(unsafe.SliceData(text), len(text))
 }
 
-// Bool gives a BOOL.
+// Bool returns a BOOL.
 func (v *View) Bool(row int) bool { return bitutil.BitIsSet(v.values, v.offset+row) }
 
-// Bits64 gives the bits of a value of eight bytes.
+// Bits64 returns the bits of a value of eight bytes.
 func (v *View) Bits64(row int) uint64 {
 	return binary.NativeEndian.Uint64(v.values[(v.offset+row)*8:])
 }
 
-// Bits32 gives the bits of a value of four bytes.
+// Bits32 returns the bits of a value of four bytes.
 func (v *View) Bits32(row int) uint32 {
 	return binary.NativeEndian.Uint32(v.values[(v.offset+row)*4:])
 }
 
-// Bits16 gives the bits of a value of two bytes.
+// Bits16 returns the bits of a value of two bytes.
 func (v *View) Bits16(row int) uint16 {
 	return binary.NativeEndian.Uint16(v.values[(v.offset+row)*2:])
 }
 
-// Bits8 gives the bits of a value of one byte.
+// Bits8 returns the bits of a value of one byte.
 func (v *View) Bits8(row int) uint8 { return v.values[v.offset+row] }
 
-// Integer gives the value of an integer: its magnitude, and whether it is below zero.
+// Integer returns the value of an integer: its magnitude, and whether it is below zero.
 func (v *View) Integer(row int) (magnitude uint64, negative bool) {
 	value := int64(0)
 	switch v.Kind {
@@ -149,8 +149,8 @@ func (v *View) Integer(row int) (magnitude uint64, negative bool) {
 	return uint64(value), false
 }
 
-// Double gives the value of an F64.
+// Double returns the value of an F64.
 func (v *View) Double(row int) float64 { return math.Float64frombits(v.Bits64(row)) }
 
-// Single gives the value of an F32.
+// Single returns the value of an F32.
 func (v *View) Single(row int) float32 { return math.Float32frombits(v.Bits32(row)) }

@@ -72,7 +72,7 @@ func zeros(dataType arrow.DataType, rows int) arrow.Array {
 	return present(nulls)
 }
 
-// present gives a column whose null rows have whatever value lies below them.
+// present returns a column whose null rows have whatever value lies below them.
 func present(column arrow.Array) arrow.Array {
 	data := column.Data()
 	buffers := append([]*memory.Buffer(nil), data.Buffers()...)
@@ -113,7 +113,7 @@ func Lists(dataType arrow.DataType, rows int, validity []byte, items []arrow.Arr
 	return assemble(dataType, rows, validity, buffers, elements.Data()), nil
 }
 
-// fixedBytes gives the size of a fixed-width value buffer.
+// fixedBytes returns the size of a fixed-width value buffer.
 func fixedBytes(dataType arrow.DataType, rows int) int {
 	bits := dataType.(arrow.FixedWidthDataType).BitWidth()
 	return int(bitutil.BytesForBits(int64(rows) * int64(bits)))

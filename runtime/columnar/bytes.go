@@ -5,8 +5,8 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/bitutil"
 )
 
-// Bytes gives the logical Arrow bytes of the columns as they are sliced: value buffers, offsets
-// and validity, without capacity or object overhead (runtime semantics, section 2).
+// Bytes returns the logical Arrow bytes of the columns as they are sliced: value buffers, offsets
+// and validity, without capacity or object overhead.
 func Bytes(columns []arrow.Array) int64 {
 	total := int64(0)
 	for _, column := range columns {
@@ -88,7 +88,7 @@ func GroupBytes(columns []arrow.Array, groups []uint32, sums []int64) {
 	}
 }
 
-// IsOf tells whether a column has exactly the Arrow type of a schema's field.
+// IsOf reports whether a column has exactly the Arrow type of a schema's field.
 func IsOf(column arrow.Array, dataType arrow.DataType) bool {
 	return arrow.TypeEqual(column.DataType(), dataType)
 }

@@ -1,5 +1,5 @@
-// Package columnar is the data plane's view of Arrow: how NSPL types map to Arrow types
-// (expressions reference, section 2.1), and the few whole-column operations that every part of
+// Package columnar is the data plane's view of Arrow: how NSPL types map to Arrow types,
+// and the few whole-column operations that every part of
 // the runtime shares.
 //
 // It owns type and schema conversion (ArrowType, ArrowSchema), gathering rows (Take, TakeAll),

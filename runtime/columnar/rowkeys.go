@@ -102,7 +102,7 @@ func (c *keyColumn) read(column arrow.Array, fold bool) {
 	}
 }
 
-// ownText gives the text of a column with the offsets of its own rows; they are never nil.
+// ownText returns the text of a column with the offsets of its own rows; they are never nil.
 func ownText(column *array.String) ([]byte, []int32) {
 	offsets := stringOffsets(column.Data())
 	if offsets == nil {

@@ -29,7 +29,7 @@ var scalars = [...]arrow.DataType{
 	datatype.KindDatetime: Timestamp,
 }
 
-// Width gives the bytes of one value of a fixed-width kind; 0 for BOOL (one bit), STRING and
+// Width returns the bytes of one value of a fixed-width kind; 0 for BOOL (one bit), STRING and
 // collections.
 func Width(kind datatype.Kind) int {
 	switch kind {
@@ -47,7 +47,7 @@ func Width(kind datatype.Kind) int {
 	return 0
 }
 
-// IsScalar tells whether a kind is neither ARRAY nor VEC.
+// IsScalar reports whether a kind is neither ARRAY nor VEC.
 func IsScalar(kind datatype.Kind) bool { return int(kind) < len(scalars) }
 
 // ArrowType converts a type. Elements of collections are never null.
@@ -62,7 +62,7 @@ func ArrowType(t datatype.Type) arrow.DataType {
 	}
 }
 
-// CheckType tells whether ArrowType can convert a type: collections need an element, an ARRAY
+// CheckType reports whether ArrowType can convert a type: collections need an element, an ARRAY
 // at least one element and at most 2^31-1.
 func CheckType(t datatype.Type) error {
 	switch {

@@ -35,7 +35,7 @@ func NewShape(types []arrow.DataType) *Shape {
 
 const leadingFields = 2
 
-// arrayType gives the type of the Arrow array of a column that can be made in place. Arrow makes all
+// arrayType returns the type of the Arrow array of a column that can be made in place. Arrow makes all
 // others.
 func arrayType(t arrow.DataType) reflect.Type {
 	switch t.ID() {
@@ -188,7 +188,7 @@ func NewSlab(size int) Slab { return Slab{make([]byte, size)} }
 // SlabBytes is what a piece takes of a slab, in which every piece is aligned for any value.
 func SlabBytes(size int) int { return (size + 7) &^ 7 }
 
-// Take gives a piece, which cannot grow into the next one.
+// Take returns a piece, which cannot grow into the next one.
 func (s *Slab) Take(size int) []byte {
 	whole := SlabBytes(size)
 	if whole > len(s.free) {

@@ -53,7 +53,7 @@ func Take(column arrow.Array, rows []int32) arrow.Array {
 	}
 }
 
-// HasNulls tells whether a row is null. Unlike Array.NullN, which notes its result in the array, it
+// HasNulls reports whether a row is null. Unlike Array.NullN, which notes its result in the array, it
 // never writes, so that it is safe on columns that several goroutines read.
 func HasNulls(column arrow.Array) bool {
 	data := column.Data()
@@ -64,7 +64,7 @@ func HasNulls(column arrow.Array) bool {
 	return nulls > 0
 }
 
-// Slice gives the rows [from, to) of a column without copying them.
+// Slice returns the rows [from, to) of a column without copying them.
 func Slice(column arrow.Array, from, to int) arrow.Array {
 	sliced := array.NewSlice(column, int64(from), int64(to))
 	return sealed(sliced)
@@ -114,7 +114,7 @@ func takeValues[T uint8 | uint16 | uint32 | uint64](to, from []T, rows []int32) 
 	}
 }
 
-// stringOffsets gives the offsets of the column's own rows, one more than rows; none when the
+// stringOffsets returns the offsets of the column's own rows, one more than rows; none when the
 // column is empty.
 func stringOffsets(data arrow.ArrayData) []int32 {
 	if data.Len() == 0 || data.Buffers()[1] == nil {
@@ -123,7 +123,7 @@ func stringOffsets(data arrow.ArrayData) []int32 {
 	return arrow.GetData[int32](data.Buffers()[1].Bytes())[data.Offset() : data.Offset()+data.Len()+1]
 }
 
-// textOf gives the text that the offsets of a STRING column point into.
+// textOf returns the text that the offsets of a STRING column point into.
 func textOf(data arrow.ArrayData) []byte {
 	if text := data.Buffers()[2]; text != nil {
 		return text.Bytes()
@@ -131,7 +131,7 @@ func textOf(data arrow.ArrayData) []byte {
 	return nil
 }
 
-// takeText gives the text of rows and fills in their offsets.
+// takeText returns the text of rows and fills in their offsets.
 func takeText(offsets, from []int32, text []byte, rows []int32) []byte {
 	total := int32(0)
 	offsets = offsets[:len(rows)+1]

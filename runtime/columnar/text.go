@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// AppendFloat writes a float of 32 or 64 bits as canonical key text does (expressions reference,
-// section 10.8): the shortest decimals that read as the value, and always a decimal point. A value
+// AppendFloat writes a float of 32 or 64 bits as canonical key text does:
+// the shortest decimals that read as the value, and always a decimal point. A value
 // that is not finite is written by its name.
 func AppendFloat(text []byte, value float64, bits int) []byte {
 	start := len(text)

@@ -20,7 +20,7 @@ type Link interface {
 //
 // It belongs to the running source of its ingestor, and to the execution while there is none.
 type Backlog struct {
-	// Lost is told of records that no source will admit; it may be nil.
+	// Lost is called for records that no source will admit; it may be nil.
 	Lost func(records int)
 	// Continued tells a source that ends now that a successor follows.
 	Continued atomic.Bool

@@ -8,8 +8,7 @@ import (
 	"nervix/runtime/clock"
 )
 
-// DefaultRetry are the delays between reconnects where no policy is declared (runtime semantics,
-// section 7.3).
+// DefaultRetry are the delays between reconnects where no policy is declared.
 var DefaultRetry = revision.Retry{Backoff: int64(250 * time.Millisecond), Max: int64(30 * time.Second)}
 
 // Backoff counts the delays of consecutive failures. It belongs to one goroutine.
@@ -26,7 +25,7 @@ func NewBackoff(retry revision.Retry) Backoff {
 	return Backoff{retry: retry, next: time.Duration(retry.Backoff)}
 }
 
-// Next gives the delay after a failure; the one after it is twice as long, up to the maximum.
+// Next returns the delay after a failure; the one after it is twice as long, up to the maximum.
 func (b *Backoff) Next() time.Duration {
 	delay := min(b.next, time.Duration(max(b.retry.Max, b.retry.Backoff)))
 	b.next = time.Duration(clock.Add(int64(delay), int64(delay)))

@@ -50,7 +50,7 @@ func (c *confirmations) settle(record int, outcome error) {
 	}
 }
 
-// state gives the number of open and settled records and the first failure of the connection, and
+// state returns the number of open and settled records and the first failure of the connection, and
 // says when to wake a waiting sink.
 func (c *confirmations) state(enough int) (pending, settled int, broken error) {
 	c.mu.Lock()
@@ -66,7 +66,7 @@ func (c *confirmations) failure() error {
 	return c.broken
 }
 
-// result gives what became of the records that were sent, and which of them are open.
+// result returns what became of the records that were sent, and which of them are open.
 func (c *confirmations) result(outcomes []error) (open []bool, broken error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -49,7 +49,7 @@ type Attempt interface {
 	// Wait returns when every record is settled, when no progress was made for the timeout, or
 	// when the context ends. It reports whether all are settled.
 	Wait(ctx context.Context, timeout time.Duration) (bool, error)
-	// Err gives the failure of a settled record; nil means that it may be acknowledged.
+	// Err returns the failure of a settled record; nil means that it may be acknowledged.
 	Err(record int) error
 	// Abandon fails what is still open, before the group is tried again.
 	Abandon(err error)
@@ -93,10 +93,10 @@ type SourceConfig struct {
 	Clock  clock.Clock
 	Origin *revision.SourceOrigin
 	// Offsets keeps the positions that belong to the domain.
-	Offsets OffsetKeeper
+	Offsets OffsetStore
 	// Backlog passes from each source of the ingestor to the next; nil where there is only one.
 	Backlog *Backlog
-	// Holding is told what the client library holds.
+	// Holding counts what the client library holds.
 	Holding Holding
 }
 
@@ -148,7 +148,7 @@ type RecordError struct {
 
 func (e *RecordError) Error() string { return e.Cause.Error() }
 
-// Unwrap gives the cause.
+// Unwrap returns the cause.
 func (e *RecordError) Unwrap() error { return e.Cause }
 
 // IsRecordError reports whether an outcome is the failure of one record rather than of the connection.

@@ -25,7 +25,7 @@ func (h *Held) Wait(ctx context.Context) error {
 	}
 }
 
-// Over tells whether the hold ended. A nil hold is over.
+// Over reports whether the hold ended. A nil hold is over.
 func (h *Held) Over() bool {
 	if h == nil {
 		return true

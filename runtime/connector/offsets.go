@@ -2,9 +2,9 @@ package connector
 
 import "nervix/generated/checkpoint"
 
-// OffsetKeeper keeps the positions of one source whose domain owns them.
-type OffsetKeeper interface {
-	// Load gives what was saved last; nil when nothing was.
+// OffsetStore keeps the positions of one source whose domain owns them.
+type OffsetStore interface {
+	// Load returns what was saved last; nil when nothing was.
 	Load() (*checkpoint.Offsets, error)
 	// Save returns when the positions are durable. The record is not changed afterwards.
 	Save(offsets *checkpoint.Offsets) error
@@ -23,6 +23,6 @@ type Assignment struct {
 // Partitioned is a source that divides the partitions of its log itself.
 type Partitioned interface {
 	Source
-	// Assignment gives the current one; nil as long as there is none.
+	// Assignment returns the current one; nil as long as there is none.
 	Assignment() *Assignment
 }

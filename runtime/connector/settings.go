@@ -23,7 +23,7 @@ func SettingsOf(client *revision.Client) Settings {
 	return settings
 }
 
-// Get gives a value; an absent one is empty.
+// Get returns a value; an absent one is empty.
 func (s Settings) Get(key string) string { return s.values[key] }
 
 // Keys lists the keys in lower case, in no particular order.
@@ -35,7 +35,7 @@ func (s Settings) Keys() []string {
 	return keys
 }
 
-// Require gives a value or ConnectorSettingMissing.
+// Require returns a value or ConnectorSettingMissing.
 func (s Settings) Require(key string) (string, error) {
 	if value := strings.TrimSpace(s.values[key]); value != "" {
 		return value, nil

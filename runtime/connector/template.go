@@ -10,13 +10,13 @@ import (
 )
 
 // The brackets of a template; between them stands the name of a variable, with blanks around it or
-// without (grammar reference, section 3.8).
+// without.
 const (
 	templateOpen  = "{{"
 	templateClose = "}}"
 )
 
-// Instantiate gives a client whose settings hold what their templates stand for on this node. The one
+// Instantiate returns a client whose settings hold what their templates stand for on this node. The one
 // variable is the mounted resource; its value is the local directory of the bound version. The client
 // itself stays as it is. It fails with failure.ClientTemplate, or like the library when the content is
 // not here.

@@ -16,7 +16,7 @@ const MaximumFile = 1 << 30
 // Library finds the content of resource versions on this node. Its method may be called from any
 // goroutine.
 type Library interface {
-	// Directory gives the directory with the files of a version. Nothing in it may be changed. It
+	// Directory returns the directory with the files of a version. Nothing in it may be changed. It
 	// fails with failure.UnknownResourceVersion or failure.ResourceMissing.
 	Directory(domain string, version revision.ResourceVersion) (string, error)
 }
@@ -27,13 +27,13 @@ type Files struct {
 	Domain  string
 }
 
-// Read gives a file of a version; path is relative and slash-separated. It fails like Library,
+// Read returns a file of a version; path is relative and slash-separated. It fails like Library,
 // with failure.UnknownResourceFile, failure.ResourceFileTooLarge or failure.StoreRead.
 func (f Files) Read(version revision.ResourceVersion, path string) ([]byte, error) {
 	return f.ReadUpTo(version, path, MaximumFile)
 }
 
-// ReadUpTo gives a file of a version like Read, of at most limit bytes.
+// ReadUpTo returns a file of a version like Read, of at most limit bytes.
 func (f Files) ReadUpTo(version revision.ResourceVersion, path string, limit int64) ([]byte, error) {
 	directory, err := f.Library.Directory(f.Domain, version)
 	if err != nil {
@@ -72,7 +72,7 @@ func (f Files) ReadUpTo(version revision.ResourceVersion, path string, limit int
 	return data, nil
 }
 
-// List gives the paths of the files of a version, in their order. It fails like Library or with
+// List returns the paths of the files of a version, in their order. It fails like Library or with
 // failure.StoreRead.
 func (f Files) List(version revision.ResourceVersion) ([]string, error) {
 	directory, err := f.Library.Directory(f.Domain, version)

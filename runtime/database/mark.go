@@ -80,7 +80,7 @@ func (db *DB) readMark(kind *logKind) (mark, error) {
 	return m, nil
 }
 
-// holds tells whether the content of a file begins with what was synced.
+// holds reports whether the content of a file begins with what was synced.
 func (m mark) holds(content []byte) bool {
 	return uint64(len(content)) >= m.size && crc32.Checksum(content[:m.size], castagnoli) == m.checksum
 }

@@ -40,7 +40,7 @@ func holdsRecords(name string) bool {
 	return kind == journals || strings.HasSuffix(name, ".sst")
 }
 
-// Exists tells whether a directory holds a database.
+// Exists reports whether a directory holds a database.
 func Exists(dir string) bool {
 	names, _ := vfs.Default.List(dir) // Open reports a directory that cannot be read.
 	return slices.ContainsFunc(names, holdsRecords)

@@ -65,7 +65,7 @@ func (g *graph) arrivals(relay int, id int64, visit func(*element)) {
 	}
 }
 
-// fulfilled tells whether an emitter has done with a record what its policy says, in some attempt.
+// fulfilled reports whether an emitter has done with a record what its policy says, in some attempt.
 func (r *rig) fulfilled(g *graph, e *element, tenant string, id, tries int64) bool {
 	for try := range tries {
 		row := modelRow{tenant: tenant, amount: id*scale + try}
@@ -106,7 +106,7 @@ func TestNoAcknowledgedRecordIsLost(t *testing.T) {
 		}
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 		defer cancel()
-		var lock sync.Mutex
+		var mu sync.Mutex
 		var finished []done
 		var sources sync.WaitGroup
 		window := rapid.IntRange(1, 4).Draw(t, "window")
@@ -119,9 +119,9 @@ func TestNoAcknowledgedRecordIsLost(t *testing.T) {
 						if record.tries = r.insist(ctx, source, record.tenant, record.id, int64(n/3)*300); record.tries < 0 {
 							record.incomplete = "not acknowledged in time"
 						}
-						lock.Lock()
+						mu.Lock()
 						finished = append(finished, record)
-						lock.Unlock()
+						mu.Unlock()
 					}
 				})
 			}
@@ -139,7 +139,7 @@ func TestNoAcknowledgedRecordIsLost(t *testing.T) {
 	})
 }
 
-// insist repeats a record until it is acknowledged; it gives the number of attempts, or -1.
+// insist repeats a record until it is acknowledged; it returns the number of attempts, or -1.
 func (r *rig) insist(ctx context.Context, source int, tenant string, id, first int64) int64 {
 	for try := first; try < first+300 && ctx.Err() == nil; try++ {
 		row := modelRow{tenant: tenant, amount: id*scale + try}

@@ -73,7 +73,7 @@ type graphRoute struct {
 	errors             int // relay of error records
 }
 
-// rejects tells whether the sink of an emitter refuses a row for good. What one attempt meets, the next
+// rejects reports whether the sink of an emitter refuses a row for good. What one attempt meets, the next
 // one may not.
 func (e *element) rejects(amount int64) bool {
 	return e.reject > 0 && xxh3.HashString(fmt.Sprint(e.name, amount))%uint64(e.reject) == 0
@@ -322,7 +322,7 @@ func policy(r graphRoute) revision.ErrorPolicy {
 	return p
 }
 
-// idOf computes the id of a row in registers from first on; it gives the next free one.
+// idOf computes the id of a row in registers from first on; it returns the next free one.
 func idOf(source revision.ColumnSource, first uint32) (revision.Block, uint32) {
 	return revision.Block{Instructions: []revision.Instruction{
 		load(first, source, 1, datatype.KindI64), integer(first+1, scale),

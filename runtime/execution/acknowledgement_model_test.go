@@ -21,7 +21,7 @@ type modelAttempt struct {
 
 func (a *modelAttempt) settled() bool { return a.failed || a.open == 0 }
 
-// failing tells whether the attempt has failed since the graph was last calm.
+// failing reports whether the attempt has failed since the graph was last calm.
 func (a *modelAttempt) failing() bool {
 	return a.failed && !a.over || slices.ContainsFunc(a.outer, (*modelAttempt).failing)
 }

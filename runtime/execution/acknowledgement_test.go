@@ -22,7 +22,7 @@ import (
 // first tries.
 type scripted struct {
 	element     *element
-	lock        sync.Mutex
+	mu          sync.Mutex
 	unconfirmed int // tries that come to nothing from now on
 	every       int // one of so many tries comes to nothing; 0 none
 	calls       int
@@ -31,20 +31,20 @@ type scripted struct {
 }
 
 func (s *scripted) has(text string) bool {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return slices.Contains(s.delivered, text)
 }
 
 func (s *scripted) refused(amount int64) bool {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return s.rejected[amount]
 }
 
 func (s *scripted) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.calls++
 	for i, message := range messages {
 		var tenant string
@@ -211,9 +211,9 @@ func compare(t require.TestingT, g *graph, r *rig, m *model, records []*tried) {
 			"record %d of source %d in %s, attempt %d\n%s", record.id, record.source, record.tenant, record.try, g)
 	}
 	for name, sink := range r.sinks {
-		sink.lock.Lock()
+		sink.mu.Lock()
 		got := slices.Clone(sink.delivered)
-		sink.lock.Unlock()
+		sink.mu.Unlock()
 		require.ElementsMatch(t, m.delivered[name], got, "deliveries of %s\n%s", name, g)
 	}
 }

@@ -31,7 +31,7 @@ func backlogged(desired *revision.ExecutionRevision) (ingestors []revision.Ident
 	return ingestors
 }
 
-// backlogsOf gives the backlogs that the sources of a revision use.
+// backlogsOf returns the backlogs that the sources of a revision use.
 func (k *keptState) backlogsOf(desired *revision.ExecutionRevision) map[revision.Identity]*connector.Backlog {
 	backlogs := map[revision.Identity]*connector.Backlog{}
 	for _, identity := range backlogged(desired) {

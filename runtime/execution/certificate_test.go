@@ -10,7 +10,7 @@ import (
 	"nervix/generated/revision"
 )
 
-// certified gives a revision that presents a version of a certificate.
+// certified returns a revision that presents a version of a certificate.
 func certified(r *revision.ExecutionRevision, version uint64) *revision.ExecutionRevision {
 	next := *r
 	next.Certificates = []revision.Certificate{{

@@ -24,7 +24,7 @@ import (
 // serialisation; readers use the snapshot.
 type Domain struct {
 	config   *Config
-	revision *revision.ExecutionRevision // of changes; whatever runs beside them reads the snapshot
+	revision *revision.ExecutionRevision // guarded by slot.change; concurrent readers use snapshot
 	clock    clock.Clock
 	tracker  *ack.Tracker
 	kept     *keptState // outlives the domain
@@ -38,7 +38,7 @@ type Domain struct {
 	upkeep        sync.WaitGroup
 	rescan        chan struct{} // branches may have been declared
 	watches       []func()      // what ends the watched series
-	keepers       keepers
+	checkpointers checkpointers
 }
 
 // nodes are executable nodes by identity.
@@ -78,7 +78,7 @@ type status struct {
 	ingestor *node.Ingestor
 }
 
-// Snapshot gives the current routing state.
+// Snapshot returns the current routing state.
 func (d *Domain) Snapshot() *Snapshot { return d.snapshot.Load() }
 
 // Outstanding is the number of source groups whose records are not settled.
@@ -88,7 +88,7 @@ func (d *Domain) Outstanding() int { return d.tracker.Outstanding() }
 func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, kept *keptState) (*Domain, error) {
 	d := &Domain{
 		config: config, revision: desired, clock: kept.clockOf(desired.Clock), tracker: newTracker(config, desired.Domain), kept: kept,
-		nodes: newNodes(), rescan: make(chan struct{}, 1), keepers: keepers{},
+		nodes: newNodes(), rescan: make(chan struct{}, 1), checkpointers: checkpointers{},
 	}
 	if kept.summaries == nil {
 		kept.summaries = kept.saved.summaries()
@@ -354,7 +354,7 @@ func (d *Domain) evicted(gone []branch.Eviction) {
 	}
 }
 
-// stop closes the intake, drains and ends every task. It gives the number of source groups that
+// stop closes the intake, drains and ends every task. It returns the number of source groups that
 // were still open; their records have been acknowledged negatively. Subscribers get what is
 // drained, unless they stall. A rebuild keeps the retained rows that no source delivers again.
 func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) int {
@@ -382,7 +382,7 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
 	during(d.snapshot.Load().Tasks, (*node.Task).Freeze)
 	d.drain(drain, d.snapshot.Load().Tasks)
-	d.keepers.settle(drain)
+	d.checkpointers.settle(drain)
 	abandoned := d.tracker.Outstanding()
 	d.closeIntakes(true)
 	if d.cancel != nil {
@@ -400,7 +400,7 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	for _, task := range tasks {
 		task.Stop(ack.ErrStopped)
 	}
-	d.keepers.stop(drain)
+	d.checkpointers.stop(drain)
 	d.kept.keep(d)
 	d.closeSinks(drain)
 	d.tracker.Abandon(ack.ErrStopped)

@@ -295,8 +295,7 @@ func (b *bench) queue(r *revision.ExecutionRevision) (attempts []connector.Attem
 }
 
 // Rows that wait for materialized state hold up neither an entity pause nor the publishers in front of
-// them, and wait on afterwards. A pause of the domain, and its stop, fail them, so that they come again
-// (runtime semantics, section 6.1).
+// them, and wait on afterwards. A pause of the domain, and its stop, fail them, so that they come again.
 func TestPauseDoesNotWaitForState(t *testing.T) {
 	b := newBench(t)
 	r := b.waiting(revision.AckModeParallel)

@@ -85,12 +85,12 @@ func (s *Snapshot) reached(relays []string) []string {
 	return reached
 }
 
-// meet tells whether two lists have a relay in common.
+// meet reports whether two lists have a relay in common.
 func meet(some, others []string) bool {
 	return slices.ContainsFunc(some, func(name string) bool { return slices.Contains(others, name) })
 }
 
-// begins tells whether a node has no inputs and publishes into one of the relays.
+// begins reports whether a node has no inputs and publishes into one of the relays.
 func (f flow) begins(relays []string) bool { return len(f.from) == 0 && meet(f.to, relays) }
 
 // tasks lists the tasks of the chosen nodes.

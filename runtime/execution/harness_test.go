@@ -81,28 +81,28 @@ func (noEndpoints) Replace(string, *revision.ExecutionRevision)         {}
 
 // listeners record what is published and what the HTTPS listener presents.
 type listeners struct {
-	lock      sync.Mutex
+	mu        sync.Mutex
 	calls     []string
 	presented []revision.Certificate
 	failure   error
 }
 
 func (l *listeners) Prepare(desired *revision.ExecutionRevision) (func(), error) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if l.failure != nil {
 		return nil, l.failure
 	}
 	return func() {
-		l.lock.Lock()
-		defer l.lock.Unlock()
+		l.mu.Lock()
+		defer l.mu.Unlock()
 		l.presented, l.calls = desired.Certificates, append(l.calls, "present")
 	}, nil
 }
 
 func (l *listeners) Replace(_ string, running *revision.ExecutionRevision) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if running == nil {
 		l.calls = append(l.calls, "withdraw")
 		return
@@ -111,15 +111,15 @@ func (l *listeners) Replace(_ string, running *revision.ExecutionRevision) {
 }
 
 func (l *listeners) fail(err error) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	l.failure = err
 }
 
-// take gives the calls since the last take, and what is presented.
+// take returns the calls since the last take, and what is presented.
 func (l *listeners) take() ([]string, []revision.Certificate) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	calls := l.calls
 	l.calls = nil
 	return calls, l.presented
@@ -146,7 +146,7 @@ func (p *pipe) Run(ctx context.Context, admission connector.Admission) error {
 	return nil
 }
 
-// feed admits lines and gives the attempt; nil without acknowledgement.
+// feed admits lines and returns the attempt; nil without acknowledgement.
 func (b *bench) feed(lines ...string) connector.Attempt {
 	b.t.Helper()
 	admission := <-b.source.admission
@@ -158,7 +158,7 @@ func (b *bench) feed(lines ...string) connector.Attempt {
 
 // store is a sink that keeps what it is given, or fails while told to.
 type store struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	records []string
 	failure error
 	changed chan struct{}
@@ -166,8 +166,8 @@ type store struct {
 }
 
 func (s *store) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.calls++
 	for i, message := range messages {
 		outcomes[i] = s.failure
@@ -182,8 +182,8 @@ func (s *store) Publish(_ context.Context, messages []connector.Message, outcome
 func (s *store) Close(context.Context) error { return nil }
 
 func (s *store) fail(err error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.failure = err
 }
 
@@ -192,9 +192,9 @@ func (b *bench) await(what string, condition func(records []string, calls int) b
 	b.t.Helper()
 	timeout := time.After(5 * time.Second)
 	for {
-		b.sink.lock.Lock()
+		b.sink.mu.Lock()
 		records, changed, calls := append([]string(nil), b.sink.records...), b.sink.changed, b.sink.calls
-		b.sink.lock.Unlock()
+		b.sink.mu.Unlock()
 		if condition(records, calls) {
 			return records
 		}
@@ -211,19 +211,19 @@ func count(n int) func([]string, int) bool {
 }
 
 type log struct {
-	lock   sync.Mutex
+	mu     sync.Mutex
 	events []report.Event
 }
 
 func (l *log) Report(event report.Event) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	l.events = append(l.events, event)
 }
 
 func (l *log) texts() []string {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	var list []string
 	for _, event := range l.events {
 		list = append(list, event.Text())

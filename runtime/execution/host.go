@@ -40,7 +40,7 @@ type Config struct {
 	Content  content.Library
 	Reporter report.Reporter
 	Metrics  *metric.Families
-	// Budget is told what the domains hold and pauses their ingestors; nil does neither.
+	// Budget counts what the domains hold and pauses their ingestors; nil does neither.
 	Budget *budget.Budget
 	// DrainTimeout bounds how long a stop, a rebuild or a domain pause waits for admitted work.
 	DrainTimeout time.Duration
@@ -64,7 +64,7 @@ type Host struct {
 	config Config
 	alarm  clock.Alarm
 	pauses *pause.Table
-	lock   sync.Mutex
+	mu     sync.Mutex
 	slots  map[string]*slot
 	closed bool
 	// overdue ends when the time of Close is over, and with it the changes that still run.
@@ -99,8 +99,8 @@ func NewHost(config Config) *Host {
 }
 
 func (h *Host) slot(domain string) *slot {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	if h.slots[domain] == nil {
 		h.slots[domain] = &slot{domain: domain, turn: make(chan struct{}, 1), kept: newKeptState(saved{&h.config, domain})}
 	}
@@ -137,15 +137,15 @@ func (h *Host) inTurn(ctx context.Context, s *slot, run func(context.Context, *s
 }
 
 func (h *Host) isClosed() bool {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	return h.closed
 }
 
-// Domain gives the installed execution of a domain; nil when there is none.
+// Domain returns the installed execution of a domain; nil when there is none.
 func (h *Host) Domain(name string) *Domain {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	if s := h.slots[name]; s != nil {
 		return s.current
 	}
@@ -153,8 +153,8 @@ func (h *Host) Domain(name string) *Domain {
 }
 
 func (h *Host) publish(s *slot, d *Domain) {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	s.current = d
 }
 
@@ -304,15 +304,15 @@ func (h *Host) Activate(ctx context.Context, domain string) error {
 // Close drains and stops every domain for good; the context bounds the drains and the running changes together.
 func (h *Host) Close(ctx context.Context) int {
 	defer context.AfterFunc(ctx, h.abort)()
-	h.lock.Lock()
+	h.mu.Lock()
 	h.closed = true
 	slots := make([]*slot, 0, len(h.slots))
 	for _, s := range h.slots {
 		slots = append(slots, s)
 	}
-	h.lock.Unlock()
+	h.mu.Unlock()
 	var wait sync.WaitGroup
-	var lock sync.Mutex
+	var mu sync.Mutex
 	abandoned := 0
 	for _, s := range slots {
 		wait.Go(func() {
@@ -320,8 +320,8 @@ func (h *Host) Close(ctx context.Context) int {
 			defer func() { <-s.turn }()
 			outcome := h.end(ctx, s, true)
 			s.kept.forgetAll()
-			lock.Lock()
-			defer lock.Unlock()
+			mu.Lock()
+			defer mu.Unlock()
 			abandoned += outcome.Abandoned
 		})
 	}

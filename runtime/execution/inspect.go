@@ -28,7 +28,7 @@ type Inspection struct {
 	Queued, Pending int
 }
 
-// Inspect gives the local state of a node; false when the node is not installed here.
+// Inspect returns the local state of a node; false when the node is not installed here.
 func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	inspection := Inspection{Traffic: s.summaries.traffic(identity)}
 	found, exists := s.byID[identity]
@@ -46,7 +46,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	return inspection, true
 }
 
-// State gives the materialized rows of a relay, in the order of their branches, with sensitive columns
+// State returns the materialized rows of a relay, in the order of their branches, with sensitive columns
 // masked. There are no keys when there is no state.
 func (s *Snapshot) State(relay string) (arrow.RecordBatch, []*branch.Key, error) {
 	found := s.Relays[relay]
@@ -60,7 +60,7 @@ func (s *Snapshot) State(relay string) (arrow.RecordBatch, []*branch.Key, error)
 	return columnar.NewMask(relaySchema(s.Revision, relay)).Record(columns, len(keys)), keys, nil
 }
 
-// Lookup gives the record of a hash map for a canonical key, with sensitive columns masked; nil when
+// Lookup returns the record of a hash map for a canonical key, with sensitive columns masked; nil when
 // it has none, or when the hash map is not installed here.
 func (s *Snapshot) Lookup(name, key string) arrow.RecordBatch {
 	found := s.Lookups[name]

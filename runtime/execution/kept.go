@@ -58,7 +58,7 @@ func newKeptState(saved saved) *keptState {
 	}
 }
 
-// clockOf gives the clock of a mapping, and the same one for as long as the mapping stands.
+// clockOf returns the clock of a mapping, and the same one for as long as the mapping stands.
 func (k *keptState) clockOf(mapping *revision.Clock) clock.Clock {
 	if mapping == nil {
 		k.clock = nil
@@ -71,8 +71,8 @@ func (k *keptState) clockOf(mapping *revision.Clock) clock.Clock {
 	return k.clock
 }
 
-// materialized gives the state of a relay; nil when it has none, which forgets what was kept. A
-// stopped domain keeps the state, and the next start empties it (runtime semantics, section 6).
+// materialized returns the state of a relay; nil when it has none, which forgets what was kept. A
+// stopped domain keeps the state, and the next start empties it.
 func (k *keptState) materialized(desired *revision.ExecutionRevision, plan *revision.Relay, branches []*branch.Registry) *relay.State {
 	if !plan.Materialized {
 		k.forgetRelay(plan.Name)
@@ -94,7 +94,7 @@ func (k *keptState) materialized(desired *revision.ExecutionRevision, plan *revi
 	return made.state
 }
 
-// registry gives the kept branches of a declaration with the same key, or those that are saved. Other
+// registry returns the kept branches of a declaration with the same key, or those that are saved. Other
 // bounds count at once; another key ends all branches.
 func (k *keptState) registry(plan *revision.Branch, schema *revision.Schema) *branch.Registry {
 	kept, exists := k.branches[plan.Name]

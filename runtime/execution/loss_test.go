@@ -19,7 +19,7 @@ func (b *bench) lossy(detached bool, mode revision.AckMode) *revision.ExecutionR
 	return r
 }
 
-// lost gives the rows that are counted as lost, by reason.
+// lost returns the rows that are counted as lost, by reason.
 func (b *bench) lost(reason string) int {
 	found, err := b.series.Gather()
 	require.NoError(b.t, err)

@@ -11,7 +11,7 @@ import (
 	"nervix/generated/revision"
 )
 
-// measured gives the series of a family as `label=value,…` with their values; histograms count.
+// measured returns the series of a family as `label=value,…` with their values; histograms count.
 func (b *bench) measured(name string) map[string]float64 {
 	b.t.Helper()
 	families, err := b.series.Gather()

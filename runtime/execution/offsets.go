@@ -24,27 +24,27 @@ func (o savedOffsets) Save(offsets *checkpoint.Offsets) error {
 
 // keptOffsets keeps them in memory, where a host has no store.
 type keptOffsets struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	offsets *checkpoint.Offsets
 }
 
-// Load gives what was saved last.
+// Load returns what was saved last.
 func (o *keptOffsets) Load() (*checkpoint.Offsets, error) {
-	o.lock.Lock()
-	defer o.lock.Unlock()
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	return o.offsets, nil
 }
 
 // Save replaces it.
 func (o *keptOffsets) Save(offsets *checkpoint.Offsets) error {
-	o.lock.Lock()
-	defer o.lock.Unlock()
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	o.offsets = offsets
 	return nil
 }
 
-// offsetsOf gives what keeps the positions of an ingestor.
-func (k *keptState) offsetsOf(identity revision.Identity) connector.OffsetKeeper {
+// offsetsOf returns what keeps the positions of an ingestor.
+func (k *keptState) offsetsOf(identity revision.Identity) connector.OffsetStore {
 	if store := k.saved.config.Store; store != nil {
 		return savedOffsets{store, nodePlace(k.saved.domain, identity)}
 	}
@@ -54,7 +54,7 @@ func (k *keptState) offsetsOf(identity revision.Identity) connector.OffsetKeeper
 	return k.offsets[identity]
 }
 
-// ownsOffsets tells whether the domain keeps the positions of a node.
+// ownsOffsets reports whether the domain keeps the positions of a node.
 func ownsOffsets(plan revision.Plan) bool {
 	ingestor, is := plan.(*revision.Ingestor)
 	return is && driver.UseSource(ingestor.Source).OwnsOffsets

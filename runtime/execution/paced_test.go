@@ -60,12 +60,12 @@ func event(amount int, at time.Duration) string {
 	return fmt.Sprintf(`{"tenant":"a","amount":%d,"at":"%s"}`, amount, instant.Append(nil, origin+int64(at)))
 }
 
-// settle waits until nothing happens any more at this time, and gives what was delivered.
+// settle waits until nothing happens any more at this time, and returns what was delivered.
 func (b *bench) settle() []string {
 	time.Sleep(50 * time.Millisecond)
 	synctest.Wait()
-	b.sink.lock.Lock()
-	defer b.sink.lock.Unlock()
+	b.sink.mu.Lock()
+	defer b.sink.mu.Unlock()
 	return slices.Clone(b.sink.records)
 }
 
@@ -125,7 +125,7 @@ func TestPacedClockClosesWindows(t *testing.T) {
 	}
 }
 
-// Events that are farther than SKEW from every tick fail, with the text of the reference; a source
+// Events that are farther than SKEW from every tick fail, with a fixed text; a source
 // that waits for its records learns of it.
 func TestPacedAdmission(t *testing.T) {
 	inBubble(t, func(t *testing.T, b *bench) {

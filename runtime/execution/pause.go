@@ -42,7 +42,7 @@ type entityPause struct {
 	ended  atomic.Bool
 }
 
-// covers tells whether the pause is engaged for all of the relays.
+// covers reports whether the pause is engaged for all of the relays.
 func (p *entityPause) covers(relays []string) bool {
 	return !p.ended.Load() && !slices.ContainsFunc(relays, func(name string) bool { return !slices.Contains(p.relays, name) })
 }

@@ -37,7 +37,7 @@ func nodePlace(domain string, identity revision.Identity) nodestate.Place {
 	return nodestate.Place{Domain: domain, Kind: strings.ToLower(strings.ReplaceAll(identity.Kind.String(), "_", " ")), Name: identity.Name}
 }
 
-// load applies a saved state and tells whether all of it was.
+// load applies a saved state and reports whether all of it was.
 func (s saved) load(place nodestate.Place, meaning nodestate.Meaning, shape nodestate.Shape, apply func(nodestate.Section) error) bool {
 	if s.config.Store == nil {
 		return false
@@ -81,7 +81,7 @@ func (s saved) account(kind, name string) *budget.Account {
 	return s.config.Budget.Open(metric.HoldingState, s.domain, kind+" "+name)
 }
 
-// registry gives the saved branches of a declaration.
+// registry returns the saved branches of a declaration.
 func (s saved) registry(plan *revision.Branch, schema *revision.Schema) *branch.Registry {
 	made := s.newRegistry(plan, schema)
 	if s.load(s.place(kindBranch, plan.Name), meaningOf(plan.State), made.Shape(), made.Restore) {
@@ -97,7 +97,7 @@ func (s saved) newRegistry(plan *revision.Branch, schema *revision.Schema) *bran
 	return made
 }
 
-// relay gives the saved rows of a relay, if they are of this start of the domain.
+// relay returns the saved rows of a relay, if they are of this start of the domain.
 func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, registry *branch.Registry) keptRelay {
 	schema := &desired.Schemas[plan.Schema]
 	made := func() keptRelay {
@@ -120,7 +120,7 @@ func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, 
 	return made()
 }
 
-// node gives the saved state of a processor; nil when there is none.
+// node returns the saved state of a processor; nil when there is none.
 func (s saved) node(env *node.Environment, planned *revision.Node) node.State {
 	plan := planned.Plan.(*revision.Processor)
 	restoring := node.NewRestoring(plan.Operation)
@@ -138,7 +138,7 @@ func (s saved) node(env *node.Environment, planned *revision.Node) node.State {
 	return restoring.State(lives(registry))
 }
 
-// lives gives the branches that are alive by incarnation; nil when unbranched.
+// lives returns the branches that are alive by incarnation; nil when unbranched.
 func lives(registry *branch.Registry) map[uint64]*branch.Key {
 	if registry == nil {
 		return map[uint64]*branch.Key{0: nil}
@@ -152,7 +152,7 @@ const (
 	kindRelay  = "relay"
 )
 
-// meaningOf gives what the control plane calls a state.
+// meaningOf returns what the control plane calls a state.
 func meaningOf(m *revision.StateMeaning) nodestate.Meaning {
 	if m == nil {
 		return nodestate.Meaning{}
@@ -167,8 +167,8 @@ func relayMeaning(desired *revision.ExecutionRevision, plan *revision.Relay) nod
 	return meaning
 }
 
-// keepers make the state of a domain's parts durable while it runs.
-type keepers map[nodestate.Place]*nodestate.Keeper
+// checkpointers make the state of a domain's parts durable while it runs.
+type checkpointers map[nodestate.Place]*nodestate.Checkpointer
 
 // wanted is what a place of a running domain holds.
 type wanted struct {
@@ -178,34 +178,34 @@ type wanted struct {
 	always bool
 }
 
-// keepSaved brings the keepers to a snapshot and forgets the state of what is not in it.
+// keepSaved brings the checkpointers to a snapshot and forgets the state of what is not in it.
 func (d *Domain) keepSaved(s *Snapshot) {
 	if d.config.Store == nil {
 		return
 	}
 	places := d.wanted(s)
-	// What a leaving keeper saves is purged or replaced below, so no busy task is waited for.
+	// What a leaving checkpointer saves is purged or replaced below, so no busy task is waited for.
 	atOnce, cancel := context.WithCancel(context.Background())
 	cancel()
-	for place, keeper := range d.keepers {
+	for place, checkpointer := range d.checkpointers {
 		want, stays := places[place]
-		if !stays || want.part != keeper.Part || !want.meaning.Equal(keeper.Meaning) {
-			_ = keeper.Stop(atOnce) // reported
-			delete(d.keepers, place)
+		if !stays || want.part != checkpointer.Part || !want.meaning.Equal(checkpointer.Meaning) {
+			_ = checkpointer.Stop(atOnce) // reported
+			delete(d.checkpointers, place)
 		}
 	}
 	d.kept.saved.forgetOthers(places)
 	for place, want := range places {
-		if d.keepers[place] != nil || want.part == nil || s.Revision.Mode != revision.BuildModeRunning && !want.always {
+		if d.checkpointers[place] != nil || want.part == nil || s.Revision.Mode != revision.BuildModeRunning && !want.always {
 			continue
 		}
-		keeping := nodestate.Keeping{
+		keeping := nodestate.Config{
 			Place: place, Meaning: want.meaning, Part: want.part, Interval: d.config.SaveInterval, Saved: d.kept.saved.observer(),
 		}
 		if place == d.kept.saved.summariesPlace() {
 			keeping.Saved = d.kept.saved.failures()
 		}
-		d.keepers[place] = d.config.Store.Keep(keeping)
+		d.checkpointers[place] = d.config.Store.Keep(keeping)
 	}
 }
 
@@ -256,7 +256,7 @@ func (s saved) forgetOthers(places map[nodestate.Place]wanted) {
 	}
 }
 
-// observer measures the writes of one keeper and reports the first of failures in a row.
+// observer measures the writes of one checkpointer and reports the first of failures in a row.
 func (s saved) observer() func(elapsed time.Duration, bytes int, err error) {
 	failures := s.failures()
 	labels := func(outcome string) metric.DomainOutcomeLabels {
@@ -287,29 +287,29 @@ func (s saved) failures() func(elapsed time.Duration, bytes int, err error) {
 }
 
 // settle makes durable what sources wait for.
-func (k keepers) settle(ctx context.Context) {
-	for _, keeper := range k {
-		if keeper.Part.Urgent() != nil {
-			_ = keeper.Save(ctx) // reported
+func (k checkpointers) settle(ctx context.Context) {
+	for _, checkpointer := range k {
+		if checkpointer.Part.Urgent() != nil {
+			_ = checkpointer.Save(ctx) // reported
 		}
 	}
 }
 
-// stop ends all keepers, side by side, with everything saved.
-func (k keepers) stop(ctx context.Context) {
+// stop ends all checkpointers, side by side, with everything saved.
+func (k checkpointers) stop(ctx context.Context) {
 	var wait sync.WaitGroup
-	for _, keeper := range k {
-		wait.Go(func() { _ = keeper.Stop(ctx) }) // reported
+	for _, checkpointer := range k {
+		wait.Go(func() { _ = checkpointer.Stop(ctx) }) // reported
 	}
 	wait.Wait()
 	clear(k)
 }
 
-// stopNode ends the keeper of a node that has ended.
-func (k keepers) stopNode(ctx context.Context, domain string, identity revision.Identity) {
+// stopNode ends the checkpointer of a node that has ended.
+func (k checkpointers) stopNode(ctx context.Context, domain string, identity revision.Identity) {
 	place := nodePlace(domain, identity)
-	if keeper := k[place]; keeper != nil {
-		_ = keeper.Stop(ctx) // reported
+	if checkpointer := k[place]; checkpointer != nil {
+		_ = checkpointer.Stop(ctx) // reported
 		delete(k, place)
 	}
 }

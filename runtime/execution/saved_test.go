@@ -31,14 +31,14 @@ func (d *disk) start() *bench {
 	return newBenchOn(d.t, store)
 }
 
-// crash gives what the disk holds when the process dies now: what was synced.
+// crash returns what the disk holds when the process dies now: what was synced.
 func (d *disk) crash() *disk { return &disk{d.t, d.fs.CrashClone(vfs.CrashCloneCfg{})} }
 
 // save writes what has changed.
 func (b *bench) save() {
 	b.t.Helper()
-	for _, keeper := range b.host.Domain("shop").keepers {
-		require.NoError(b.t, keeper.Save(b.t.Context()))
+	for _, checkpointer := range b.host.Domain("shop").checkpointers {
+		require.NoError(b.t, checkpointer.Save(b.t.Context()))
 	}
 }
 
@@ -99,7 +99,7 @@ func (b *bench) received(identity revision.Identity) (rows uint64) {
 }
 
 // A key is on disk before its source hears that the row has succeeded, so that the row is known after
-// any crash; repetitions within the window are suppressed (runtime semantics, section 8.2).
+// any crash; repetitions within the window are suppressed.
 func TestKeysAreSavedBeforeTheyAreAcknowledged(t *testing.T) {
 	d := newDisk(t)
 	b := d.start()
@@ -186,7 +186,7 @@ func TestReusedBranchStartsEmpty(t *testing.T) {
 	b.feed(`{"tenant":"b","amount":2}`)
 	b.taken(r.Nodes[2].Identity, 2)
 	// The inventory is saved, the end of the window is not.
-	require.NoError(t, b.host.Domain("shop").keepers[nodestate.Place{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}].Save(t.Context()))
+	require.NoError(t, b.host.Domain("shop").checkpointers[nodestate.Place{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}].Save(t.Context()))
 
 	after := d.crash().start()
 	after.run(sums(2))
@@ -215,7 +215,7 @@ func TestAwaitedRowsAreNotSaved(t *testing.T) {
 }
 
 // Materialized rows survive a crash and a stop; a START empties them, and so does the loss of the
-// declaration (runtime semantics, section 6).
+// declaration.
 func TestMaterializedRowsSurviveCrash(t *testing.T) {
 	d := newDisk(t)
 	b := d.start()

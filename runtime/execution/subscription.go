@@ -178,7 +178,7 @@ func (s *Subscription) deliverAll(ctx context.Context) error {
 	return nil
 }
 
-// waiting tells whether rows are on their way to the subscriber.
+// waiting reports whether rows are on their way to the subscriber.
 func (s *Subscription) waiting() bool { return s.busy.Load() || s.consumer.Inbox.Len() > 0 }
 
 func (s *Subscription) deliver(ctx context.Context, machine *program.Machine, b *batch.Batch) error {

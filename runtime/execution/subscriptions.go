@@ -10,14 +10,14 @@ import (
 
 // subscriptions are the deliveries of one domain.
 type subscriptions struct {
-	lock   sync.Mutex
+	mu     sync.Mutex
 	live   map[*Subscription]struct{}
 	closed bool
 }
 
 func (l *subscriptions) add(s *Subscription) bool {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if l.closed {
 		return false
 	}
@@ -29,17 +29,17 @@ func (l *subscriptions) add(s *Subscription) bool {
 }
 
 func (l *subscriptions) remove(s *Subscription) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	delete(l.live, s)
 }
 
 // finish lets all deliveries end with what is queued for them and waits for them; when the context
 // ends, so do they. Nothing is published any more.
 func (l *subscriptions) finish(ctx context.Context, reason error) {
-	l.lock.Lock()
+	l.mu.Lock()
 	l.closed = true
-	l.lock.Unlock()
+	l.mu.Unlock()
 	live := l.list()
 	for _, s := range live {
 		s.reason = reason
@@ -81,8 +81,8 @@ func (l *subscriptions) endStalled(ctx context.Context, reason error) {
 }
 
 func (l *subscriptions) list() []*Subscription {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	return slices.Collect(maps.Keys(l.live))
 }
 

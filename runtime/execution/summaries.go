@@ -37,9 +37,9 @@ type series struct {
 
 // summaries are what DESCRIBE sums up of a domain on this node. Like the totals that they hold they
 // outlive executions, changes of their node and, through the store, the process; they end with the
-// node, or with the relay at the other end (runtime semantics, section 17).
+// node, or with the relay at the other end.
 type summaries struct {
-	lock   sync.Mutex
+	mu     sync.Mutex
 	flows  map[series]*summary.Flow
 	depths map[string]*summary.Distribution // of the queues of a relay
 	// single are the depths of the branches of a relay. They end with the process, like the keys that
@@ -55,10 +55,10 @@ func newSummaries() *summaries {
 	return &summaries{flows: map[series]*summary.Flow{}, depths: map[string]*summary.Distribution{}, single: map[string]*relay.Depths{}, saved: map[series]uint64{}}
 }
 
-// flow gives the summary of an edge.
+// flow returns the summary of an edge.
 func (s *summaries) flow(node revision.Identity, relay string, sent bool) *summary.Flow {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	of := series{node, relay, sent}
 	if s.flows[of] == nil {
 		s.flows[of] = &summary.Flow{}
@@ -66,20 +66,20 @@ func (s *summaries) flow(node revision.Identity, relay string, sent bool) *summa
 	return s.flows[of]
 }
 
-// depth gives the summary of the queues of a relay.
+// depth returns the summary of the queues of a relay.
 func (s *summaries) depth(relay string) *summary.Distribution {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.depths[relay] == nil {
 		s.depths[relay] = &summary.Distribution{}
 	}
 	return s.depths[relay]
 }
 
-// branches gives the depths of the branches of a relay.
+// branches returns the depths of the branches of a relay.
 func (s *summaries) branches(name string) *relay.Depths {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.single[name] == nil {
 		s.single[name] = &relay.Depths{}
 	}
@@ -88,8 +88,8 @@ func (s *summaries) branches(name string) *relay.Depths {
 
 // traffic lists the edges of a node where something has passed.
 func (s *summaries) traffic(node revision.Identity) []Traffic {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	var list []Traffic
 	for of, flow := range s.flows {
 		if of.node == node && flow.Messages() > 0 {
@@ -120,8 +120,8 @@ func (s *summaries) prune(desired *revision.ExecutionRevision) {
 	for i := range desired.Relays {
 		relays[desired.Relays[i].Name] = true
 	}
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	for of := range s.flows {
 		if !nodes[of.node] || !relays[of.relay] {
 			delete(s.flows, of)
@@ -158,10 +158,10 @@ func (s *summaries) Kept() {}
 // Released has nothing to end.
 func (s *summaries) Released() {}
 
-// Capture gives the summaries that changed since the previous call.
+// Capture returns the summaries that changed since the previous call.
 func (s *summaries) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	var list []checkpoint.Series
 	for of, flow := range s.flows {
 		if messages := flow.Messages(); messages > 0 && (whole || messages != s.saved[of]) {
@@ -221,7 +221,7 @@ func seriesTable(list []checkpoint.Series) (nodestate.Table, error) {
 
 func (s saved) summariesPlace() nodestate.Place { return s.place("summaries", "all") }
 
-// summaries gives the saved summaries of the domain.
+// summaries returns the saved summaries of the domain.
 func (s saved) summaries() *summaries {
 	made := newSummaries()
 	if s.load(s.summariesPlace(), summariesMeaning, summariesShape, s.restore(made)) {

@@ -30,7 +30,7 @@ func (b *bench) pour(rows, all int) {
 }
 
 // Totals go on over everything but the end of their node: a stop and start, a crash, an orderly end of
-// the process and a change of the node (runtime semantics, section 17).
+// the process and a change of the node.
 func TestSummariesOutliveExecutionsAndProcesses(t *testing.T) {
 	d := newDisk(t)
 	b := d.start()

@@ -54,7 +54,7 @@ func (d *Domain) complete(env *node.Environment) {
 	}
 }
 
-// adoptNode prepares a node from its new plan and gives the running one what is hot-applicable.
+// adoptNode prepares a node from its new plan and returns the running one what is hot-applicable.
 func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool, error) {
 	running, exists := d.status(planned.Identity)
 	if !exists {
@@ -111,7 +111,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 		return err
 	}
 	for _, purged := range change.Purges {
-		d.keepers.stopNode(ctx, desired.Domain, purged)
+		d.checkpointers.stopNode(ctx, desired.Domain, purged)
 		d.kept.discard(purged)
 	}
 	d.install(env, made)
@@ -152,9 +152,9 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 			next.task.Inherit(found.task)
 		}
 		found.task.Stop(ack.ErrStopped)
-		// State that sources wait for keeps its keeper: rows may succeed downstream before the successor runs.
+		// State that sources wait for keeps its checkpointer: rows may succeed downstream before the successor runs.
 		if part := found.task.Saved(); part != nil && part.Urgent() == nil {
-			d.keepers.stopNode(ctx, d.revision.Domain, identity)
+			d.checkpointers.stopNode(ctx, d.revision.Domain, identity)
 		}
 		d.kept.keepNode(identity, found.task)
 		if emitter := d.emitters[identity]; emitter != nil {

@@ -14,7 +14,7 @@ type keptTable struct {
 	account *budget.Account
 }
 
-// lookup gives the hash map of the previous snapshot when its table is still that of the plan, or a
+// lookup returns the hash map of the previous snapshot when its table is still that of the plan, or a
 // new one. What the plan binds is read only when no kept table is made of it.
 func (d *Domain) lookup(env *node.Environment, plan *revision.HashMap, previous *Snapshot) (*node.Lookup, error) {
 	table, err := d.table(env.Revision, plan)
@@ -27,7 +27,7 @@ func (d *Domain) lookup(env *node.Environment, plan *revision.HashMap, previous 
 	return node.NewLookup(env, plan.Name, table), nil
 }
 
-// table gives the kept table of a plan, or loads it.
+// table returns the kept table of a plan, or loads it.
 func (d *Domain) table(desired *revision.ExecutionRevision, plan *revision.HashMap) (*lookup.Table, error) {
 	identity, err := lookup.Identity(desired, plan)
 	if err != nil {

@@ -79,7 +79,7 @@ func TestSourceThatEndsSlowlyIsExchangedInPlace(t *testing.T) {
 }
 
 // A change that gives saved state another meaning does not wait for a window that is held back.
-func TestKeeperOfABusyNodeIsReplaced(t *testing.T) {
+func TestCheckpointerOfABusyNodeIsReplaced(t *testing.T) {
 	b := newDisk(t).start()
 	one := revision.WindowBound{Messages: 1}
 	r := b.with(base(), "sums", countAndSum(one, one), sumRoute())

@@ -49,10 +49,10 @@ type group[Tag any] struct {
 // Bytes is the size of the columns that are held.
 func (l *Backlog[Tag]) Bytes() int64 { return l.bytes }
 
-// Empty tells whether no row waits.
+// Empty reports whether no row waits.
 func (l *Backlog[Tag]) Empty() bool { return len(l.latest) == 0 }
 
-// Has tells whether rows of a branch wait.
+// Has reports whether rows of a branch wait.
 func (l *Backlog[Tag]) Has(key *branch.Key) bool { return l.latest[key] != nil }
 
 // Add appends a batch that has rows.
@@ -97,7 +97,7 @@ func (c *chunk[Tag]) key(ordinal int32) *branch.Key {
 	return c.Keys.Table[ordinal]
 }
 
-// Groups gives the branch and the tag once for each batch in which rows of the branch wait.
+// Groups returns the branch and the tag once for each batch in which rows of the branch wait.
 func (l *Backlog[Tag]) Groups(yield func(*branch.Key, Tag) bool) {
 	for key, g := range l.latest {
 		for ; g != nil; g = g.earlier {

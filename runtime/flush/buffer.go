@@ -58,7 +58,7 @@ func New(policy revision.Flush) *Buffer {
 	return &Buffer{policy: policy, pending: map[*branch.Key]*pending{}}
 }
 
-// Policy gives the current policy.
+// Policy returns the current policy.
 func (b *Buffer) Policy() revision.Flush { return b.policy }
 
 // SetPolicy changes the policy; pending rows are judged by it from now on.
@@ -97,7 +97,7 @@ func (b *Buffer) Add(chunk *batch.Batch, now int64) {
 	b.bytes += size + columnar.Bytes(chunk.Columns[len(b.counted(chunk)):])
 }
 
-// mayWait tells whether the branches of a chunk need not be told apart yet.
+// mayWait reports whether the branches of a chunk need not be told apart yet.
 func (b *Buffer) mayWait(chunk *batch.Batch, size int64) bool {
 	if b.brief() {
 		return b.uncounted || b.rows == 0
@@ -105,10 +105,10 @@ func (b *Buffer) mayWait(chunk *batch.Batch, size int64) bool {
 	return b.rows == 0 && !b.mayFill(chunk, size)
 }
 
-// brief tells whether the policy has one timer for all branches.
+// brief reports whether the policy has one timer for all branches.
 func (b *Buffer) brief() bool { return b.policy.MaxBytes == 0 && b.policy.Interval <= Brief }
 
-// counted gives the columns whose bytes count.
+// counted returns the columns whose bytes count.
 func (b *Buffer) counted(chunk *batch.Batch) []arrow.Array {
 	if b.Width > 0 {
 		return chunk.Columns[:b.Width]
@@ -116,7 +116,7 @@ func (b *Buffer) counted(chunk *batch.Batch) []arrow.Array {
 	return chunk.Columns
 }
 
-// mayFill tells whether a branch of a chunk could reach the byte bound: together they have the
+// mayFill reports whether a branch of a chunk could reach the byte bound: together they have the
 // bytes of the chunk and per row what the rounding of bits adds.
 func (b *Buffer) mayFill(chunk *batch.Batch, size int64) bool {
 	return b.policy.MaxBytes > 0 && uint64(size)+uint64(chunk.Rows*(1+len(chunk.Columns))) >= b.policy.MaxBytes
@@ -194,7 +194,7 @@ func (b *Buffer) weigh(p *pending) {
 	}
 }
 
-// Deadline gives the time at which the next rows are due; false when nothing is pending. A full
+// Deadline returns the time at which the next rows are due; false when nothing is pending. A full
 // branch is due at once.
 func (b *Buffer) Deadline() (int64, bool) {
 	if b.uncounted {
@@ -225,7 +225,7 @@ func join(chunks []*batch.Batch) (*batch.Batch, error) {
 }
 
 // TakeDue removes the rows of every branch that is due at the time now, in the batches that they were
-// added in. The list belongs to the caller until the next one is taken; who is done with it clears it, so
+// added in. The list belongs to the caller until the next one is taken; the caller clears it after use, so
 // that it keeps no rows in memory.
 func (b *Buffer) TakeDue(now int64) []*batch.Batch {
 	if b.uncounted {

@@ -15,10 +15,10 @@ type Rows struct {
 	Row []int32
 }
 
-// Of gives the headers of a row.
+// Of returns the headers of a row.
 func (r *Rows) Of(row int) []Field { return r.Lists[r.Row[row]] }
 
-// Take gives the headers of some rows, in their order; nil rows are all.
+// Take returns the headers of some rows, in their order; nil rows are all.
 func (r *Rows) Take(rows []int32) *Rows {
 	if r == nil || rows == nil {
 		return r
@@ -30,8 +30,7 @@ func (r *Rows) Take(rows []int32) *Rows {
 	return taken
 }
 
-// Text gives a header whose value is text; one that is not is not exposed (expressions reference,
-// section 10.1).
+// Text returns a header whose value is text; one that is not is not exposed.
 func Text(list []Field, name string, value string) []Field {
 	if !utf8.ValidString(name) || !utf8.ValidString(value) {
 		return list

@@ -71,7 +71,7 @@ func pair[Text ~string | ~[]byte](text Text, at int) int {
 	return int(tens)*10 + int(ones)
 }
 
-// fraction reads an optional fraction of a second and gives the index behind it.
+// fraction reads an optional fraction of a second and returns the index behind it.
 func fraction[Text ~string | ~[]byte](text Text, at int) (nanoseconds int64, next int, ok bool) {
 	if text[at] != '.' {
 		return 0, at, true

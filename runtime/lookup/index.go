@@ -31,7 +31,7 @@ func (x *index) key(entry int) []byte {
 	return x.text[start:x.ends[entry]]
 }
 
-// find gives the entry of a key, or the free place where it belongs. Some place is always free.
+// find returns the entry of a key, or the free place where it belongs. Some place is always free.
 func (x *index) find(key []byte) (entry int, place uint64, found bool) {
 	hash := xxh3.Hash(key)
 	mask := uint64(len(x.slots) - 1)
@@ -45,7 +45,7 @@ func (x *index) find(key []byte) (entry int, place uint64, found bool) {
 	}
 }
 
-// add gives the entry of a key, which becomes the next one if it is new; false tells that the keys
+// add returns the entry of a key, which becomes the next one if it is new; false tells that the keys
 // have no room.
 func (x *index) add(key []byte) (entry int, known, ok bool) {
 	if (len(x.ends)+1)*4 > len(x.slots)*3 {

@@ -9,8 +9,7 @@ import (
 	"nervix/runtime/instant"
 )
 
-// appendKey writes the canonical text of a scalar that is not null (expressions reference, section
-// 10.8).
+// appendKey writes the canonical text of a scalar that is not null.
 func appendKey(text []byte, view *codec.View, row int) []byte {
 	switch view.Kind {
 	case datatype.KindString:
@@ -31,7 +30,7 @@ func appendKey(text []byte, view *codec.View, row int) []byte {
 	return strconv.AppendUint(text, magnitude, 10)
 }
 
-// Key gives the canonical text of a value of a scalar kind: a string, bool, float64, uint64 or int64;
+// Key returns the canonical text of a value of a scalar kind: a string, bool, float64, uint64 or int64;
 // the last stands for signed integers and for DATETIME in nanoseconds.
 func Key(kind datatype.Kind, value any) string {
 	switch v := value.(type) {

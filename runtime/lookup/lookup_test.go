@@ -55,7 +55,7 @@ func load(t require.TestingT, from *revision.ExecutionRevision, file []byte) (*l
 	return lookup.Load(from, &from.HashMaps[0], directory(place))
 }
 
-// label gives the label of a key; false when the key has no record.
+// label returns the label of a key; false when the key has no record.
 func label(table *lookup.Table, key string) (any, bool) {
 	entry := int(table.Find([]byte(key)))
 	if entry == table.Entries() {
@@ -119,7 +119,7 @@ func TestTableIsAMap(t *testing.T) {
 	})
 }
 
-// Keys are looked up by their canonical text, whatever their type (expressions reference, 10.8).
+// Keys are looked up by their canonical text, whatever their type.
 func TestKeysOfEveryKind(t *testing.T) {
 	for _, test := range []struct {
 		kind    datatype.Kind

@@ -109,7 +109,7 @@ func (t *Table) Key() *revision.Field { return t.key }
 // Entries is the number of distinct keys.
 func (t *Table) Entries() int { return len(t.index.ends) }
 
-// Find gives the row of the record for a canonical key, or Entries, the null row, when there is none.
+// Find returns the row of the record for a canonical key, or Entries, the null row, when there is none.
 func (t *Table) Find(key []byte) int32 {
 	if entry, _, found := t.index.find(key); found {
 		return int32(entry)
@@ -117,10 +117,10 @@ func (t *Table) Find(key []byte) int32 {
 	return int32(len(t.index.ends))
 }
 
-// Column gives a field of all entries, with one null row behind them.
+// Column returns a field of all entries, with one null row behind them.
 func (t *Table) Column(field int) arrow.Array { return t.columns[field] }
 
-// Identity gives the identity of a hash map of a revision: equal identities are read from equal bytes
+// Identity returns the identity of a hash map of a revision: equal identities are read from equal bytes
 // in the same way.
 func Identity(from *revision.ExecutionRevision, m *revision.HashMap) ([32]byte, error) {
 	alone := &revision.ExecutionRevision{

@@ -10,7 +10,7 @@ import (
 // A source delivers a record again once it has failed or was given up. Nodes that retain rows therefore drop
 // the abandoned copy before it takes part in a result: the record would count twice otherwise.
 
-// dismiss settles a share if it is abandoned, and tells whether it was. The share fails, so that a deduplicator
+// dismiss settles a share if it is abandoned, and reports whether it was. The share fails, so that a deduplicator
 // upstream takes its key back.
 func dismiss(share ack.Share) bool {
 	if !share.Abandoned() {
@@ -20,7 +20,7 @@ func dismiss(share ack.Share) bool {
 	return true
 }
 
-// withoutAbandoned dismisses the abandoned rows of a batch and gives the others, which may be none.
+// withoutAbandoned dismisses the abandoned rows of a batch and returns the others, which may be none.
 func (t *Task) withoutAbandoned(b *batch.Batch) *batch.Batch {
 	if b.Acks.Unobserved() || t.env.Tracker.Failures() == 0 {
 		return b
@@ -56,7 +56,7 @@ func (w *windowProcessor) review(state *window, failures uint64) {
 	w.arm(state)
 }
 
-// withoutAbandoned ends the abandoned ones of some waiting rows and gives the others, in the same list.
+// withoutAbandoned ends the abandoned ones of some waiting rows and returns the others, in the same list.
 func (w *waiting) withoutAbandoned(rows []int32) []int32 {
 	return slices.DeleteFunc(rows, func(row int32) bool {
 		if !dismiss(w.rows[row].share) {

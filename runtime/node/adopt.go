@@ -9,7 +9,7 @@ import (
 	"nervix/runtime/flush"
 )
 
-// Adopt gives a running processor the hot-applicable values of a new plan: predicates, collection, route
+// Adopt returns a running processor the hot-applicable values of a new plan: predicates, collection, route
 // construction, flush and error policies, MAX TIME. Buffers and branch state stay. The new task
 // was prepared from the new plan and never ran. It is false when the plans differ in structure,
 // and then nothing was changed.

@@ -10,17 +10,17 @@ type blocks[T any] struct {
 	room  int    // values that the blocks have room for
 }
 
-// at gives the value with a number that was not released.
+// at returns the value with a number that was not released.
 func (b *blocks[T]) at(number uint64) *T {
 	return &b.list[number>>b.bits-b.first][number&(1<<b.bits-1)]
 }
 
-// from gives the rest of a block, from the value with a number.
+// from returns the rest of a block, from the value with a number.
 func (b *blocks[T]) from(number uint64) []T {
 	return b.list[number>>b.bits-b.first][number&(1<<b.bits-1):]
 }
 
-// extend gives the place of the next value.
+// extend returns the place of the next value.
 func (b *blocks[T]) extend(number uint64) *T {
 	if b.left(number) == 0 {
 		b.open(number, 1)
@@ -56,7 +56,7 @@ func (b *blocks[T]) open(number uint64, size int) uint64 {
 	return block << b.bits
 }
 
-// after gives the number of the value behind size values from a number on. A block that is larger than
+// after returns the number of the value behind size values from a number on. A block that is larger than
 // others, for their sake, takes no more.
 func (b *blocks[T]) after(number uint64, size int) uint64 {
 	return min(number+uint64(size), (number>>b.bits+1)<<b.bits)

@@ -59,7 +59,7 @@ func (b *builder) check(made compiled, err error) {
 	b.readsMetadata = b.readsMetadata || made.Reads(revision.ColumnSourceMetadata)
 }
 
-// keyIf gives the branch schema when it is needed.
+// keyIf returns the branch schema when it is needed.
 func (b *builder) keyIf(needed bool) *revision.Schema {
 	if needed {
 		return b.key

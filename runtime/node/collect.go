@@ -11,8 +11,8 @@ import (
 	"nervix/runtime/flush"
 )
 
-// collector joins the batches of one input until their time or size is over (COLLECT FOR; runtime
-// semantics, section 2). It keeps every concrete branch apart.
+// collector joins the batches of one input until their time or size is over (COLLECT FOR).
+// It keeps every concrete branch apart.
 type collector struct {
 	buffer *flush.Buffer
 	// clock is the domain's for processors, and the wall for emitters.

@@ -33,7 +33,7 @@ type correlator struct {
 	arriving []uint64 // hashes of the keys of the batch in process, by row
 	search   search
 	branches map[*branch.Key]*[2]*waiting
-	due      schedule[*waiting]
+	due      timerHeap[*waiting]
 	bytes    int64 // of everything that waits
 	side     int   // of the batch in process
 	pairs    pairs
@@ -295,7 +295,7 @@ func (c *correlator) expire(ctx context.Context, w *waiting, ended []int32) {
 	c.task.publish(ctx, action.to, action.sent, b)
 }
 
-// single makes a group of every share; none of those that are nobody's.
+// single puts each share into a group of its own; empty shares give empty groups.
 func single(shares []ack.Share) [][]ack.Share {
 	groups := make([][]ack.Share, len(shares))
 	for i, share := range shares {

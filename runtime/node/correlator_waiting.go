@@ -16,15 +16,15 @@ import (
 // row is known by its place in that order, which it keeps until compact or flatten. Rows that ended stay
 // until they are as many as those that wait, so that what a batch costs does not depend on how many wait.
 type waiting struct {
-	appointment // the end of the oldest row
-	key         *branch.Key
-	side        int
-	rows        []waitingRow
-	oldest      int // those before have ended
-	live        int // rows that have not
-	parts       []waitingPart
-	index       hashIndex // of the rows by the hashes of their keys; empty without keys
-	bytes       int64     // as they are counted
+	timer  // the end of the oldest row
+	key    *branch.Key
+	side   int
+	rows   []waitingRow
+	oldest int // those before have ended
+	live   int // rows that have not
+	parts  []waitingPart
+	index  hashIndex // of the rows by the hashes of their keys; empty without keys
+	bytes  int64     // as they are counted
 }
 
 // waitingRow is what a waiting row has beside its columns.
@@ -224,7 +224,7 @@ func (w *waiting) size() int64 {
 }
 
 // hashIndex is an open-addressing table of the hashes of waiting rows. The rows of one hash are a chain
-// in the order of their arrival, from which those that ended go when somebody passes them.
+// in the order of their arrival. Ended rows are removed lazily, during lookups.
 type hashIndex struct {
 	slots []hashSlot // a power of two
 	used  int
@@ -237,7 +237,7 @@ type hashSlot struct {
 	first, last int32
 }
 
-// find gives the slot of a hash, or the free one where it belongs. Some slot is always free.
+// find returns the slot of a hash, or the free one where it belongs. Some slot is always free.
 func (x *hashIndex) find(hash uint64) *hashSlot {
 	mask := uint64(len(x.slots) - 1)
 	for place := hash & mask; ; place = (place + 1) & mask {

@@ -78,8 +78,8 @@ func (d *deduplicator) admit(r *rows, columns []arrow.Array) (fresh []int32, res
 	fresh = make([]int32, 0, selected)
 	var repeated []repetition
 	observed := r.acks.Tracked() && !r.acks.Unobserved()
-	d.recent.lock.Lock()
-	defer d.recent.lock.Unlock()
+	d.recent.mu.Lock()
+	defer d.recent.mu.Unlock()
 	d.values.Read(columns)
 	d.recent.expire(clock.Sub(r.frame.Now, d.maxTime))
 	for i := range selected {

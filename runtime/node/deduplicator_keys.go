@@ -18,9 +18,9 @@ import (
 // open-addressing index over it. The queue lies in blocks, so that it grows without being copied and
 // shrinks from its old end; nothing is allocated per key.
 type recentKeys struct {
-	// lock is held by users: failed rows take their key back from other goroutines. It goes with the
+	// mu is held by users: failed rows take their key back from other goroutines. It goes with the
 	// keys to the next task, because rows of the previous one may still fail then.
-	lock sync.Mutex
+	mu sync.Mutex
 	// oldest and next bound the numbers of the entries that have not expired.
 	oldest, next uint64
 	entries      blocks[recentEntry]
@@ -73,8 +73,8 @@ func newRecentKeys() *recentKeys {
 
 // size is the memory of the history in bytes.
 func (k *recentKeys) size() int64 {
-	k.lock.Lock()
-	defer k.lock.Unlock()
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	return int64(k.entries.room)*int64(unsafe.Sizeof(recentEntry{})) + int64(k.text.room) + 8*int64(len(k.index))
 }
 
@@ -86,7 +86,7 @@ func (k *recentKeys) prefix(buffer []byte, key *branch.Key) []byte {
 	return append(append(buffer, 1), key.Digest[:]...)
 }
 
-// insert remembers a key unless it is known, and gives the number of its entry.
+// insert remembers a key unless it is known, and returns the number of its entry.
 func (k *recentKeys) insert(key []byte, now int64) (uint64, bool) {
 	if (k.live+1)*4 > len(k.index)*3 {
 		k.rehash(len(k.index) * 2)
@@ -149,7 +149,7 @@ func (k *recentKeys) reserve(rows []int32, acks ack.Set) *reservation {
 	return r
 }
 
-// find gives the reservation of an entry and the place of its row there; nil when its row is not on its way,
+// find returns the reservation of an entry and the place of its row there; nil when its row is not on its way,
 // nobody awaits it, or it is reserved only by the batch in process.
 func (k *recentKeys) find(number uint64) (r *reservation, at int) {
 	if !k.lives(number) || !k.entry(number).open {
@@ -166,8 +166,8 @@ func (k *recentKeys) find(number uint64) (r *reservation, at int) {
 	return r, int(number - r.first)
 }
 
-// abandoned tells whether an entry belongs to a row on its way that nobody waits for any more: its
-// record and all repetitions have failed elsewhere, and come again.
+// abandoned reports whether an entry belongs to a row on its way that nobody waits for any more: its
+// record and all repetitions have failed elsewhere, and are redelivered.
 func (k *recentKeys) abandoned(number uint64) bool {
 	r, at := k.find(number)
 	if r == nil || !r.acks.Row(int(r.rows[at])).Abandoned() {
@@ -176,7 +176,7 @@ func (k *recentKeys) abandoned(number uint64) bool {
 	return !slices.ContainsFunc(r.followers[at], func(follower ack.Share) bool { return !follower.Abandoned() })
 }
 
-// follow lets the share of a repetition wait for the row of an entry, and tells whether it does. A row
+// follow lets the share of a repetition wait for the row of an entry, and reports whether it does. A row
 // that has arrived is not waited for, nor is one whose own record the share belongs to: that waits anyway.
 func (k *recentKeys) follow(number uint64, share ack.Share) bool {
 	r, at := k.find(number)
@@ -197,7 +197,7 @@ func (k *recentKeys) release(r *reservation) {
 	}
 }
 
-// lives tells whether an entry has not expired.
+// lives reports whether an entry has not expired.
 func (k *recentKeys) lives(number uint64) bool {
 	return number >= k.oldest && number < k.next
 }
@@ -233,10 +233,10 @@ func (k *recentKeys) shrink() {
 	}
 }
 
-// rewind dates the keys that were seen after a time at that time.
+// rewind clamps the times of the keys, after the domain clock was set back.
 func (k *recentKeys) rewind(now int64) {
-	k.lock.Lock()
-	defer k.lock.Unlock()
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	for number := k.next; number > k.oldest && k.entry(number-1).seen > now; number-- {
 		k.entry(number - 1).seen = now
 	}

@@ -18,9 +18,9 @@ import (
 )
 
 // savedRecent is what recent keys know of their saved form: the keys of rows that nobody may deliver
-// again, with the times at which they were first seen (runtime semantics, section 8.2).
+// again, with the times at which they were first seen.
 type savedRecent struct {
-	kept bool   // somebody saves the keys
+	kept bool   // a checkpointer saves the keys
 	next uint64 // entries from this number on are not saved yet
 	// confirmed are entries below next whose rows have succeeded since, and the shares that wait until
 	// they are saved.
@@ -30,7 +30,7 @@ type savedRecent struct {
 	unwritten bool
 }
 
-// settle ends the way of a reserved key's row. It tells whether the row's share was taken over, to wait until
+// settle ends the way of a reserved key's row. It reports whether the row's share was taken over, to wait until
 // the key is saved; those of its repetitions go the same way, or are given to the caller.
 func (k *recentKeys) settle(r *reservation, row int32, err error, share ack.Share) (taken bool, followers []ack.Share) {
 	at, known := slices.BinarySearch(r.rows, row)
@@ -38,8 +38,8 @@ func (k *recentKeys) settle(r *reservation, row int32, err error, share ack.Shar
 		return false, nil
 	}
 	number := r.first + uint64(at)
-	k.lock.Lock()
-	defer k.lock.Unlock()
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	followers = r.followers[at]
 	delete(r.followers, at)
 	k.release(r)
@@ -62,7 +62,7 @@ func (k *recentKeys) settle(r *reservation, row int32, err error, share ack.Shar
 	return true, nil
 }
 
-// awaitSave lets the share of a repetition wait until the key of an entry is saved, and tells whether it
+// awaitSave lets the share of a repetition wait until the key of an entry is saved, and reports whether it
 // does. Otherwise a source whose save failed would be acknowledged for simply trying again.
 func (k *recentKeys) awaitSave(number uint64, share ack.Share) bool {
 	durable := number < k.saved.next && len(k.saved.confirmed) == 0 && !k.saved.unwritten
@@ -92,26 +92,26 @@ func (k *recentKeys) Urgent() <-chan struct{} { return k.urgent }
 
 // Kept lets sources wait until their keys are saved.
 func (k *recentKeys) Kept() {
-	k.lock.Lock()
-	defer k.lock.Unlock()
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	k.saved.kept = true
 }
 
 // Released lets sources wait no more.
 func (k *recentKeys) Released() {
-	k.lock.Lock()
+	k.mu.Lock()
 	waiting := k.saved.waiting
 	k.saved = savedRecent{}
-	k.lock.Unlock()
+	k.mu.Unlock()
 	for _, share := range waiting {
 		share.Resolve(nil)
 	}
 }
 
-// Capture gives the keys whose rows were forwarded for good since the previous call.
+// Capture returns the keys whose rows were forwarded for good since the previous call.
 func (k *recentKeys) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
-	k.lock.Lock()
-	defer k.lock.Unlock()
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	from := max(k.saved.next, k.oldest)
 	confirmed := k.saved.confirmed
 	if whole {
@@ -132,9 +132,9 @@ func (k *recentKeys) Capture(_ context.Context, whole bool) (nodestate.Changes, 
 	}
 	if waiting := k.saved.waiting; len(waiting) > 0 || len(keys.seen) > 0 {
 		changes.Settled = func(err error) {
-			k.lock.Lock()
+			k.mu.Lock()
 			k.saved.unwritten = err != nil
-			k.lock.Unlock()
+			k.mu.Unlock()
 			for _, share := range waiting {
 				share.Resolve(err)
 			}

@@ -18,8 +18,8 @@ import (
 	"nervix/runtime/relay"
 )
 
-// dependencies are the materialized states that the rows of a node need (runtime semantics, section
-// 6.1). Every batch is bound to one snapshot of them before anything else happens to it. Rows of
+// dependencies are the materialized states that the rows of a node need.
+// Every batch is bound to one snapshot of them before anything else happens to it. Rows of
 // branches that must wait are kept, in order, until their branch gets a state; each counts as queued, so that
 // its branch gets no more of them than the capacity of its relay.
 type dependencies struct {
@@ -124,7 +124,7 @@ func (d *dependencies) judge(bound *binding, ordinal int) verdict {
 	return bind
 }
 
-// state gives the columns of the STATE source for the selected rows of a batch; nil selects all.
+// state returns the columns of the STATE source for the selected rows of a batch; nil selects all.
 // They have one row when all rows belong to one branch.
 func (d *dependencies) state(bound *binding, keys batch.Keys, selected []int32) ([]arrow.Array, error) {
 	var state []arrow.Array
@@ -155,7 +155,7 @@ func (d *dependencies) state(bound *binding, keys batch.Keys, selected []int32) 
 	return state, nil
 }
 
-// stateRows gives for every selected row that of its branch in the columns of a state.
+// stateRows returns for every selected row that of its branch in the columns of a state.
 func stateRows(rows []int32, missing int32, keys batch.Keys, selected []int32) []int32 {
 	of := func(ordinal uint32) int32 {
 		if rows[ordinal] < 0 {
@@ -257,7 +257,7 @@ func (d *dependencies) fail(b *batch.Batch, err error) {
 	b.Acks.Resolve(err)
 }
 
-// same tells whether two nodes need the same states in the same way.
+// same reports whether two nodes need the same states in the same way.
 func (d *dependencies) same(other *dependencies) bool {
 	if d == nil || other == nil {
 		return d == other
@@ -311,7 +311,7 @@ func (b *builder) constant(plan *revision.Construction, shape *revision.Schema) 
 	return result.Columns
 }
 
-// spread gives columns of a source, which may have one row for all, for the selected rows of a frame.
+// spread returns columns of a source, which may have one row for all, for the selected rows of a frame.
 func spread(columns []arrow.Array, rows int, selected []int32) []arrow.Array {
 	if len(columns) == 0 || selected == nil || columns[0].Len() == 1 && rows != 1 {
 		return columns
@@ -319,7 +319,7 @@ func spread(columns []arrow.Array, rows int, selected []int32) []arrow.Array {
 	return columnar.TakeAll(columns, selected)
 }
 
-// everyRow gives the columns of a source with one row for each of the selected ones, count together.
+// everyRow returns the columns of a source with one row for each of the selected ones, count together.
 func everyRow(columns []arrow.Array, rows int, selected []int32, count int) []arrow.Array {
 	if len(columns) > 0 && columns[0].Len() == 1 && rows != 1 {
 		return columnar.TakeAll(columns, make([]int32, count))

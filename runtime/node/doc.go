@@ -6,7 +6,7 @@
 // the acknowledgement share of every row exactly once. Sources and sinks run beside it behind the
 // connector contract.
 //
-// A task may stand still for as long as a relay or a sink holds it back; Halt ends every such wait. Whoever uses
+// A task may stand still for as long as a relay or a sink holds it back; Halt ends every such wait. A caller that uses
 // Call therefore brings a context that ends. Hot changes, evictions and the modes of a pause are left for the task
 // without a wait.
 //

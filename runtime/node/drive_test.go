@@ -71,7 +71,7 @@ func (d *driven) batch(orders ...order) (*batch.Batch, *ack.Root) {
 	return b, root
 }
 
-// feed gives an input one batch.
+// feed returns an input one batch.
 func (d *driven) feed(input int, orders ...order) *ack.Root {
 	b, root := d.batch(orders...)
 	d.task.take(d.t.Context(), input, b)

@@ -159,7 +159,7 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 	}
 }
 
-// deliver publishes the open rows, retrying those that were not confirmed, and gives the rows
+// deliver publishes the open rows, retrying those that were not confirmed, and returns the rows
 // that no retry can cure. When sending ends before ctx, the unconfirmed rows are set aside.
 func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failedRow {
 	var failed []failedRow
@@ -170,7 +170,7 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 		clear(outcomes)
 		e.sink.Publish(sending, messages, outcomes)
 		if len(open) == b.Rows && !slices.ContainsFunc(outcomes, isFailure) {
-			// The rule: everything was confirmed in one try.
+			// Common case: everything was confirmed at once.
 			b.Acks.Resolve(nil)
 			e.sent.pass(b.High, payloadBytes(messages))
 			e.ready()
@@ -262,7 +262,7 @@ func (e *emitter) fail(b *batch.Batch, row int32, operation string, err error) f
 	return failedRow{row: row, code: "external", operation: operation, index: -1, cause: err, share: b.Acks.Remove(int(row))}
 }
 
-// written gives the header writes of a row in order.
+// written returns the header writes of a row in order.
 func (e *emitter) written(b *batch.Batch, row int) []connector.Header {
 	start := len(e.headers)
 	for i := range e.plan.Construction.Headers {
@@ -273,7 +273,7 @@ func (e *emitter) written(b *batch.Batch, row int) []connector.Header {
 	return e.headers[start:len(e.headers):len(e.headers)]
 }
 
-// inputRows gives the original rows of a buffered batch for the error route.
+// inputRows returns the original rows of a buffered batch for the error route.
 func (e *emitter) inputRows(b *batch.Batch) *rows {
 	r := &rows{low: b.Low, high: b.High, keys: b.Keys}
 	r.frame.Rows, r.frame.Now = b.Rows, e.task.env.Clock.Now()
@@ -284,7 +284,7 @@ func (e *emitter) inputRows(b *batch.Batch) *rows {
 	return r
 }
 
-// partial gives the finished output of the failed rows.
+// partial returns the finished output of the failed rows.
 func (e *emitter) partial(b *batch.Batch, failed []failedRow) []arrow.Array {
 	if e.failed.send == nil {
 		return nil

@@ -69,7 +69,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	return &Emitter{Task: task, work: work}, nil
 }
 
-// Readiness gives the state of the connection; nil before the first publication.
+// Readiness returns the state of the connection; nil before the first publication.
 func (e *Emitter) Readiness() *Readiness { return e.work.status.Load() }
 
 // AdoptFlush applies a new flush policy; pending rows stay. Like Adopt it does not wait.

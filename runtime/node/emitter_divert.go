@@ -18,7 +18,7 @@ import (
 type diversion struct {
 	on atomic.Bool
 
-	lock      sync.Mutex
+	mu        sync.Mutex
 	sending   context.Context // of the sink's calls
 	interrupt context.CancelFunc
 
@@ -36,8 +36,8 @@ type diversion struct {
 // for its sink. When it is switched off, the emitter publishes what no successor has taken. It does not wait.
 func (e *Emitter) Divert(on bool) {
 	d := &e.work.diversion
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	if d.on.Store(on); on && d.interrupt != nil {
 		d.interrupt()
 	}
@@ -77,8 +77,8 @@ func (d *diversion) due() bool { return len(d.aside) > 0 && !d.on.Load() }
 
 // begin returns the context for a publication, which Divert ends. It returns false when rows go aside.
 func (d *diversion) begin(task context.Context) (context.Context, bool) {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	if d.active() {
 		return nil, false
 	}

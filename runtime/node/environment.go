@@ -33,7 +33,7 @@ type Environment struct {
 	Reporter report.Reporter
 	Tracker  *ack.Tracker
 	Metrics  *metric.Families
-	// Budget is told what the nodes hold, and pauses ingestors; nil does neither.
+	// Budget counts what the nodes hold, and pauses ingestors; nil does neither.
 	Budget *budget.Budget
 	// Relays, Branches and Lookups are indexed as in the revision.
 	Relays     []*relay.Relay
@@ -48,7 +48,7 @@ type Environment struct {
 	// Evicted receives the concrete branches that ended to make room. It must not block.
 	Evicted func([]branch.Eviction)
 	// Offsets gives what keeps the positions of an ingestor whose domain owns them.
-	Offsets func(ingestor revision.Identity) connector.OffsetKeeper
+	Offsets func(ingestor revision.Identity) connector.OffsetStore
 	// Backlogs are those of the ingestors whose systems deliver nothing twice.
 	Backlogs map[revision.Identity]*connector.Backlog
 }
@@ -75,10 +75,10 @@ func (e *Environment) Relay(name string) *relay.Relay {
 	return nil
 }
 
-// Schema gives a shape of the revision.
+// Schema returns a shape of the revision.
 func (e *Environment) Schema(index uint32) *revision.Schema { return &e.Revision.Schemas[index] }
 
-// branchSchema gives the key shape of a contract; nil when unbranched.
+// branchSchema returns the key shape of a contract; nil when unbranched.
 func (e *Environment) branchSchema(contract revision.BranchContract) *revision.Schema {
 	if !contract.Branched {
 		return nil
@@ -104,7 +104,7 @@ func reference() string {
 	return id.String()
 }
 
-// codeOf gives the stable code of an error, `internal` when it has none.
+// codeOf returns the stable code of an error, `internal` when it has none.
 func codeOf(err error) string {
 	var typed failure.Failure
 	if errors.As(err, &typed) {
@@ -113,7 +113,7 @@ func codeOf(err error) string {
 	return "internal"
 }
 
-// textOf gives the text of an error that may be shown: typed failures are free of payload
+// textOf returns the text of an error that may be shown: typed failures are free of payload
 // values; the text of any other error is the connector's own.
 func textOf(err error) string {
 	var typed failure.Failure

@@ -19,7 +19,7 @@ import (
 	"nervix/runtime/report"
 )
 
-// errorSchema is the shape of the ERROR source of error routes (expressions reference, section 7).
+// errorSchema is the shape of the ERROR source of error routes.
 var errorSchema = shape.ErrorRecord()
 
 // failedRow is one row that a route could not process.
@@ -159,7 +159,7 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 	e.send.add(ctx, records.gather(e.send.target.Schema, result.Columns, result.Selected))
 }
 
-// noPartial gives the partial output of rows that failed before their output was begun.
+// noPartial returns the partial output of rows that failed before their output was begun.
 func (e *errorRoute) noPartial(count int) []arrow.Array {
 	schema := e.send.partial
 	if schema == nil {
@@ -172,7 +172,7 @@ func (e *errorRoute) noPartial(count int) []arrow.Array {
 	return columns
 }
 
-// errorColumns gives the ERROR source of failed rows; node names the failing one.
+// errorColumns returns the ERROR source of failed rows; node names the failing one.
 func errorColumns(node string, failed []failedRow, references []string) []arrow.Array {
 	var text [4]*array.StringBuilder
 	for i := range text {

@@ -25,7 +25,7 @@ type generator struct {
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
 	watch     *relay.Watch // nil before the first round
-	rounds    schedule[*round]
+	rounds    timerHeap[*round]
 	byKey     map[*branch.Key]*round
 	suspended atomic.Bool // a pause goes on
 	pressed   atomic.Bool // there is memory pressure
@@ -35,7 +35,7 @@ type generator struct {
 
 // round is the next evaluation of one branch.
 type round struct {
-	appointment
+	timer
 	key *branch.Key
 }
 

@@ -67,8 +67,8 @@ func (n *ingestor) charge(group *decoded, payloads connector.Payloads) {
 func (n *ingestor) discharge(group *decoded) { n.task.accounts.intake.Add(-group.bytes) }
 
 func (n *ingestor) takeGroup() *decoded {
-	n.lock.Lock()
-	defer n.lock.Unlock()
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	return n.newGroup()
 }
 
@@ -113,8 +113,8 @@ func (n *ingestor) forget(group *decoded) {
 	*group = decoded{
 		note: group.note, bad: group.bad, acks: group.acks[:0], counts: group.counts[:0], positions: group.positions[:0],
 	}
-	n.lock.Lock()
-	defer n.lock.Unlock()
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	if len(n.idle) < mostIdle && cap(group.acks) <= groupRows && cap(group.positions) <= groupRows {
 		n.idle = append(n.idle, group)
 	}
@@ -125,9 +125,9 @@ func (d *decoded) forgive() { d.bad, d.broken = d.bad[:0], nil }
 
 // abandon settles the rows of a group that was not admitted.
 func (n *ingestor) abandon(group *decoded, err error) {
-	n.lock.Lock()
+	n.mu.Lock()
 	n.returnDecoder(group)
-	n.lock.Unlock()
+	n.mu.Unlock()
 	n.discharge(group)
 	for _, set := range group.acks {
 		set.Resolve(err)

@@ -15,7 +15,7 @@ type holds struct {
 	// current is what Admit looks at; nil without causes.
 	current atomic.Pointer[connector.Held]
 
-	lock     sync.Mutex
+	mu       sync.Mutex
 	causes   map[string]prometheus.Gauge
 	released chan struct{}
 }
@@ -25,8 +25,8 @@ type holds struct {
 // one that holds already does nothing.
 func (n *Ingestor) Hold(cause string) {
 	h := &n.work.holds
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	if h.causes[cause] != nil {
 		return
 	}
@@ -44,8 +44,8 @@ func (n *Ingestor) Hold(cause string) {
 // Release ends the hold for one cause.
 func (n *Ingestor) Release(cause string) {
 	h := &n.work.holds
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	shown := h.causes[cause]
 	if shown == nil {
 		return
@@ -63,11 +63,11 @@ func (n *Ingestor) Pause() { n.Hold(metric.HoldMemoryPressure) }
 // Resume implements budget.Intake.
 func (n *Ingestor) Resume() { n.Release(metric.HoldMemoryPressure) }
 
-// Pressed tells whether memory pressure keeps records out.
+// Pressed reports whether memory pressure keeps records out.
 func (n *Ingestor) Pressed() bool {
 	h := &n.work.holds
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	return h.causes[metric.HoldMemoryPressure] != nil
 }
 

@@ -50,7 +50,7 @@ type ingestor struct {
 	// headers tells that programs read the headers of records.
 	headers bool
 
-	lock   sync.Mutex
+	mu     sync.Mutex
 	shared *decoded      // the group that small payloads join
 	sealed []*decoded    // groups ready for the task, oldest first
 	queued int           // rows in shared and sealed
@@ -72,7 +72,7 @@ type ingestor struct {
 	leave    func() // ends the control of the budget
 }
 
-// Acknowledges tells whether the source waits for the outcome of its records.
+// Acknowledges reports whether the source waits for the outcome of its records.
 func (n *Ingestor) Acknowledges() bool { return n.work.acknowledges() }
 
 // Readiness is what DESCRIBE shows of a connection.
@@ -83,7 +83,7 @@ type Readiness struct {
 	Since   time.Time
 }
 
-// acknowledges tells whether the source waits for its records.
+// acknowledges reports whether the source waits for its records.
 func (n *ingestor) acknowledges() bool { return n.plan.Delivery.Mode != revision.AckModeNoAck }
 
 // Admit implements connector.Admission.
@@ -103,7 +103,7 @@ func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (conn
 		n.abandon(group, err)
 		return nil, err
 	}
-	defer n.lock.Unlock()
+	defer n.mu.Unlock()
 	n.returnDecoder(group)
 	n.seal()
 	if group.rows > 0 {
@@ -121,7 +121,7 @@ func (n *ingestor) admitShared(ctx context.Context, payloads connector.Payloads)
 	if err := n.awaitSpace(ctx); err != nil {
 		return nil, err
 	}
-	defer n.lock.Unlock()
+	defer n.mu.Unlock()
 	if n.shared == nil {
 		n.shared = n.newGroup()
 	}
@@ -142,7 +142,7 @@ func (n *ingestor) admitShared(ctx context.Context, payloads connector.Payloads)
 // without it.
 func (n *ingestor) awaitSpace(ctx context.Context) error {
 	for {
-		n.lock.Lock()
+		n.mu.Lock()
 		if n.queued < queuedRows && n.bytes < queuedBytes {
 			return nil
 		}
@@ -150,7 +150,7 @@ func (n *ingestor) awaitSpace(ctx context.Context) error {
 			n.space = make(chan struct{})
 		}
 		space := n.space
-		n.lock.Unlock()
+		n.mu.Unlock()
 		select {
 		case <-space:
 		case <-ctx.Done():
@@ -265,12 +265,12 @@ func (n *ingestor) seal() {
 
 // poll processes the oldest group.
 func (n *ingestor) poll(ctx context.Context) bool {
-	n.lock.Lock()
+	n.mu.Lock()
 	if len(n.sealed) == 0 {
 		n.seal()
 	}
 	if len(n.sealed) == 0 {
-		n.lock.Unlock()
+		n.mu.Unlock()
 		return false
 	}
 	group := n.sealed[0]
@@ -280,7 +280,7 @@ func (n *ingestor) poll(ctx context.Context) bool {
 		close(n.space)
 		n.space = nil
 	}
-	n.lock.Unlock()
+	n.mu.Unlock()
 	n.process(ctx, group)
 	n.discharge(group)
 	n.forget(group)
@@ -394,8 +394,8 @@ func (n *ingestor) closeIntake() {
 
 // held is the number of decoded rows that wait.
 func (n *ingestor) held() int {
-	n.lock.Lock()
-	defer n.lock.Unlock()
+	n.mu.Lock()
+	defer n.mu.Unlock()
 	return n.queued
 }
 
@@ -406,11 +406,11 @@ func (n *ingestor) decoding() bool        { return n.entering.Load() > 0 }
 func (n *ingestor) consume(context.Context, int, *batch.Batch, []arrow.Array) {}
 
 func (n *ingestor) stop(err error) {
-	n.lock.Lock()
+	n.mu.Lock()
 	n.seal()
 	groups := n.sealed
 	n.sealed, n.queued, n.bytes = nil, 0, 0
-	n.lock.Unlock()
+	n.mu.Unlock()
 	for _, group := range groups {
 		n.discharge(group)
 		for i, set := range group.acks {

@@ -16,7 +16,7 @@ type Lookup struct {
 
 	env      *Environment
 	identity revision.Identity
-	lock     sync.Mutex
+	mu       sync.Mutex
 	received *edge // nil until the first key, so that an idle hash map has no series
 }
 
@@ -25,18 +25,18 @@ func NewLookup(env *Environment, name string, table *lookup.Table) *Lookup {
 	return &Lookup{Table: table, env: env, identity: revision.Identity{Kind: revision.NodeKindLookup, Name: name}}
 }
 
-// Count measures keys that were looked up (runtime semantics, section 17).
+// Count measures keys that were looked up.
 func (l *Lookup) Count(keys int) {
-	l.lock.Lock()
+	l.mu.Lock()
 	if l.received == nil {
 		l.received = newEdge(l.env, l.identity, metric.None, false)
 	}
 	received := l.received
-	l.lock.Unlock()
+	l.mu.Unlock()
 	received.arrive(keys, 0)
 }
 
-// library gives the hash maps of the domain, and headers where rows have them, to programs.
+// library returns the hash maps of the domain, and headers where rows have them, to programs.
 func (b *builder) library() program.Library {
 	made := program.Library{HashMaps: make([]program.HashMap, len(b.env.Lookups)), Headers: b.headers}
 	for i, l := range b.env.Lookups {

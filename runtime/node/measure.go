@@ -104,7 +104,7 @@ func (c *errorCounter) add(failed []failedRow) {
 	}
 }
 
-// of gives the counter of an operation.
+// of returns the counter of an operation.
 func (c *errorCounter) of(operation string) prometheus.Counter {
 	counter := c.known[operation]
 	if counter == nil {

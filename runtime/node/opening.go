@@ -20,7 +20,7 @@ func (e *Environment) instantiate(client *uint32) (*revision.Client, error) {
 	return connector.Instantiate(&e.Revision.Clients[*client], e.files())
 }
 
-// curable tells whether the fault of an opening lies in a client and what it names. Such a node runs
+// curable reports whether the fault of an opening lies in a client and what it names. Such a node runs
 // without its system, shows why and tries again, because a file may appear or be replaced. Everything
 // else fails the build.
 func curable(err error) bool { return errors.Is(err, failure.ClassExternal) }
@@ -75,7 +75,7 @@ type unopenedSource struct {
 	opened   atomic.Pointer[connector.Source]
 }
 
-// Ready is closed once the first failure is told.
+// Ready is closed once the first failure is reported.
 func (s *unopenedSource) Ready() <-chan struct{} { return s.ready }
 
 // Run opens the source, however often it takes, and runs it.
@@ -142,7 +142,7 @@ type unopenedSink struct {
 	emitter string
 	open    func(context.Context) (connector.Sink, error)
 
-	gate   sync.Mutex // Publish and Close exclude each other
+	mu     sync.Mutex // Publish and Close exclude each other
 	opened connector.Sink
 }
 
@@ -152,8 +152,8 @@ func (s *unopenedSink) because(err error) error {
 
 // Publish opens the sink first, unless it is open.
 func (s *unopenedSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.opened == nil {
 		opened, err := s.open(ctx)
 		if err != nil {
@@ -167,8 +167,8 @@ func (s *unopenedSink) Publish(ctx context.Context, messages []connector.Message
 
 // Close closes the sink if it was opened.
 func (s *unopenedSink) Close(ctx context.Context) error {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.opened == nil {
 		return nil
 	}

@@ -35,7 +35,7 @@ func (h *heard) Unready(err error, backoff time.Duration) {
 	h.errs, h.delays = append(h.errs, err), append(h.delays, backoff)
 }
 
-// mounting gives an environment whose client mounts a resource.
+// mounting returns an environment whose client mounts a resource.
 func mounting(t *testing.T, system connector.System) *Environment {
 	env, _ := benchEnvironment(t)
 	env.Content = place("/content")

@@ -9,7 +9,7 @@ import (
 	"nervix/runtime/connector"
 )
 
-// positionColumns gives the METADATA source of records of a partitioned log: the fields topic,
+// positionColumns returns the METADATA source of records of a partitioned log: the fields topic,
 // partition and offset that programs of the ingestor read.
 func positionColumns(fields []revision.Field, positions []connector.Position) []arrow.Array {
 	columns := make([]arrow.Array, len(fields))

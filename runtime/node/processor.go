@@ -100,7 +100,7 @@ func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, stat
 	p.process(ctx, r)
 }
 
-// restrict applies a predicate and tells whether rows are left. A nil predicate keeps all.
+// restrict applies a predicate and reports whether rows are left. A nil predicate keeps all.
 func (t *Task) restrict(filter *program.Filter, r *rows) bool {
 	if filter == nil {
 		return true

@@ -67,7 +67,7 @@ func (o *output) reorder(maxTime int64) {
 	o.buffer.Width = o.target.Schema.NumFields()
 }
 
-// orderOf gives the tuples of the rows that passed a route.
+// orderOf returns the tuples of the rows that passed a route.
 func (r *rows) orderOf(selected []int32) []arrow.Array {
 	if selected == nil || len(selected) == r.count() {
 		return r.order

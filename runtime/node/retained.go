@@ -29,7 +29,7 @@ type waitingRows interface {
 }
 
 // TakeRetained takes the rows out of a task between Halt and Stop; nil when there are none. Rows that a source
-// awaits fail, and come again.
+// awaits fail, and are redelivered.
 func (t *Task) TakeRetained() *Retained {
 	t.forget()
 	r := &Retained{from: t}
@@ -51,20 +51,20 @@ func (t *Task) TakeRetained() *Retained {
 	return r
 }
 
-// detach settles the share of a retained row, and tells whether the row stays because no source awaits it.
+// detach settles the share of a retained row, and reports whether the row stays because no source awaits it.
 func (t *Task) detach(share ack.Share) (stays bool) {
 	if !share.Awaited() {
 		share.Resolve(nil)
 		return true
 	}
 	if !share.Replayable() {
-		t.lose(1, ack.ErrStopped) // only a part of it comes again
+		t.lose(1, ack.ErrStopped) // only a part of it is redelivered
 	}
 	share.Resolve(ack.ErrStopped)
 	return false
 }
 
-// withoutAwaited detaches the rows of a batch and gives those that stay, which may be none.
+// withoutAwaited detaches the rows of a batch and returns those that stay, which may be none.
 func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
 	kept := make([]int32, 0, b.Rows)
 	for row := range b.Rows {

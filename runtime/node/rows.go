@@ -86,7 +86,7 @@ func (r *rows) dropOthers(kept []int32) {
 	}
 }
 
-// fork gives a copy of the rows for one of several routes. The shares must have been forked.
+// fork returns a copy of the rows for one of several routes. The shares must have been forked.
 func (r *rows) fork() *rows {
 	copied := *r
 	copied.acks = r.acks.Clone()
@@ -107,7 +107,7 @@ func (r *rows) gather(schema *arrow.Schema, columns []arrow.Array, selected []in
 	return b
 }
 
-// take gives the values of the selected rows.
+// take returns the values of the selected rows.
 func take[T any](values []T, selected []int32) []T {
 	taken := make([]T, len(selected))
 	for i, row := range selected {

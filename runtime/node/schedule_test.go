@@ -8,12 +8,12 @@ import (
 	"pgregory.net/rapid"
 )
 
-type chore struct{ appointment }
+type chore struct{ timer }
 
 // Things come when they are due, the earliest first, whatever was moved or taken out before.
 func TestScheduleAgainstList(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		var s schedule[*chore]
+		var s timerHeap[*chore]
 		chores, want := make([]chore, 8), map[*chore]int64{}
 		for range rapid.IntRange(1, 60).Draw(rt, "steps") {
 			one := &chores[rapid.IntRange(0, len(chores)-1).Draw(rt, "chore")]

@@ -6,7 +6,7 @@ import (
 	"nervix/runtime/nodestate"
 )
 
-// State is what a stopped processor leaves to its successor. It belongs to whoever holds it.
+// State is what a stopped processor leaves to its successor. It has one owner at a time.
 type State interface {
 	// PassTo lets a task that has not started continue from the state. It returns false, and changes
 	// nothing, when the state would mean something else to that task.

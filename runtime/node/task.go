@@ -82,11 +82,11 @@ func newTask(env *Environment, identity revision.Identity) *Task {
 	}
 }
 
-// Identity gives the kind and name of the node.
+// Identity returns the kind and name of the node.
 func (t *Task) Identity() revision.Identity { return t.identity }
 
 // Attach makes the task a consumer of its inputs: what is published from now on is kept for it. All tasks
-// of a graph are attached before the first one runs, because a row that meets no consumer is done with.
+// of a graph are attached before the first one runs, because a relay without consumers acknowledges rows at once.
 func (t *Task) Attach() {
 	t.openAccounts()
 	for _, in := range t.inputs {
@@ -106,7 +106,7 @@ func (t *Task) Start() {
 }
 
 // Halt ends the work of tasks and waits for it; they stay attached until Stop. Tasks that publish to each
-// other are halted together: a row that met no consumer any more would count as done with.
+// other are halted together: a row that met no consumer any more would be acknowledged.
 func Halt(tasks []*Task) {
 	for _, task := range tasks {
 		task.cancel()
@@ -211,7 +211,7 @@ func (t *Task) drop(keys []*branch.Key) {
 	t.work.drop(keys)
 }
 
-// Idle tells whether nothing is decoded, queued, processed or buffered. It looks in the order in which rows move.
+// Idle reports whether nothing is decoded, queued, processed or buffered. It looks in the order in which rows move.
 func (t *Task) Idle() bool {
 	if t.work.decoding() || t.unpolled() > 0 {
 		return false
@@ -294,7 +294,7 @@ func (t *Task) answer(ctx context.Context, req request) {
 	close(req.done)
 }
 
-// step processes one batch from each input and tells whether there was any.
+// step processes one batch from each input and reports whether there was any.
 func (t *Task) step(ctx context.Context) bool {
 	worked := false
 	t.working.Store(true)

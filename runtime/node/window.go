@@ -26,15 +26,15 @@ type windowProcessor struct {
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
 	windows   map[*branch.Key]*window
-	found     []*window         // those of the batch in process, in the order of its key table
-	bytes     int64             // of all retained rows
-	due       schedule[*window] // to close while idle
+	found     []*window          // those of the batch in process, in the order of its key table
+	bytes     int64              // of all retained rows
+	due       timerHeap[*window] // to close while idle
 	emitted   emissions
 	row       int32 // the arriving row of the batch in process
-	// keepers and buckets serve percentiles.
-	keepers []int
-	buckets []uint32
-	saved   savedWindows
+	// checkpointers and buckets serve percentiles.
+	checkpointers []int
+	buckets       []uint32
+	saved         savedWindows
 }
 
 // emissions are finished windows that wait for the routes.
@@ -54,7 +54,7 @@ type failedWindow struct {
 }
 
 func newWindowProcessor(task *Task, plan *revision.WindowProcessor, arguments *program.Values) *windowProcessor {
-	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windows: map[*branch.Key]*window{}, keepers: keepers(plan.Accumulators)}
+	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windows: map[*branch.Key]*window{}, checkpointers: checkpointers(plan.Accumulators)}
 	w.reset()
 	return w
 }
@@ -195,7 +195,7 @@ func (w *windowProcessor) close(state *window, at, now int64) {
 	state.leave(leaving)
 }
 
-// state gives the materialized states of finished windows: those that the completing rows of a frame
+// state returns the materialized states of finished windows: those that the completing rows of a frame
 // are bound to, or the current ones when windows were closed by time.
 func (w *windowProcessor) state(done *emissions, keys batch.Keys, from *program.Frame) ([]arrow.Array, error) {
 	if w.task.states == nil {
@@ -352,7 +352,7 @@ func (w *windowProcessor) stop(err error) {
 	for _, state := range w.windows {
 		for _, share := range state.shares {
 			if share.Awaited() && !share.Replayable() {
-				w.task.lose(1, err) // it is not kept, and only a part of it comes again
+				w.task.lose(1, err) // it is not kept, and only a part of it is redelivered
 			}
 		}
 		state.release(err)

@@ -7,8 +7,7 @@ import (
 	"nervix/runtime/clock"
 )
 
-// departures are the values that left a window and still count in histograms (expressions
-// reference, section 11).
+// departures are the values that left a window and still count in histograms.
 type departures struct {
 	// until are the times of the window's clock at which the values stop to count.
 	until  []int64
@@ -27,32 +26,32 @@ func (d *departures) prune(at int64) {
 	d.until, d.values = d.until[:kept], d.values[:kept]
 }
 
-// keepers gives for every accumulator the first one that keeps the same departed values; -1 for
+// checkpointers returns for every accumulator the first one that keeps the same departed values; -1 for
 // those that keep none.
-func keepers(list []revision.Accumulator) []int {
-	keeper := make([]int, len(list))
+func checkpointers(list []revision.Accumulator) []int {
+	checkpointer := make([]int, len(list))
 	for i := range list {
-		keeper[i] = -1
+		checkpointer[i] = -1
 		if list[i].Aggregate != revision.AggregatePercentile || list[i].Histogram.Delay == 0 {
 			continue
 		}
-		for j := 0; keeper[i] < 0; j++ {
-			if j == i || keeper[j] == j && list[j].Argument == list[i].Argument && list[j].Histogram.Delay == list[i].Histogram.Delay {
-				keeper[i] = j
+		for j := 0; checkpointer[i] < 0; j++ {
+			if j == i || checkpointer[j] == j && list[j].Argument == list[i].Argument && list[j].Histogram.Delay == list[i].Histogram.Delay {
+				checkpointer[i] = j
 			}
 		}
 	}
-	return keeper
+	return checkpointer
 }
 
 // depart keeps the values of the rows that leave the window now.
 func (w *windowProcessor) depart(state *window, leaving int, at int64) {
-	for i, keeper := range w.keepers {
-		if keeper != i {
+	for i, checkpointer := range w.checkpointers {
+		if checkpointer != i {
 			continue
 		}
 		if state.departed == nil {
-			state.departed = make([]departures, len(w.keepers))
+			state.departed = make([]departures, len(w.checkpointers))
 		}
 		accumulator, kept := &w.plan.Accumulators[i], &state.departed[i]
 		kept.prune(at)
@@ -77,8 +76,8 @@ func (w *windowProcessor) percentile(state *window, index int, at int64, out *ou
 	for row := range state.times {
 		w.buckets[bucketOf(h, values.number(row))]++
 	}
-	if keeper := w.keepers[index]; keeper >= 0 && state.departed != nil {
-		kept := &state.departed[keeper]
+	if checkpointer := w.checkpointers[index]; checkpointer >= 0 && state.departed != nil {
+		kept := &state.departed[checkpointer]
 		kept.prune(at)
 		count += len(kept.values)
 		for _, value := range kept.values {
@@ -108,7 +107,7 @@ func bucketOf(h *revision.Histogram, value float64) int {
 	return 0
 }
 
-// number gives a numeric value of a row as F64.
+// number returns a numeric value of a row as F64.
 func (s *series) number(row int) float64 {
 	switch {
 	case s.integers != nil:

@@ -31,7 +31,7 @@ func arrived(state *window, list ...float64) {
 	}
 }
 
-// percentiles gives the values of all accumulators at a time of the window's clock.
+// percentiles returns the values of all accumulators at a time of the window's clock.
 func percentiles(w *windowProcessor, state *window, clock int64) []float64 {
 	var found []float64
 	for i := range w.plan.Accumulators {
@@ -42,12 +42,12 @@ func percentiles(w *windowProcessor, state *window, clock int64) []float64 {
 	return found
 }
 
-// The values are those of section 15.3 of the expressions reference.
+// The values are worked examples of the language.
 func TestPercentiles(t *testing.T) {
 	w, state := histograms(0, 50, 90, 0, 100), newWindow(nil, 1)
 	arrived(state, 10, 20, 30)
 	require.Equal(t, []float64{25, 35, 15, 35}, percentiles(w, state, 0))
-	require.Equal(t, []int{-1, -1, -1, -1}, w.keepers)
+	require.Equal(t, []int{-1, -1, -1, -1}, w.checkpointers)
 	w.depart(state, 1, 5)
 	state.leave(1)
 	require.Nil(t, state.departed)
@@ -56,7 +56,7 @@ func TestPercentiles(t *testing.T) {
 
 func TestDepartedValuesCountForTheirDelay(t *testing.T) {
 	w, state := histograms(10, 0, 100), newWindow(nil, 1)
-	require.Equal(t, []int{0, 0}, w.keepers)
+	require.Equal(t, []int{0, 0}, w.checkpointers)
 	arrived(state, 10, 20, 30)
 	w.depart(state, 2, 5)
 	state.leave(2)

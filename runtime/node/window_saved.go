@@ -18,10 +18,10 @@ import (
 )
 
 // savedWindows is what a window processor knows of its saved form: for every branch incarnation the
-// rows of its open window and the values that left it and still count (runtime semantics, section
-// 8.4). Rows that a source awaits are not saved: they come again.
+// rows of its open window and the values that left it and still count.
+// Rows that a source awaits are not saved: they are redelivered.
 type savedWindows struct {
-	kept  bool // somebody saves the windows
+	kept  bool // a checkpointer saves the windows
 	fresh []*window
 	gone  []uint64
 }
@@ -61,7 +61,7 @@ var savedDepartures = arrow.NewSchema([]arrow.Field{
 	departedValue:       {Name: "value", Type: arrow.PrimitiveTypes.Float64},
 }, nil)
 
-// windowShape gives the columns of the saved windows of a plan.
+// windowShape returns the columns of the saved windows of a plan.
 func windowShape(plan *revision.WindowProcessor) nodestate.Shape {
 	fields := []arrow.Field{
 		savedIncarnation: {Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64},
@@ -96,7 +96,7 @@ type capturedWindow struct {
 	departed    []departures
 }
 
-// capture gives what changed since the previous call, on the goroutine of the task.
+// capture returns what changed since the previous call, on the goroutine of the task.
 func (w *windowProcessor) capture(whole bool) nodestate.Changes {
 	fresh := w.saved.fresh
 	changes := nodestate.Changes{}
@@ -193,7 +193,7 @@ func (c *capturedWindow) window(key *branch.Key) *window {
 	return w
 }
 
-// tablesOf gives the saved form of windows.
+// tablesOf returns the saved form of windows.
 func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed nodestate.Table, err error) {
 	builder := array.NewRecordBuilder(memory.DefaultAllocator, shape)
 	lists := make([][]arrow.Array, shape.NumFields())
@@ -252,7 +252,7 @@ type taskWindows struct {
 	windows *windowProcessor
 }
 
-// Urgent never delivers: rows that somebody awaits are not saved.
+// Urgent never delivers: rows that a source awaits are not saved.
 func (s taskWindows) Urgent() <-chan struct{} { return nil }
 
 // Kept has nothing to begin: the first capture is complete.

@@ -20,11 +20,11 @@ import (
 
 // window is the retained rows of one concrete branch, in arrival order.
 type window struct {
-	appointment // to close while idle
-	key         *branch.Key
-	times       []int64
-	shares      []ack.Share // empty while no row is awaited by its source
-	values      []series
+	timer  // to close while idle
+	key    *branch.Key
+	times  []int64
+	shares []ack.Share // empty while no row is awaited by its source
+	values []series
 	// departed are the values that left and still count, by accumulator; nil without any.
 	departed []departures
 
@@ -73,7 +73,7 @@ func (w *window) append(time int64, values arguments, row int, share ack.Share) 
 	}
 }
 
-// met tells whether the window is complete at a time of its clock.
+// met reports whether the window is complete at a time of its clock.
 func (w *window) met(width revision.WindowBound, at int64) bool {
 	if len(w.times) == 0 {
 		return false
@@ -242,7 +242,7 @@ func convert[To int64 | uint64 | float64, From int8 | int16 | int32 | arrow.Time
 
 func (a *argument) isNull(row int) bool { return a.nulls != nil && a.nulls.IsNull(row) }
 
-// appendTo retains a value and gives its bytes.
+// appendTo retains a value and returns its bytes.
 func (a *argument) appendTo(to *series, row int) int64 {
 	switch {
 	case a.integers != nil:
@@ -271,7 +271,7 @@ type outcome struct {
 	lists   []arrow.Array
 }
 
-// column gives the collected values.
+// column returns the collected values.
 func (o *outcome) column() (arrow.Array, error) {
 	if o.lists != nil {
 		return columnar.Concat(o.lists)

@@ -18,10 +18,10 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 			t.Run(name+" of "+what, func(t *testing.T) {
 				disk := databasetest.NewDisk()
 				store, part := open(t, disk), newTexts()
-				keeper := store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+				checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
 				saves := []func(string) error{
 					func(text string) error { return store.SaveOffsets(place, &checkpoint.Offsets{Topic: text}) },
-					func(text string) error { part.set(1, text); return keeper.Save(t.Context()) },
+					func(text string) error { part.set(1, text); return checkpointer.Save(t.Context()) },
 				}
 				for _, save := range saves {
 					require.NoError(t, save("saved"))
@@ -32,7 +32,7 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 				for _, save := range saves {
 					require.ErrorIs(t, save("later"), failure.CodeStoreWrite)
 				}
-				require.ErrorIs(t, keeper.Stop(t.Context()), failure.CodeStoreWrite)
+				require.ErrorIs(t, checkpointer.Stop(t.Context()), failure.CodeStoreWrite)
 				require.NoError(t, store.Close())
 
 				crashed := open(t, disk.Crash())

@@ -1,10 +1,9 @@
 // Package nodestate keeps the state of nodes that outlives the process: which concrete branches are
 // alive, the latest rows of materialized relays, the recent keys of deduplicators, the rows of open
-// windows and what DESCRIBE sums up (runtime semantics, sections 1, 4 and 17; cluster-interconnect,
-// runtime state).
+// windows and what DESCRIBE sums up.
 //
 // A Store holds, for each Place, the sections that its owner wrote since the last complete one. A
-// Keeper asks a Part for what changed, at most once in an interval, and makes it durable beside the
+// Checkpointer asks a Part for what changed, at most once in an interval, and makes it durable beside the
 // flow of rows; whatever a place holds was written in one piece. What a section means is known to
 // the part alone. Sections of another Meaning are never read, damaged ones are an error.
 //

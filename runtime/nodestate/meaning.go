@@ -22,12 +22,12 @@ func (m Meaning) withRun(name []byte) string {
 	return string(name)
 }
 
-// reads tells whether state under a name means this.
+// reads reports whether state under a name means this.
 func (m Meaning) reads(name string) bool {
 	return name == m.name() || m.Released != nil && name == m.withRun(m.Released)
 }
 
-// ended tells whether state under a name means this in some run.
+// ended reports whether state under a name means this in some run.
 func (m Meaning) ended(name string) bool {
 	if m.Run == nil || len(name) < 8 {
 		return false
@@ -36,5 +36,5 @@ func (m Meaning) ended(name string) bool {
 	return m.reads(name)
 }
 
-// Equal tells whether state of one meaning goes on under the other.
+// Equal reports whether state of one meaning goes on under the other.
 func (m Meaning) Equal(other Meaning) bool { return m.name() == other.name() }

@@ -2,7 +2,7 @@ package nodestate
 
 import "nervix/generated/checkpoint"
 
-// LoadOffsets gives the positions of a source that were saved last; nil when none were. It fails with
+// LoadOffsets returns the positions of a source that were saved last; nil when none were. It fails with
 // failure.CorruptRecord or failure.StoreRead.
 func (s *Store) LoadOffsets(place Place) (*checkpoint.Offsets, error) {
 	data, err := s.db.Get(place.key(spaceOffsets))

@@ -32,7 +32,7 @@ const (
 // checksumBytes end every stored section.
 const checksumBytes = 8
 
-// encode gives the stored forms of a section that may be larger than one record.
+// encode returns the stored forms of a section that may be larger than one record.
 func (s Section) encode(place Place) ([][]byte, error) {
 	var list [][]byte
 	for len(s.Gone) > sectionGone {

@@ -41,7 +41,7 @@ func Open(fs vfs.FS, dir string, env *database.Environment) (*Store, error) {
 	return &Store{db: db}, nil
 }
 
-// Close ends the store; its keepers have been stopped.
+// Close ends the store; its checkpointers have been stopped.
 func (s *Store) Close() error { return s.db.Close() }
 
 // save commits what a source may be acknowledged for. It counts only if the next process finds it.
@@ -59,7 +59,7 @@ func written(what string, err error) error {
 	return new(failure.StoreWrite{Operation: what}).WithCause(err)
 }
 
-// Load applies the sections of a place in order and tells whether it holds state of that meaning. State
+// Load applies the sections of a place in order and reports whether it holds state of that meaning. State
 // of an earlier run is none; that of another meaning fails with failure.ForeignState. With another error,
 // failure.CorruptRecord or failure.StoreRead or one of apply, the applied ones must be thrown away: state
 // is restored in full or not at all. All of it comes from one view of the store.

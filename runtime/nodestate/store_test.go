@@ -81,7 +81,7 @@ func (p *texts) Capture(_ context.Context, whole bool) (Changes, error) {
 	return changes, nil
 }
 
-// read gives what a place holds.
+// read returns what a place holds.
 func read(t require.TestingT, store *Store, as Meaning) (map[uint64]string, bool) {
 	all := map[uint64]string{}
 	found, err := store.Load(place, as, numbers, func(s Section) error {
@@ -103,13 +103,13 @@ func open(t require.TestingT, fs vfs.FS) *Store {
 	return store
 }
 
-// What a keeper has saved is what a crash leaves, whatever came in which order; the sections stay few.
+// What a checkpointer has saved is what a crash leaves, whatever came in which order; the sections stay few.
 func TestSavedStateAgainstMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		fs := vfs.NewCrashableMem()
 		store := open(t, fs)
 		part := newTexts()
-		keeper := store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+		checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
 		for range rapid.IntRange(1, 5).Draw(t, "steps") {
 			for range rapid.IntRange(0, 20).Draw(t, "changes") {
 				incarnation := rapid.Uint64Range(0, 9).Draw(t, "incarnation")
@@ -121,17 +121,17 @@ func TestSavedStateAgainstMap(t *testing.T) {
 			}
 			if rapid.IntRange(0, 9).Draw(t, "fails") == 0 {
 				part.broken = errors.New("broken")
-				require.Error(t, keeper.Save(context.Background()))
+				require.Error(t, checkpointer.Save(context.Background()))
 				part.broken = nil
 			}
-			require.NoError(t, keeper.Save(context.Background()))
+			require.NoError(t, checkpointer.Save(context.Background()))
 			crashed := open(t, fs.CrashClone(vfs.CrashCloneCfg{}))
 			got, found := read(t, crashed, meaning)
 			require.True(t, found)
 			require.Equal(t, part.all, got)
 			require.NoError(t, crashed.Close())
 		}
-		require.NoError(t, keeper.Stop(context.Background()))
+		require.NoError(t, checkpointer.Stop(context.Background()))
 		require.True(t, part.released)
 		require.NoError(t, store.Close())
 	})
@@ -142,16 +142,16 @@ func TestSectionsAreWrittenAnew(t *testing.T) {
 	store := open(t, vfs.NewMem())
 	defer store.Close()
 	part := newTexts()
-	keeper := store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+	checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
 	for round := range 300 {
 		for incarnation := range uint64(100) {
 			part.set(incarnation, fmt.Sprint(round))
 		}
-		require.NoError(t, keeper.Save(t.Context()))
+		require.NoError(t, checkpointer.Save(t.Context()))
 	}
-	require.Less(t, keeper.stored, 3*100+slack)
+	require.Less(t, checkpointer.stored, 3*100+slack)
 	require.Equal(t, 300, part.settled)
-	require.NoError(t, keeper.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context()))
 }
 
 // More rows than one section holds, and rows that are long, are divided.
@@ -166,8 +166,8 @@ func TestLargeStatesAreDivided(t *testing.T) {
 	for incarnation := range uint64(3) {
 		part.set(incarnation, long)
 	}
-	keeper := store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
-	require.NoError(t, keeper.Save(t.Context()))
+	checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+	require.NoError(t, checkpointer.Save(t.Context()))
 	got, found := read(t, store, meaning)
 	require.True(t, found)
 	require.Len(t, got, len(part.all))
@@ -175,24 +175,24 @@ func TestLargeStatesAreDivided(t *testing.T) {
 	for incarnation := range uint64(2*sectionGone + 1) {
 		part.remove(incarnation)
 	}
-	require.NoError(t, keeper.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context()))
 	got, _ = read(t, store, meaning)
 	require.Empty(t, got)
 
 	part.set(1, string(make([]byte, 17<<20)))
-	keeper = store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+	checkpointer = store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
 	var large *failure.RecordTooLarge
-	require.ErrorAs(t, keeper.Save(t.Context()), &large)
-	require.Error(t, keeper.Stop(t.Context()))
+	require.ErrorAs(t, checkpointer.Save(t.Context()), &large)
+	require.Error(t, checkpointer.Stop(t.Context()))
 }
 
-// State of another meaning is not read but told of; a new keeper replaces it.
+// State of another meaning is not read but told of; a new checkpointer replaces it.
 func TestOtherMeaning(t *testing.T) {
 	store := open(t, vfs.NewMem())
 	defer store.Close()
 	part := newTexts()
 	part.set(1, "a")
-	require.NoError(t, store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	refused := func(meaning Meaning) {
 		found, err := store.Load(place, meaning, numbers, func(Section) error { return errors.New("it was read") })
 		require.False(t, found)
@@ -202,7 +202,7 @@ func TestOtherMeaning(t *testing.T) {
 	}
 	two := Meaning{Text: "two"}
 	refused(two)
-	require.NoError(t, store.Keep(Keeping{Place: place, Meaning: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Meaning: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context()))
 	got, found := read(t, store, two)
 	require.True(t, found)
 	require.Empty(t, got)
@@ -218,14 +218,14 @@ func TestMeanings(t *testing.T) {
 	part := newTexts()
 	part.set(1, "a")
 	released := Meaning{Text: "\x01\x02\x03", Run: run(7).Run}
-	require.NoError(t, store.Keep(Keeping{Place: place, Meaning: released, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Meaning: released, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	got, found := read(t, store, run(7))
 	require.True(t, found)
 	require.Equal(t, map[uint64]string{1: "a"}, got)
 	_, found = read(t, store, run(8))
 	require.False(t, found)
 
-	require.NoError(t, store.Keep(Keeping{Place: place, Meaning: run(7), Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Meaning: run(7), Part: part, Interval: time.Hour}).Stop(t.Context()))
 	_, found = read(t, store, Meaning{Text: "rows", Run: run(7).Run})
 	require.True(t, found)
 	_, err := store.Load(place, Meaning{Text: "other rows", Run: run(7).Run}, numbers, nil)
@@ -233,13 +233,13 @@ func TestMeanings(t *testing.T) {
 }
 
 // A change reaches the store within the interval, an urgent one at once.
-func TestKeeperSavesByItself(t *testing.T) {
+func TestCheckpointerSavesByItself(t *testing.T) {
 	store := open(t, vfs.NewMem())
 	defer store.Close()
 	saved := make(chan struct{}, 8)
 	part := newTexts()
 	part.set(1, "a")
-	keeper := store.Keep(Keeping{
+	checkpointer := store.Keep(Config{
 		Place: place, Meaning: meaning, Part: part, Interval: 10 * time.Millisecond,
 		Saved: func(_ time.Duration, _ int, err error) {
 			require.NoError(t, err)
@@ -254,7 +254,7 @@ func TestKeeperSavesByItself(t *testing.T) {
 	case <-time.After(time.Minute):
 		t.Fatal("nothing was saved")
 	}
-	require.NoError(t, keeper.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context()))
 }
 
 // Places and domains are forgotten alone, also when one name begins another.
@@ -265,7 +265,7 @@ func TestPurge(t *testing.T) {
 	part.set(1, "a")
 	list := []Place{{"a", "relay", "r"}, {"a", "relay", "rr"}, {"a", "window processor", "r"}, {"aa", "relay", "r"}}
 	for _, p := range list {
-		require.NoError(t, store.Keep(Keeping{Place: p, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
+		require.NoError(t, store.Keep(Config{Place: p, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	}
 	require.NoError(t, store.Purge(list[0]))
 	places, err := store.Places("a")
@@ -286,7 +286,7 @@ func TestDamageIsNoticed(t *testing.T) {
 	defer store.Close()
 	part := newTexts()
 	part.set(7, "secret")
-	require.NoError(t, store.Keep(Keeping{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	good, err := store.db.Get(place.section(0))
 	require.NoError(t, err)
 	load := func() error {

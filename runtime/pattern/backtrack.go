@@ -10,7 +10,7 @@ import (
 // them the depth of the recursion.
 const maximumTried = 1 << 16
 
-// isTried tells whether so much text is searched by trying.
+// isTried reports whether so much text is searched by trying.
 func (p *Pattern) isTried(length int) bool {
 	return len(p.program.Inst)*(length+1) <= maximumTried
 }
@@ -56,7 +56,7 @@ type attempt struct {
 	from, span int
 }
 
-// try goes on from an instruction at a position and tells whether that ends in a match.
+// try goes on from an instruction at a position and reports whether that ends in a match.
 func (a *attempt) try(number uint32, at int) bool {
 	for {
 		pair := int(number)*a.span + at - a.from
@@ -106,7 +106,7 @@ func (a *attempt) try(number uint32, at int) bool {
 	}
 }
 
-// firstRune gives the character that begins a text, -1 for none.
+// firstRune returns the character that begins a text, -1 for none.
 func firstRune(text []byte) rune {
 	if len(text) == 0 {
 		return -1

@@ -32,7 +32,7 @@ type set struct {
 	ranges  ranges
 }
 
-// characters gives the characters of a set.
+// characters returns the characters of a set.
 func (s *set) characters(fold bool) (ranges, error) {
 	if !s.simple {
 		return s.ranges, nil
@@ -276,7 +276,7 @@ func itemsOf(table *unicode.RangeTable) string {
 // ranges are characters as pairs of the first and last of each range.
 type ranges []rune
 
-// rangesOf gives the characters of simple items.
+// rangesOf returns the characters of simple items.
 func rangesOf(items string, fold bool) (ranges, error) {
 	if items == "" {
 		return nil, nil
@@ -320,7 +320,7 @@ func (r ranges) normal() ranges {
 	return joined
 }
 
-// inverted gives all other characters of normal ranges.
+// inverted returns all other characters of normal ranges.
 func (r ranges) inverted() ranges {
 	var others ranges
 	from := rune(0)
@@ -336,7 +336,7 @@ func (r ranges) inverted() ranges {
 	return others
 }
 
-// intersected gives the common characters of normal ranges.
+// intersected returns the common characters of normal ranges.
 func (r ranges) intersected(other ranges) ranges {
 	var common ranges
 	for i, j := 0, 0; i < len(r) && j < len(other); {

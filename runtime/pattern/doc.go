@@ -1,5 +1,4 @@
-// Package pattern compiles and applies the regular expressions of the language (expressions
-// reference, section 10.4).
+// Package pattern compiles and applies the regular expressions of the language.
 //
 // It owns the dialect: patterns of the RE2 family whose classes are Unicode aware, translated to
 // those of the standard library, and the expansion of replacements. Look-around, back-references

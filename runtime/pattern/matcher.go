@@ -132,7 +132,7 @@ func (m *Matcher) advance(r rune, at, after int, flags syntax.EmptyOp) (matched 
 	return false
 }
 
-// takes tells whether an instruction moves over a character, -1 for none.
+// takes reports whether an instruction moves over a character, -1 for none.
 func (m *Matcher) takes(number uint32, in *syntax.Inst, r rune) bool {
 	switch {
 	case r < 0:
@@ -179,7 +179,7 @@ func (m *Matcher) follow(to *threads, number uint32, at int, positions []int, fl
 	}
 }
 
-// lastRune gives the character that ends a text, -1 for none.
+// lastRune returns the character that ends a text, -1 for none.
 func lastRune(text []byte) rune {
 	if len(text) == 0 {
 		return -1
@@ -188,7 +188,7 @@ func lastRune(text []byte) rune {
 	return r
 }
 
-// flagsOf gives the empty matches that hold between two characters, -1 for none.
+// flagsOf returns the empty matches that hold between two characters, -1 for none.
 func flagsOf(before, after rune) syntax.EmptyOp {
 	flags := syntax.EmptyOp(0)
 	if before < 0 {
@@ -209,7 +209,7 @@ func flagsOf(before, after rune) syntax.EmptyOp {
 	return flags | syntax.EmptyNoWordBoundary
 }
 
-// isWord tells whether a character belongs to \w.
+// isWord reports whether a character belongs to \w.
 func isWord(r rune) bool {
 	if r < utf8.RuneSelf {
 		return r >= 0 && isNamePart(byte(r))

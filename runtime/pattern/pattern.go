@@ -125,7 +125,7 @@ func sizeOf(tree *syntax.Regexp) int {
 // Size is about the memory of the pattern in bytes.
 func (p *Pattern) Size() int { return p.size }
 
-// Match tells whether the pattern matches anywhere in the text.
+// Match reports whether the pattern matches anywhere in the text.
 func (p *Pattern) Match(m *Matcher, text []byte) bool {
 	if p.standardIsBest(text) {
 		return p.standard.Match(text)
@@ -133,7 +133,7 @@ func (p *Pattern) Match(m *Matcher, text []byte) bool {
 	return m.search(p, text, 0, 2)
 }
 
-// Find gives the first match, which is part of the text and may be empty, and whether there is one.
+// Find returns the first match, which is part of the text and may be empty, and whether there is one.
 func (p *Pattern) Find(m *Matcher, text []byte) (match []byte, found bool) {
 	if p.standardIsBest(text) {
 		match = p.standard.Find(text)
@@ -145,7 +145,7 @@ func (p *Pattern) Find(m *Matcher, text []byte) (match []byte, found bool) {
 	return text[m.matched[0]:m.matched[1]], true
 }
 
-// standardIsBest tells whether the standard library, which is quicker with long texts, sees the text
+// standardIsBest reports whether the standard library, which is quicker with long texts, sees the text
 // as the dialect does.
 func (p *Pattern) standardIsBest(text []byte) bool {
 	if len(text) == 0 || p.isTried(len(text)) {
@@ -154,7 +154,7 @@ func (p *Pattern) standardIsBest(text []byte) bool {
 	return !p.boundary || bytes.IndexFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }) < 0
 }
 
-// Replace appends the text with all matches replaced. It gives false, and an undefined appendix,
+// Replace appends the text with all matches replaced. It returns false, and an undefined appendix,
 // when that would be longer than the limit.
 func (p *Pattern) Replace(m *Matcher, to, text []byte, r *Replacement, limit int) ([]byte, bool) {
 	// The standard library is quicker to see that a long text has no match.
@@ -260,7 +260,7 @@ func isNamePart(c byte) bool {
 	return c == '_' || '0' <= c && c <= '9' || 'a' <= c|0x20 && c|0x20 <= 'z'
 }
 
-// group gives the number of a group by number or name, or -1.
+// group returns the number of a group by number or name, or -1.
 func (p *Pattern) group(name []byte) int {
 	number, digits := 0, len(name) > 0
 	for _, c := range name {

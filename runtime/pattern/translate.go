@@ -185,7 +185,7 @@ type item struct {
 	single  bool
 }
 
-// class gives the item outside of a class.
+// class returns the item outside of a class.
 func (i item) class() string {
 	switch {
 	case i.single:

@@ -21,7 +21,7 @@ type Table struct {
 	drain   Drain
 	running sync.WaitGroup
 
-	lock   sync.Mutex
+	mu     sync.Mutex
 	closed bool
 	known  map[Identity]*operation
 	latest map[string]*operation // by domain, until it is released or has failed
@@ -55,8 +55,8 @@ func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time
 	if err := await(ctx, op.decided); err != nil {
 		return err
 	}
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	if op.status.State > Failed {
 		return &failure.PauseEnded{Pause: id.String()}
 	}
@@ -64,8 +64,8 @@ func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time
 }
 
 func (t *Table) admit(id Identity, scope Scope, lease time.Duration) (*operation, error) {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	op := t.known[id]
 	if op != nil && op.cancel != nil {
 		if !op.scope.equal(scope) {
@@ -96,9 +96,9 @@ func (t *Table) run(leased context.Context, id Identity, op *operation) {
 		close(op.decided)
 		return
 	}
-	t.lock.Lock()
+	t.mu.Lock()
 	op.status.State = Drained
-	t.lock.Unlock()
+	t.mu.Unlock()
 	close(op.decided)
 	<-leased.Done()
 	resume()
@@ -106,8 +106,8 @@ func (t *Table) run(leased context.Context, id Identity, op *operation) {
 }
 
 func (t *Table) end(leased context.Context, id Identity, op *operation, err error) {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	t.remember(id)
 	switch {
 	case errors.Is(leased.Err(), context.DeadlineExceeded):
@@ -136,8 +136,8 @@ func (t *Table) remember(id Identity) {
 
 // Status returns what is known of a pause.
 func (t *Table) Status(id Identity) Status {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	if op := t.known[id]; op != nil {
 		return Status{State: op.status.State, Handovers: slices.Clone(op.status.Handovers)}
 	}
@@ -147,7 +147,7 @@ func (t *Table) Status(id Identity) Status {
 // Release ends a pause and returns once the graph has resumed. The context bounds only the wait.
 // It may be repeated, and it may overtake the engagement.
 func (t *Table) Release(ctx context.Context, id Identity) error {
-	t.lock.Lock()
+	t.mu.Lock()
 	op := t.known[id]
 	if op == nil {
 		t.known[id] = &operation{status: Status{State: Released}}
@@ -155,7 +155,7 @@ func (t *Table) Release(ctx context.Context, id Identity) error {
 	} else if op.status.State == Expired && t.latest[op.scope.Domain] == op {
 		delete(t.latest, op.scope.Domain)
 	}
-	t.lock.Unlock()
+	t.mu.Unlock()
 	if op == nil || op.cancel == nil {
 		return nil
 	}
@@ -166,27 +166,27 @@ func (t *Table) Release(ctx context.Context, id Identity) error {
 // Forced returns the forced emitters of the change that a domain installs next, and a function that
 // records their handovers. They outlast the lease, so that a late installation loses no rows.
 func (t *Table) Forced(domain string) (emitters []string, record func(Handover)) {
-	t.lock.Lock()
-	defer t.lock.Unlock()
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	op := t.latest[domain]
 	if op == nil {
 		return nil, nil
 	}
 	return op.scope.Forced, func(h Handover) {
-		t.lock.Lock()
-		defer t.lock.Unlock()
+		t.mu.Lock()
+		defer t.mu.Unlock()
 		op.status.Handovers = append(op.status.Handovers, h)
 	}
 }
 
 // Close releases every pause, waits for that, and refuses new ones.
 func (t *Table) Close() {
-	t.lock.Lock()
+	t.mu.Lock()
 	t.closed = true
 	for _, op := range t.latest {
 		op.cancel()
 	}
-	t.lock.Unlock()
+	t.mu.Unlock()
 	t.running.Wait()
 }
 

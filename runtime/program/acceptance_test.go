@@ -93,7 +93,7 @@ const (
 	invalidArgument = "invalid_argument"
 )
 
-// TestWorkedEdges covers section 15 of the expressions reference.
+// TestWorkedEdges covers worked examples at the edges of the types.
 func TestWorkedEdges(t *testing.T) {
 	instant := cast(text("2026-04-07T12:34:56Z"), kTime)
 	quotient := infix(i64(10), "/", i64(0))
@@ -134,7 +134,7 @@ func TestWorkedEdges(t *testing.T) {
 	})
 }
 
-// TestBuiltinMatrix covers section 15.1 of the expressions reference.
+// TestBuiltinMatrix covers the built-in functions.
 func TestBuiltinMatrix(t *testing.T) {
 	raw := text("  hello.world  ")
 	trimmed := call("trim", raw)
@@ -217,7 +217,7 @@ func TestBuiltinMatrix(t *testing.T) {
 	})
 }
 
-// TestNumericMatrix covers section 15.2 of the expressions reference.
+// TestNumericMatrix covers the numeric types.
 func TestNumericMatrix(t *testing.T) {
 	amount, n := i64(20), cast(text("6"), kI64)
 	u8 := func(v uint8) *expr { return literal(kU8, v) }
@@ -265,7 +265,7 @@ func TestNumericMatrix(t *testing.T) {
 	})
 }
 
-// TestNullsAndConditions covers the scalar part of section 15.3 of the expressions reference.
+// TestNullsAndConditions covers nulls and conditions of scalars.
 func TestNullsAndConditions(t *testing.T) {
 	unknown := null(kBool)
 	kind := null(kText)
@@ -287,7 +287,7 @@ func TestNullsAndConditions(t *testing.T) {
 	})
 }
 
-// TestCasts covers the cells of the table in section 4 of the expressions reference.
+// TestCasts covers the casts between types.
 func TestCasts(t *testing.T) {
 	cases := []acceptance{
 		{"U64 to DATETIME", cast(literal(kU64, uint64(1)<<63), kTime), nil, castFailed},

@@ -25,7 +25,7 @@ type expectedError struct {
 	fields    []string
 }
 
-// run gives the output of one row with its headers behind, whether it passes, and its error.
+// run returns the output of one row with its headers behind, whether it passes, and its error.
 func (p *plan) run(g *generator, frame *Frame, inputs [][]any, row int) (out []any, passes bool, failed *expectedError) {
 	out = make([]any, len(p.output.Fields), len(p.output.Fields)+len(p.headers))
 	o := oracle{now: frame.Now, headers: frame.Headers.Of(row), known: g.known}
@@ -137,7 +137,7 @@ func agree(t *testing.T, machine *Machine, k *records, seed uint64, seen map[str
 	}
 }
 
-// agreeOnce runs a program over a random frame. It gives a check that the result stays what it was
+// agreeOnce runs a program over a random frame. It returns a check that the result stays what it was
 // when the machine goes on.
 func agreeOnce(t *testing.T, g *generator, machine *Machine, p *plan, compiled runner, seed uint64) func() {
 	rows := g.IntN(24)

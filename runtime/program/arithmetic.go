@@ -83,7 +83,7 @@ func (s *arithmetic) attribute(m *Machine, to, left, right *vector) {
 	}
 }
 
-// isZero tells whether all bytes of an integer are zero.
+// isZero reports whether all bytes of an integer are zero.
 func isZero(v *vector, row int) bool {
 	size := width(v.kind)
 	for _, b := range v.values[row*size : (row+1)*size] {

@@ -77,7 +77,7 @@ func truncateToInteger[F float, T integer](to, from *vector, first, last int) bo
 	return suspect
 }
 
-// bounds gives the least value of an integer type and the value above its greatest one.
+// bounds returns the least value of an integer type and the value above its greatest one.
 func bounds[T integer]() (low, high float64) {
 	bits := int(unsafe.Sizeof(T(0))) * 8
 	if ones := ^T(0); ones > 0 {
@@ -172,7 +172,7 @@ func castOf(operand uint32, from, to datatype.Kind) step {
 	}
 }
 
-// numeric gives the kind as which a numeric kind or DATETIME computes.
+// numeric returns the kind as which a numeric kind or DATETIME computes.
 func numeric(kind datatype.Kind) datatype.Kind {
 	if kind == datatype.KindDatetime {
 		return datatype.KindI64

@@ -15,7 +15,7 @@ import (
 
 const notEqual = revision.BinaryOperationNotEqual
 
-// formatOf gives the writer of a cast to STRING.
+// formatOf returns the writer of a cast to STRING.
 func formatOf(from datatype.Kind) func(m *Machine, operands []*vector) writer {
 	switch from {
 	case datatype.KindU8:

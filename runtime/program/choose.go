@@ -9,7 +9,7 @@ import (
 )
 
 // choose computes a conditional. Row errors count only in conditions that a row reached and in
-// the result that it selected (expressions reference, section 6).
+// the result that it selected.
 type choose struct {
 	kind      datatype.Kind
 	arms      []arm
@@ -76,7 +76,7 @@ arms:
 	return made{step: s}
 }
 
-// known gives the value of a block that is constant throughout; nil for all others.
+// known returns the value of a block that is constant throughout; nil for all others.
 func (c *compiler) known(b *block) *vector {
 	for i := range b.instructions {
 		if _, constant := b.instructions[i].step.(*constant); !constant {
@@ -170,7 +170,7 @@ func (m *Machine) reached(b *block, rows []uint64) *vector {
 	return result
 }
 
-// next gives the set, of undefined content, for the rows of the next source.
+// next returns the set, of undefined content, for the rows of the next source.
 func (at *level) next() []uint64 {
 	number := len(at.sources)
 	if number == len(at.chosen) {
@@ -212,13 +212,13 @@ func (at *level) rest(source *vector) {
 	at.sources = append(at.sources, source)
 }
 
-// trueWord gives the true rows among 64 from base on, which is a multiple of 64. The vector is no
+// trueWord returns the true rows among 64 from base on, which is a multiple of 64. The vector is no
 // constant.
 func (v *vector) trueWord(base int) uint64 {
 	return bitWord(v.values, base, v.rows) & v.validWord(base)
 }
 
-// validWord gives the rows that are not null among 64 from base on, which is a multiple of 64.
+// validWord returns the rows that are not null among 64 from base on, which is a multiple of 64.
 func (v *vector) validWord(base int) uint64 {
 	if v.valid == nil {
 		return ^uint64(0)

@@ -141,7 +141,7 @@ func (c *compiler) typeOf(register uint32) (*datatype.Type, error) {
 	return c.types[register], nil
 }
 
-// column gives the number of a column that the program reads.
+// column returns the number of a column that the program reads.
 func (c *compiler) column(source revision.ColumnSource, index uint32, want *datatype.Type) (int, error) {
 	if !source.Valid() || *c.schemas.Of(source) == nil {
 		return 0, fmt.Errorf("source %s is not readable here", source)
@@ -229,7 +229,7 @@ func (c *stepCompiler) VisitLoad(s *revision.Load) made {
 	return made{step: &load{column}, err: err}
 }
 
-// known gives a constant whose value has been put into the vector.
+// known returns a constant whose value has been put into the vector.
 func known(v *vector) made { return made{step: &constant{v}} }
 
 func (c *stepCompiler) constantOf() *vector {
@@ -283,7 +283,7 @@ func (c *stepCompiler) VisitConstantNull(*revision.ConstantNull) made {
 	return known(nullOf(&c.in.Type))
 }
 
-// operand checks that a register may be read and tells whether its value is a known constant.
+// operand checks that a register may be read and reports whether its value is a known constant.
 func (c *stepCompiler) operand(register uint32) (kind datatype.Kind, constant bool, err error) {
 	t, err := c.typeOf(register)
 	if err != nil {

@@ -224,7 +224,7 @@ func (m *Machine) operate(o *operation) {
 	m.outputs[o.output] = value
 }
 
-// attribute assigns the faults from mark on to a site and tells whether there are any.
+// attribute assigns the faults from mark on to a site and reports whether there are any.
 func (m *Machine) attribute(mark int, site int32) bool {
 	for i := range m.faults[mark:] {
 		m.faults[mark+i].site = site
@@ -232,7 +232,7 @@ func (m *Machine) attribute(mark int, site int32) bool {
 	return len(m.faults) > mark
 }
 
-// keepPrevious gives the value with the previous one, if any, in the rows that failed.
+// keepPrevious returns the value with the previous one, if any, in the rows that failed.
 func (m *Machine) keepPrevious(previous, value *vector, mark int) *vector {
 	at := m.enter()
 	defer m.leave()
@@ -315,7 +315,7 @@ func (p *Construction) collect(m *Machine, result *Result, headers [][2]*vector)
 	result.Partial = m.columns(p.shape, rows)
 }
 
-// columns gives the selected rows of the outputs as columns; nil rows are all.
+// columns returns the selected rows of the outputs as columns; nil rows are all.
 func (m *Machine) columns(shape *columnar.Shape, rows []int32) []arrow.Array {
 	count := len(rows)
 	if rows == nil {
@@ -349,7 +349,7 @@ func (m *Machine) columns(shape *columnar.Shape, rows []int32) []arrow.Array {
 	return set.Columns
 }
 
-// finish gives the selected rows of a vector as a column; nil is an uninitialised one, nil rows
+// finish returns the selected rows of a vector as a column; nil is an uninitialised one, nil rows
 // are all.
 func (m *Machine) finish(v *vector, dataType arrow.DataType, rows []int32) arrow.Array {
 	switch {

@@ -8,7 +8,7 @@ import (
 	"nervix/runtime/columnar"
 )
 
-// EqualityKeys gives a tuple of values of each side for a predicate over pairs of rows: pairs with
+// EqualityKeys returns a tuple of values of each side for a predicate over pairs of rows: pairs with
 // different tuples, of which null is a value, do not pass it. There are none when no conjunct compares a
 // value of one side with a value of the other one, or when the predicate may fail, because then every
 // pair must be judged.
@@ -49,7 +49,7 @@ func EqualityKeys(source *revision.Filter) (left, right *revision.Values) {
 	return &keys[0].values, &keys[1].values
 }
 
-// mayFail tells whether a step may give a row error, or is none that EqualityKeys follows.
+// mayFail reports whether a step may give a row error, or is none that EqualityKeys follows.
 func mayFail(step revision.Step) bool {
 	switch s := step.(type) {
 	case *revision.Load, *revision.ConstantInteger, *revision.ConstantFloat, *revision.ConstantString, *revision.ConstantBool, *revision.ConstantNull:
@@ -71,12 +71,12 @@ type keyBuilder struct {
 	values revision.Values
 }
 
-// computes tells whether a register is a scalar of this side alone that is the same at any time.
+// computes reports whether a register is a scalar of this side alone that is the same at any time.
 func (k *keyBuilder) computes(register uint32) bool {
 	return columnar.IsScalar(k.steps[register].Type.Kind) && k.reads(register) && k.loads(register)
 }
 
-// reads tells whether everything below a register is immutable and of this side.
+// reads reports whether everything below a register is immutable and of this side.
 func (k *keyBuilder) reads(register uint32) bool {
 	instruction := k.steps[register]
 	switch step := instruction.Step.(type) {
@@ -90,7 +90,7 @@ func (k *keyBuilder) reads(register uint32) bool {
 	return !slices.ContainsFunc(operands(instruction.Step), func(operand uint32) bool { return !k.reads(operand) })
 }
 
-// loads tells whether a register depends on a column.
+// loads reports whether a register depends on a column.
 func (k *keyBuilder) loads(register uint32) bool {
 	step := k.steps[register].Step
 	if _, isLoad := step.(*revision.Load); isLoad {

@@ -72,7 +72,7 @@ func (m *Machine) where(p *predicate) *vector {
 }
 
 // settle decides the fate of every row. A row error counts when the predicate is true for the
-// row; an error of the predicate itself always counts (expressions reference, section 7).
+// row; an error of the predicate itself always counts.
 func (m *Machine) settle(p *program, passed *vector, where *predicate) (selected []int32, errors []RowError) {
 	if len(m.faults) == 0 {
 		return m.selectPassed(passed), nil
@@ -191,7 +191,7 @@ func (l Library) CompileValues(name string, source *revision.Values, schemas Sch
 	return compiled, nil
 }
 
-// Types gives the types of the values.
+// Types returns the types of the values.
 func (p *Values) Types() []datatype.Type { return p.types }
 
 // Run computes the values of the rows that do not fail.

@@ -16,7 +16,7 @@ type Sources[T any] struct {
 	Input, Output, Branch, Aggregate, Metadata, Error, PartialOutput, Generated, Left, Right, State T
 }
 
-// Of gives the entry of a source.
+// Of returns the entry of a source.
 func (s *Sources[T]) Of(source revision.ColumnSource) *T {
 	switch source {
 	case revision.ColumnSourceInput:
@@ -83,7 +83,7 @@ type Result struct {
 	Partial []arrow.Array
 }
 
-// Rows gives the number of rows that passed.
+// Rows returns the number of rows that passed.
 func (r *Result) Rows(frame *Frame) int {
 	if r.Selected == nil {
 		return frame.Rows
@@ -96,7 +96,7 @@ type Header struct {
 	Name, Value *array.String
 }
 
-// RowError is the first error of a row (expressions reference, section 7).
+// RowError is the first error of a row.
 type RowError struct {
 	// Row is the row of the frame.
 	Row int32
@@ -110,7 +110,7 @@ type RowError struct {
 	Fields []string
 }
 
-// Code gives the structured error code: `validation` for a required field that ended up null,
+// Code returns the structured error code: `validation` for a required field that ended up null,
 // otherwise `evaluation`.
 func (e *RowError) Code() string {
 	if e.Operation == OperationFinalize {
@@ -119,7 +119,7 @@ func (e *RowError) Code() string {
 	return "evaluation"
 }
 
-// Operation names an operation that can fail for a row (expressions reference, section 7).
+// Operation names an operation that can fail for a row.
 type Operation uint8
 
 // Operations of programs.
@@ -153,28 +153,28 @@ var operationNames = [...]string{
 	OperationCorrelate:   "correlate",
 }
 
-// String gives the name that error records carry.
+// String returns the name that error records carry.
 func (o Operation) String() string { return operationNames[o] }
 
-// reads tells whether the program loads a column of a source.
+// reads reports whether the program loads a column of a source.
 func (p *program) reads(source revision.ColumnSource) bool {
 	return slices.ContainsFunc(p.columns, func(c column) bool { return c.source == source })
 }
 
-// Reads tells whether the predicate needs the columns of a source.
+// Reads reports whether the predicate needs the columns of a source.
 func (p *Filter) Reads(source revision.ColumnSource) bool { return p.program.reads(source) }
 
-// Reads tells whether the values need the columns of a source.
+// Reads reports whether the values need the columns of a source.
 func (p *Values) Reads(source revision.ColumnSource) bool { return p.program.reads(source) }
 
-// Reads tells whether the construction needs the columns of a source.
+// Reads reports whether the construction needs the columns of a source.
 func (p *Construction) Reads(source revision.ColumnSource) bool { return p.program.reads(source) }
 
-// ReadsHeaders tells whether the predicate needs the headers of the frame.
+// ReadsHeaders reports whether the predicate needs the headers of the frame.
 func (p *Filter) ReadsHeaders() bool { return p.program.headers }
 
-// ReadsHeaders tells whether the values need the headers of the frame.
+// ReadsHeaders reports whether the values need the headers of the frame.
 func (p *Values) ReadsHeaders() bool { return p.program.headers }
 
-// ReadsHeaders tells whether the construction needs the headers of the frame.
+// ReadsHeaders reports whether the construction needs the headers of the frame.
 func (p *Construction) ReadsHeaders() bool { return p.program.headers }

@@ -60,7 +60,7 @@ func (functions) NullIf(a []term) (term, error) {
 	return term{step: &nullIf{a[0].kind, a[0].register, a[1].register, kernel}}, nil
 }
 
-// checked gives the step of a function over one numeric argument; kinds without a kernel are
+// checked returns the step of a function over one numeric argument; kinds without a kernel are
 // unchanged.
 func checked(a []term, kernels *[datatype.KindF64 + 1]mapKernel, why failure.Failure) (term, error) {
 	kernel := kernels[a[0].kind]
@@ -119,7 +119,7 @@ func (functions) Upper(a []term) (term, error) {
 	return term{step: &asciiMap{a[0].register, 'a'}}, nil
 }
 
-// written gives the step of a function that writes text row by row.
+// written returns the step of a function that writes text row by row.
 func written(a []term, write func(m *Machine, operands []*vector) writer) (term, error) {
 	return term{step: &textual{registersOf(a), write}}, nil
 }

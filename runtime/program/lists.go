@@ -35,7 +35,7 @@ func listsOf(v *vector) lists {
 	return view
 }
 
-// at gives the range of the elements of a row.
+// at returns the range of the elements of a row.
 func (l *lists) at(row int) (from, to int32) {
 	row *= l.step
 	if l.offsets != nil {
@@ -119,7 +119,7 @@ func (v *vector) zeroNulls() {
 	}
 }
 
-// anyValue tells whether one of the rows [from, to) is not null.
+// anyValue reports whether one of the rows [from, to) is not null.
 func (v *vector) anyValue(from, to int) bool {
 	if v.valid == nil {
 		return from < to

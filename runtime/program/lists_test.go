@@ -18,7 +18,7 @@ import (
 	"nervix/runtime/pattern"
 )
 
-// TestLists covers the collections of section 15.3 of the expressions reference.
+// TestLists covers the functions of collections.
 func TestLists(t *testing.T) {
 	numbers := func(list ...int64) *expr {
 		items := make([]*expr, len(list))
@@ -97,7 +97,7 @@ func ofList(t *testing.T, list arrow.Array, name string, args ...*expr) []any {
 	return boxed(result.Columns[0])
 }
 
-// TestRegularExpressions covers the patterns of section 15.1 of the expressions reference.
+// TestRegularExpressions covers the functions that take patterns.
 func TestRegularExpressions(t *testing.T) {
 	raw := text("  hello.world  ")
 	trimmed := call("trim", raw)

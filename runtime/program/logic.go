@@ -51,7 +51,7 @@ func (s *connective) run(m *Machine, to *vector) *vector {
 	return to
 }
 
-// truth gives the bits, flipped as wanted, and the validity of eight rows.
+// truth returns the bits, flipped as wanted, and the validity of eight rows.
 func (v *vector) truth(i int, flip byte) (bits, valid byte) {
 	if v.constant {
 		if bitAt(v.values, 0) {

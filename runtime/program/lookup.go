@@ -16,7 +16,7 @@ import (
 // HashMap is a lookup table as programs read it.
 type HashMap struct {
 	Table *lookup.Table
-	// Count is told how many keys one execution looked up; it may be nil.
+	// Count receives how many keys one execution looked up; it may be nil.
 	Count func(keys int)
 }
 
@@ -57,7 +57,7 @@ func (c *stepCompiler) VisitLookupStep(s *revision.LookupStep) made {
 	return made{step: &lookUp{from, s.Key, keyTextOf(kind), c.in.Type.Kind, column, nullOf(&c.in.Type)}}
 }
 
-// keyTextOf gives the writer of canonical key text (expressions reference, section 10.8); nil for
+// keyTextOf returns the writer of canonical key text; nil for
 // text, which is its own.
 func keyTextOf(kind datatype.Kind) func(m *Machine, operands []*vector) writer {
 	switch kind {

@@ -132,7 +132,7 @@ func TestLookupByEveryKind(t *testing.T) {
 	}
 }
 
-// wide gives a value in the forms of lookup.Key.
+// wide returns a value in the forms of lookup.Key.
 func wide(value any) any {
 	switch v := value.(type) {
 	case uint8:

@@ -164,7 +164,7 @@ func (m *Machine) fail(to *vector, row int, why failure.Failure) {
 }
 
 // strict prepares to for an operation that is null wherever an operand is null: its kind, length
-// and validity. It tells whether there is anything to compute; if not, to is a constant null.
+// and validity. It reports whether there is anything to compute; if not, to is a constant null.
 func (m *Machine) strict(to *vector, kind datatype.Kind, operands ...*vector) bool {
 	constant := true
 	for _, operand := range operands {

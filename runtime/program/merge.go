@@ -72,7 +72,7 @@ func (at *level) mergeBits(to []byte, of func(*vector) []byte) {
 	}
 }
 
-// choose gives the index of its source per row, noChoice for undecided ones.
+// choose returns the index of its source per row, noChoice for undecided ones.
 func (at *level) choose(rows int) []uint16 {
 	at.choices = grow(at.choices, rows)
 	for row := range at.choices {

@@ -159,7 +159,7 @@ func (o *oracle) number(name string, e *expr, args []any) any {
 	return o.finite(compute(asFloat(args[0])), kF64)
 }
 
-// small gives an integer argument, clamped far outside of any text.
+// small returns an integer argument, clamped far outside of any text.
 func small(value any) int {
 	n, _ := asInteger(value)
 	if n.Cmp(big.NewInt(1<<40)) > 0 {

@@ -171,7 +171,7 @@ func floatOf(f float64, kind datatype.Kind) any {
 	return f
 }
 
-// finite gives a float or fails.
+// finite returns a float or fails.
 func (o *oracle) finite(f float64, kind datatype.Kind) any {
 	if value := floatOf(f, kind); !math.IsNaN(asFloat(value)) && !math.IsInf(asFloat(value), 0) {
 		return value
@@ -329,7 +329,7 @@ func floatText(f float64, kind datatype.Kind) string {
 	return strconv.FormatFloat(f, 'f', -1, map[datatype.Kind]int{kF32: 32, kF64: 64}[kind])
 }
 
-// parseOf gives the value of a text, or nil.
+// parseOf returns the value of a text, or nil.
 func parseOf(s string, to datatype.Kind) any {
 	switch to {
 	case kBool:

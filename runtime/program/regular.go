@@ -64,7 +64,7 @@ func regularOf(name string, a []term) regular {
 	return r
 }
 
-// pattern gives the pattern of a row, or why the row fails.
+// pattern returns the pattern of a row, or why the row fails.
 func (r *regular) pattern(m *Machine, from indexed, row int) (*pattern.Pattern, failure.Failure) {
 	found := r.fixed
 	if found == (compiled{}) {

@@ -107,7 +107,7 @@ func (s *length) run(m *Machine, to *vector) *vector {
 	return to
 }
 
-// ascii tells whether text has no byte above 127.
+// ascii reports whether text has no byte above 127.
 func ascii(text []byte) bool {
 	for len(text) >= 8 {
 		if binary.LittleEndian.Uint64(text)&high != 0 {

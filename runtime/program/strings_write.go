@@ -116,15 +116,15 @@ func initCap(_ *Machine, operands []*vector) writer {
 	}
 }
 
-// alphanumeric tells whether a character is alphabetic or numeric in the sense of Unicode.
+// alphanumeric reports whether a character is alphabetic or numeric in the sense of Unicode.
 func alphanumeric(r rune) bool {
 	return unicode.IsLetter(r) || unicode.IsNumber(r) || unicode.Is(unicode.Other_Alphabetic, r)
 }
 
-// prefix gives the first n characters, all when there are fewer.
+// prefix returns the first n characters, all when there are fewer.
 func prefix(text []byte, n int64) []byte { return text[:characterOffset(text, n)] }
 
-// characterOffset gives the byte offset of the n-th character, at most the length.
+// characterOffset returns the byte offset of the n-th character, at most the length.
 func characterOffset(text []byte, n int64) int {
 	if n <= 0 {
 		return 0
@@ -164,7 +164,7 @@ func right(m *Machine, operands []*vector) writer {
 	}
 }
 
-// remaining gives how many characters are left without |n| of them, for n ≤ 0; at least 0.
+// remaining returns how many characters are left without |n| of them, for n ≤ 0; at least 0.
 func remaining(text []byte, n int64) int64 { return max(0, characters(text)+max(n, -math.MaxInt64)) }
 
 func substr(m *Machine, operands []*vector) writer {
@@ -275,7 +275,7 @@ func pad(m *Machine, operands []*vector, before bool) writer {
 	}
 }
 
-// padded gives an upper bound of the bytes of a padded text, one filler too many at most.
+// padded returns an upper bound of the bytes of a padded text, one filler too many at most.
 func padded(text, filler []byte, missing int64) int64 {
 	rounds := missing/characters(filler) + 1
 	return int64(len(text)) + rounds*int64(len(filler))

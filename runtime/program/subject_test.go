@@ -127,7 +127,7 @@ func numbers() *expr { return typed(vec(scalar(kI64)), input(columnVec, datatype
 func fixed() *expr   { return typed(arrayOf(scalar(kI64), 4), input(columnArray, datatype.KindArray)) }
 func tags() *expr    { return typed(vec(scalar(kText)), input(columnTexts, datatype.KindVec)) }
 
-// compile gives the subject as a program of one value.
+// compile returns the subject as a program of one value.
 func (s *subject) compile(tb testing.TB) *Values {
 	schema, _ := subjectBatch()
 	var l lowering
@@ -226,13 +226,13 @@ func TestEveryFunctionIsMeasured(t *testing.T) {
 	}
 }
 
-// slice gives the values of an input column of fixed width.
+// slice returns the values of an input column of fixed width.
 func slice[T number](e *expr) []T {
 	_, frame := subjectBatch()
 	return arrow.GetData[T](frame.Input[e.column].Data().Buffers()[1].Bytes())[:subjectRows]
 }
 
-// textsOf gives the texts of an input column; those of nulls are empty.
+// textsOf returns the texts of an input column; those of nulls are empty.
 func textsOf(e *expr) []string {
 	_, frame := subjectBatch()
 	list := make([]string, subjectRows)
@@ -242,7 +242,7 @@ func textsOf(e *expr) []string {
 	return list
 }
 
-// listParts gives the parts of a column of lists of I64.
+// listParts returns the parts of a column of lists of I64.
 func listParts(e *expr) (offsets []int32, elements []int64) {
 	_, frame := subjectBatch()
 	list := frame.Input[e.column].(*array.List)

@@ -51,7 +51,7 @@ func (v *vector) shareValid(from *vector) {
 	}
 }
 
-// same tells whether two slices are views of the same memory.
+// same reports whether two slices are views of the same memory.
 func same[T any](a, b []T) bool { return len(a) > 0 && len(b) > 0 && &a[0] == &b[0] }
 
 func grow[T any](slice []T, length int) []T {
@@ -112,7 +112,7 @@ func (v *vector) nulls() int {
 	return v.rows - countBits(v.valid, v.rows)
 }
 
-// isTrue tells whether a BOOL row is true and not null.
+// isTrue reports whether a BOOL row is true and not null.
 func (v *vector) isTrue(row int) bool {
 	if v.constant {
 		row = 0
@@ -120,7 +120,7 @@ func (v *vector) isTrue(row int) bool {
 	return bitAt(v.values, row) && !v.isNull(row)
 }
 
-// textAt gives the text of a row; the row of a constant is always 0.
+// textAt returns the text of a row; the row of a constant is always 0.
 func (v *vector) textAt(row int) []byte { return v.text[v.offsets[row]:v.offsets[row+1]] }
 
 // step is 0 for a constant and 1 for a column: row*step indexes both.
@@ -157,7 +157,7 @@ func (v *vector) load(column arrow.Array, kind datatype.Kind, constant bool) {
 	}
 }
 
-// viewBits gives the bits from an offset on: in place when a byte starts there, else a copy. The
+// viewBits returns the bits from an offset on: in place when a byte starts there, else a copy. The
 // copy is fresh memory and not scratch, because others may view it.
 func (v *vector) viewBits(bitmap []byte, offset int) []byte {
 	if offset&7 == 0 {
@@ -168,7 +168,7 @@ func (v *vector) viewBits(bitmap []byte, offset int) []byte {
 	return copied
 }
 
-// array gives the vector as an Arrow column of the type with the given number of rows. Computed
+// array returns the vector as an Arrow column of the type with the given number of rows. Computed
 // vectors give their scratch memory away, unless much of it would lie idle; they may still be read.
 func (v *vector) array(dataType arrow.DataType, rows int) arrow.Array {
 	if v.constant {
@@ -182,7 +182,7 @@ func (v *vector) array(dataType arrow.DataType, rows int) arrow.Array {
 	return v.column
 }
 
-// unshared tells whether a column would have to be made of the vector.
+// unshared reports whether a column would have to be made of the vector.
 func (v *vector) unshared() bool { return v != nil && !v.constant && v.column == nil }
 
 // put makes the vector, which is no constant, a column of a set; see array.

@@ -75,7 +75,7 @@ func BenchmarkStateOfManyBranches(b *testing.B) {
 	b.ReportMetric(float64(with-live())/branches, "B/branch")
 }
 
-// live gives the bytes that are alive after a collection.
+// live returns the bytes that are alive after a collection.
 func live() int64 {
 	var stats runtime.MemStats
 	runtime.GC()

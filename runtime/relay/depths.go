@@ -24,7 +24,7 @@ const (
 // wait in a consumer's queue whenever one was added. The zero value is ready. They are safe for
 // concurrent use, and their memory and work are bounded whatever the number of branches.
 type Depths struct {
-	lock sync.Mutex
+	mu sync.Mutex
 	// recent are the branches that were measured since the last ones went to former.
 	recent, former map[*branch.Key]*summary.Distribution
 	budget, turn   int
@@ -38,8 +38,8 @@ func (d *Depths) observe(inbox *Inbox, keys batch.Keys, queued int, at summary.I
 	if len(keys.Table) == 0 {
 		return
 	}
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	cost := len(keys.Table) * (queued + 1)
 	d.budget = min(d.budget+countingBudget, max(countingLimit, cost))
 	count := min(d.budget/cost, sampledBranches, len(keys.Table))
@@ -58,7 +58,7 @@ func (d *Depths) observe(inbox *Inbox, keys batch.Keys, queued int, at summary.I
 	clear(d.sample[:count])
 }
 
-// of gives what a branch is measured by.
+// of returns what a branch is measured by.
 func (d *Depths) of(key *branch.Key) *summary.Distribution {
 	found := d.recent[key]
 	if found != nil {
@@ -78,10 +78,10 @@ func (d *Depths) of(key *branch.Key) *summary.Distribution {
 	return found
 }
 
-// Percentiles gives those of one branch; none for a branch that is not measured.
+// Percentiles returns those of one branch; none for a branch that is not measured.
 func (d *Depths) Percentiles(key *branch.Key) summary.Percentiles {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	found := d.recent[key]
 	if found == nil {
 		found = d.former[key]
@@ -94,8 +94,8 @@ func (d *Depths) Percentiles(key *branch.Key) summary.Percentiles {
 
 // Drop forgets ended branches.
 func (d *Depths) Drop(keys []*branch.Key) {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	for _, key := range keys {
 		delete(d.recent, key)
 		delete(d.former, key)
@@ -104,8 +104,8 @@ func (d *Depths) Drop(keys []*branch.Key) {
 
 // waiting counts the batches in the queue that have rows of each branch.
 func (i *Inbox) waiting(keys []*branch.Key, into []int) {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	clear(into)
 	if i.counted {
 		for n, key := range keys {

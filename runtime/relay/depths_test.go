@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/summary"
 )
 
-// metered gives a relay that measures.
+// metered returns a relay that measures.
 func metered(capacity int) *Relay {
 	r := New("orders", schema, capacity)
 	counter := func() prometheus.Counter { return prometheus.NewCounter(prometheus.CounterOpts{}) }

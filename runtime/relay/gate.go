@@ -14,7 +14,7 @@ import (
 // Invariant: every Leave follows an Enter, and the gate stays closed while Close waits. Otherwise Close
 // could return with a publisher inside.
 type Gate struct {
-	lock   sync.Mutex
+	mu     sync.Mutex
 	inside int
 	closed bool
 	// changed is closed and replaced at every change that a waiter could wait for.
@@ -28,8 +28,8 @@ func (g *Gate) Enter(ctx context.Context) error {
 
 // Leave ends a publication.
 func (g *Gate) Leave() {
-	g.lock.Lock()
-	defer g.lock.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.inside--
 	invariant.Check(g.inside >= 0, "a publisher leaves a gate once")
 	if g.inside == 0 && g.closed {
@@ -40,33 +40,33 @@ func (g *Gate) Leave() {
 // Close keeps publishers out and waits until those inside have left. When the context ends first
 // the gate stays closed; the caller opens it again.
 func (g *Gate) Close(ctx context.Context) error {
-	g.lock.Lock()
+	g.mu.Lock()
 	g.closed = true
-	g.lock.Unlock()
+	g.mu.Unlock()
 	return g.await(ctx, func() bool { return g.inside == 0 }, func() { invariant.Check(g.closed, "a gate stays closed while Close waits") })
 }
 
 // Open admits publishers again.
 func (g *Gate) Open() {
-	g.lock.Lock()
-	defer g.lock.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.closed = false
 	g.signal()
 }
 
 func (g *Gate) await(ctx context.Context, ready func() bool, enter func()) error {
 	for {
-		g.lock.Lock()
+		g.mu.Lock()
 		if ready() {
 			enter()
-			g.lock.Unlock()
+			g.mu.Unlock()
 			return nil
 		}
 		if g.changed == nil {
 			g.changed = make(chan struct{})
 		}
 		changed := g.changed
-		g.lock.Unlock()
+		g.mu.Unlock()
 		select {
 		case <-changed:
 		case <-ctx.Done():

@@ -21,7 +21,7 @@ var ErrClosed error = &failure.ConsumerEnded{}
 // Invariant: a queued batch keeps its size and its keys, so that an empty queue has no bytes and no depths
 // left. Every Release follows a Hold. Otherwise the memory budget drifts, or a branch waits for ever.
 type Inbox struct {
-	lock sync.Mutex
+	mu sync.Mutex
 	// queue[head:] waits, oldest first.
 	queue []*batch.Batch
 	head  int
@@ -41,7 +41,7 @@ type Inbox struct {
 	notify   chan<- struct{}
 	capacity func() int
 
-	// Account is told the bytes that wait; nil tells nobody. It is set before the first batch.
+	// Account counts the bytes that wait; it may be nil. It is set before the first batch.
 	Account *budget.Account
 }
 
@@ -53,14 +53,14 @@ func NewInbox(capacity func() int, notify chan<- struct{}) *Inbox {
 // Put appends a batch, waiting while one of its branches is at capacity.
 func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 	for {
-		i.lock.Lock()
+		i.mu.Lock()
 		if i.closed {
-			i.lock.Unlock()
+			i.mu.Unlock()
 			return ErrClosed
 		}
 		if i.admits(b.Keys) {
 			i.append(b)
-			i.lock.Unlock()
+			i.mu.Unlock()
 			i.wake()
 			return nil
 		}
@@ -68,7 +68,7 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 			i.space = make(chan struct{})
 		}
 		space := i.space
-		i.lock.Unlock()
+		i.mu.Unlock()
 		select {
 		case <-space:
 		case <-ctx.Done():
@@ -77,14 +77,14 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 	}
 }
 
-// Offer appends a batch if no branch is at capacity and tells whether it did.
+// Offer appends a batch if no branch is at capacity and reports whether it did.
 func (i *Inbox) Offer(b *batch.Batch) bool {
-	i.lock.Lock()
+	i.mu.Lock()
 	fits := !i.closed && i.admits(b.Keys)
 	if fits {
 		i.append(b)
 	}
-	i.lock.Unlock()
+	i.mu.Unlock()
 	if fits {
 		i.wake()
 	}
@@ -113,8 +113,8 @@ func (i *Inbox) admits(keys batch.Keys) bool {
 // Hold counts a batch that was taken as if it were still queued, until Release: its consumer cannot
 // go on with these branches.
 func (i *Inbox) Hold(keys batch.Keys) {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	if i.holds == nil {
 		i.holds = map[*branch.Key]int{}
 	}
@@ -125,8 +125,8 @@ func (i *Inbox) Hold(keys batch.Keys) {
 
 // Release ends a Hold.
 func (i *Inbox) Release(keys batch.Keys) {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	for _, key := range tableOf(keys) {
 		invariant.Check(i.holds[key] > 0, "an inbox releases only what it holds")
 		if i.holds[key]--; i.holds[key] <= 0 {
@@ -175,8 +175,8 @@ func (i *Inbox) wake() {
 
 // Take removes the oldest batch; nil when the queue is empty.
 func (i *Inbox) Take() *batch.Batch {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	if i.head == len(i.queue) {
 		return nil
 	}
@@ -205,22 +205,22 @@ func (i *Inbox) signal() {
 
 // reconsider lets waiting publishers look at a new capacity.
 func (i *Inbox) reconsider() {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	i.signal()
 }
 
 // Len is the number of queued batches.
 func (i *Inbox) Len() int {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	return len(i.queue) - i.head
 }
 
-// Close refuses further batches and gives those that were queued; the caller settles them.
+// Close refuses further batches and returns those that were queued; the caller settles them.
 func (i *Inbox) Close() []*batch.Batch {
-	i.lock.Lock()
-	defer i.lock.Unlock()
+	i.mu.Lock()
+	defer i.mu.Unlock()
 	i.closed = true
 	rest := i.queue[i.head:]
 	for _, b := range rest {

@@ -73,13 +73,13 @@ func (r *Relay) SetCapacity(n int) {
 	}
 }
 
-// State gives the materialized state; nil without one.
+// State returns the materialized state; nil without one.
 func (r *Relay) State() *State { return r.state.Load() }
 
 // Materialize keeps the latest rows in a state from now on; nil keeps none.
 func (r *Relay) Materialize(state *State) { r.state.Store(state) }
 
-// Gate gives the admission gate.
+// Gate returns the admission gate.
 func (r *Relay) Gate() *Gate { return &r.gate }
 
 // Attach adds a consumer; it receives the batches published from now on.
@@ -136,8 +136,8 @@ func (r *Relay) Publish(ctx context.Context, b *batch.Batch) error {
 			waits = true
 		}
 	}
-	// Rows are done with in the eyes of their source when every detached consumer has them in its queue, and
-	// not while they wait for room there. Without any consumer they are done with at once.
+	// Detached consumers do not delay the acknowledgement, except while their queue is full.
+	// A relay without consumers acknowledges rows at once.
 	fanOut := waits || shares == 0
 	if fanOut {
 		shares++

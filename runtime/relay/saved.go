@@ -14,7 +14,7 @@ import (
 
 // saved is what a state knows of its saved form: one row for each branch incarnation.
 type saved struct {
-	kept  bool // somebody saves it
+	kept  bool // a checkpointer saves it
 	fresh map[*branch.Key]struct{}
 	gone  []uint64
 }
@@ -40,14 +40,14 @@ const (
 	savedRow
 )
 
-// Saved is the form in which the latest rows of a relay outlive the process (runtime semantics,
-// section 6). It implements nodestate.Part.
+// Saved is the form in which the latest rows of a relay outlive the process.
+// It implements nodestate.Part.
 type Saved struct {
 	state *State
 	shape *arrow.Schema
 }
 
-// NewSaved gives the saved form of a state whose rows have a schema.
+// NewSaved returns the saved form of a state whose rows have a schema.
 func NewSaved(of *State, schema *arrow.Schema) *Saved {
 	fields := []arrow.Field{
 		savedIncarnation: {Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64},
@@ -57,10 +57,10 @@ func NewSaved(of *State, schema *arrow.Schema) *Saved {
 	return &Saved{state: of, shape: arrow.NewSchema(append(fields, schema.Fields()...), nil)}
 }
 
-// Shape gives the columns of saved rows.
+// Shape returns the columns of saved rows.
 func (s *Saved) Shape() nodestate.Shape { return nodestate.Shape{Rows: s.shape} }
 
-// Urgent never delivers: a row that is lost comes again with the next one of its branch.
+// Urgent never delivers: a lost row is replaced by the next one of its branch.
 func (s *Saved) Urgent() <-chan struct{} { return nil }
 
 // Kept has nothing to begin: the first capture is complete.
@@ -68,16 +68,16 @@ func (s *Saved) Kept() {}
 
 // Released tells that changes are not collected any more.
 func (s *Saved) Released() {
-	s.state.lock.Lock()
-	defer s.state.lock.Unlock()
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
 	s.state.saved = saved{}
 }
 
-// Capture gives the rows that were stored since the previous call, and the branches that ended.
+// Capture returns the rows that were stored since the previous call, and the branches that ended.
 func (s *Saved) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	of := s.state
-	of.lock.Lock()
-	defer of.lock.Unlock()
+	of.mu.Lock()
+	defer of.mu.Unlock()
 	changes := nodestate.Changes{Live: len(of.latest)}
 	var lives []uint64
 	var rows []kept
@@ -101,7 +101,7 @@ func (s *Saved) Capture(_ context.Context, whole bool) (nodestate.Changes, error
 	return changes, nil
 }
 
-// table gives the saved form of rows; the columns of chunks never change.
+// table returns the saved form of rows; the columns of chunks never change.
 func (s *Saved) table(lives []uint64, rows []kept) (nodestate.Table, error) {
 	var chunks []*chunk
 	var parts [][]int32
@@ -139,8 +139,8 @@ func (s *Saved) table(lives []uint64, rows []kept) (nodestate.Table, error) {
 // unbranched rows. It is called before the first update.
 func (s *Saved) Restore(live map[uint64]*branch.Key, from nodestate.Section) {
 	of := s.state
-	of.lock.Lock()
-	defer of.lock.Unlock()
+	of.mu.Lock()
+	defer of.mu.Unlock()
 	for _, incarnation := range from.Gone {
 		if key, alive := live[incarnation]; alive {
 			of.forget(key)

@@ -14,14 +14,14 @@ import (
 )
 
 // State is the materialized state of a relay: the latest row of each concrete branch (LAST BY
-// TIMESTAMP; runtime semantics, section 6). A row replaces an older one by its high watermark, and
+// TIMESTAMP). A row replaces an older one by its high watermark, and
 // by its low watermark among equals; a tie keeps the stored row. It is safe for concurrent use, and
 // holds at most about two rows for each live branch, beyond a fixed number.
 type State struct {
-	// Account is told the bytes that are kept; nil tells nobody. It is set before the first row.
+	// Account counts the bytes that are kept; it may be nil. It is set before the first row.
 	Account *budget.Account
 
-	lock    sync.Mutex
+	mu      sync.Mutex
 	latest  map[*branch.Key]kept
 	retired int // rows of chunks that were stored since the last compaction
 	chunks  int // those that hold a stored row
@@ -62,7 +62,7 @@ func (s *State) leave(c *chunk) {
 	}
 }
 
-// Watch is told of branches that get their first row.
+// Watch is notified of branches that get their first row.
 type Watch struct {
 	state  *State
 	notify chan<- struct{}
@@ -78,8 +78,8 @@ func NewState() *State {
 // is ended.
 func (s *State) Watch(notify chan<- struct{}) *Watch {
 	w := &Watch{state: s, notify: notify}
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	for key := range s.latest {
 		w.found(key)
 	}
@@ -95,11 +95,11 @@ func (w *Watch) found(key *branch.Key) {
 	w.fresh = append(w.fresh, key)
 }
 
-// Fresh gives the branches that got their first row since the last call; at first all that have
+// Fresh returns the branches that got their first row since the last call; at first all that have
 // one.
 func (w *Watch) Fresh() []*branch.Key {
-	w.state.lock.Lock()
-	defer w.state.lock.Unlock()
+	w.state.mu.Lock()
+	defer w.state.mu.Unlock()
 	fresh := w.fresh
 	w.fresh = nil
 	return fresh
@@ -107,8 +107,8 @@ func (w *Watch) Fresh() []*branch.Key {
 
 // End stops the reports.
 func (w *Watch) End() {
-	w.state.lock.Lock()
-	defer w.state.lock.Unlock()
+	w.state.mu.Lock()
+	defer w.state.mu.Unlock()
 	delete(w.state.watches, w)
 }
 
@@ -124,8 +124,8 @@ func tableOf(keys batch.Keys) []*branch.Key {
 
 // update stores the latest row of each branch of a batch. Rows of ended branches are passed over.
 func (s *State) update(b *batch.Batch) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	table := tableOf(b.Keys)
 	s.choose(b, len(table))
 	var stored []int32
@@ -227,7 +227,7 @@ func (s *State) compact() {
 	}
 }
 
-// gather gives the stored rows of the keys as columns: for each key the row, or -1 when it has none.
+// gather returns the stored rows of the keys as columns: for each key the row, or -1 when it has none.
 // The columns are nil when no key has a row.
 func (s *State) gather(keys []*branch.Key) (columns []arrow.Array, rows []int32, err error) {
 	rows = make([]int32, len(keys))
@@ -264,7 +264,7 @@ func (s *State) gather(keys []*branch.Key) (columns []arrow.Array, rows []int32,
 	return columns, rows, nil
 }
 
-// joinChunks gives rows of chunks as columns, and where those of each chunk begin. There is a chunk.
+// joinChunks returns rows of chunks as columns, and where those of each chunk begin. There is a chunk.
 func joinChunks(chunks []*chunk, parts [][]int32) (columns []arrow.Array, first []int32, err error) {
 	first = make([]int32, len(chunks))
 	for n := 1; n < len(chunks); n++ {
@@ -283,19 +283,19 @@ func joinChunks(chunks []*chunk, parts [][]int32) (columns []arrow.Array, first 
 	return columns, first, nil
 }
 
-// Read gives the stored rows of concrete branches as columns: for each key of the table, which is
+// Read returns the stored rows of concrete branches as columns: for each key of the table, which is
 // empty for unbranched rows, its row, or -1 when it has none. The columns are nil when no key has
 // one.
 func (s *State) Read(keys batch.Keys) (columns []arrow.Array, rows []int32, err error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return s.gather(tableOf(keys))
 }
 
-// All gives every stored row as columns, with its branch.
+// All returns every stored row as columns, with its branch.
 func (s *State) All() (columns []arrow.Array, keys []*branch.Key, err error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	for key := range s.latest {
 		keys = append(keys, key)
 	}
@@ -309,8 +309,8 @@ func (s *State) All() (columns []arrow.Array, keys []*branch.Key, err error) {
 
 // Drop forgets the rows of ended branches.
 func (s *State) Drop(keys []*branch.Key) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	for _, key := range keys {
 		if old, exists := s.latest[key]; exists {
 			delete(s.latest, key)
@@ -327,15 +327,15 @@ func (s *State) Drop(keys []*branch.Key) {
 // Uncount closes the account of a state that nobody keeps any more; what still happens to it is not
 // counted.
 func (s *State) Uncount() {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.Account.Close()
 	s.Account = nil
 }
 
 // Len is the number of stored rows.
 func (s *State) Len() int {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return len(s.latest)
 }

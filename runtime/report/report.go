@@ -21,7 +21,7 @@ const (
 // Kind of an event, part of its text.
 type Kind string
 
-// Kinds of runtime errors (runtime semantics, section 3).
+// Kinds of runtime errors.
 const (
 	MessageError  Kind = "message error"
 	GeneralError  Kind = "general error"

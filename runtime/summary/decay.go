@@ -41,7 +41,7 @@ const steepest = 64
 // apart as instants can be.
 func age(v int, from, to int64) float64 { return (float64(to) - float64(from)) / constants[v] }
 
-// weigh gives the weights of an instant, 0 in views without that time. moved tells that bases moved:
+// weigh returns the weights of an instant, 0 in views without that time. moved tells that bases moved:
 // then earlier weights are to be multiplied by factor first.
 func (d *decay) weigh(at Instant) (weight, factor [Views]float64, moved bool) {
 	for v := range Views {
@@ -60,7 +60,7 @@ func (d *decay) weigh(at Instant) (weight, factor [Views]float64, moved bool) {
 	return weight, factor, moved
 }
 
-// move sets the base of a view and gives the factor for its earlier weights.
+// move sets the base of a view and returns the factor for its earlier weights.
 func (d *decay) move(v int, base int64) float64 {
 	if d.base[v] == 0 {
 		d.base[v] = base
@@ -71,7 +71,7 @@ func (d *decay) move(v int, base int64) float64 {
 	return factor
 }
 
-// level brings two to the same bases, the later ones, and gives the factors for the weights of both.
+// level brings two to the same bases, the later ones, and returns the factors for the weights of both.
 func (d *decay) level(other *decay) (mine, theirs [Views]float64) {
 	for v := range Views {
 		base := max(d.base[v], other.base[v])

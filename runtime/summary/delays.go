@@ -81,7 +81,7 @@ func (d *Delays) spread(times []int64, now int64, bounds []float64) {
 	}
 }
 
-// delay gives seconds; times may lie further apart than a number of nanoseconds can tell.
+// delay returns seconds; times may lie further apart than a number of nanoseconds can tell.
 func delay(at, now int64) float64 {
 	if elapsed := now - at; elapsed >= 0 || at < now {
 		return float64(uint64(elapsed)) / 1e9
@@ -89,7 +89,7 @@ func delay(at, now int64) float64 {
 	return 0
 }
 
-// bucketOf gives the first bound that a value is not above. Most delays are short.
+// bucketOf returns the first bound that a value is not above. Most delays are short.
 func bucketOf(value float64, bounds []float64) int {
 	at := 0
 	for at < len(bounds) && value > bounds[at] {

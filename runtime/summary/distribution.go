@@ -8,7 +8,7 @@ import (
 
 // Distribution is a decayed distribution of values. It is safe for concurrent use.
 type Distribution struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	count   uint64
 	decay   decay
 	buckets buckets
@@ -16,8 +16,8 @@ type Distribution struct {
 
 // Observe adds a value.
 func (d *Distribution) Observe(value float64, at Instant) {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	weight, factor, moved := d.decay.weigh(at)
 	if moved {
 		d.buckets.scale(factor)
@@ -28,15 +28,15 @@ func (d *Distribution) Observe(value float64, at Instant) {
 
 // Count is the number of values so far.
 func (d *Distribution) Count() uint64 {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	return d.count
 }
 
-// Percentiles gives the percentiles of every view.
+// Percentiles returns the percentiles of every view.
 func (d *Distribution) Percentiles() Percentiles {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	return d.buckets.percentiles()
 }
 
@@ -66,7 +66,7 @@ type buckets struct {
 	list []bucket
 }
 
-// indexOf gives the bucket of a value: its exponent and the first four bits of its fraction.
+// indexOf returns the bucket of a value: its exponent and the first four bits of its fraction.
 func indexOf(value float64) int32 {
 	if !(value > 0) {
 		return zeroBucket
@@ -78,7 +78,7 @@ func indexOf(value float64) int32 {
 	return min(index, topBucket)
 }
 
-// valueOf gives the smallest value of a bucket.
+// valueOf returns the smallest value of a bucket.
 func valueOf(index int32) float64 {
 	if index == zeroBucket {
 		return 0
@@ -145,7 +145,7 @@ func (b *buckets) percentiles() (result Percentiles) {
 	return result
 }
 
-// percentile gives the value at which the summed weights reach a bound.
+// percentile returns the value at which the summed weights reach a bound.
 func (b *buckets) percentile(view int, bound float64) float64 {
 	reached := 0.0
 	for i := range b.list {

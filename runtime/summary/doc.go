@@ -1,5 +1,5 @@
-// Package summary keeps the figures that DESCRIBE shows of a node's traffic (runtime semantics,
-// section 16.1): totals, rates, rates that decay over one and fifteen minutes, and percentiles of
+// Package summary keeps the figures that DESCRIBE shows of a node's traffic:
+// totals, rates, rates that decay over one and fifteen minutes, and percentiles of
 // distributions that decay the same way, each on the wall clock and in the time of the records.
 //
 // Figures decay forward: what comes later weighs more, and all weights are brought down together

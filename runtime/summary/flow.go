@@ -8,7 +8,7 @@ import (
 // Flow sums up what passes one edge of a node. The zero value has measured nothing. It is safe for
 // concurrent use.
 type Flow struct {
-	lock  sync.Mutex
+	mu    sync.Mutex
 	decay decay
 	// started is when the first records passed; first and last bound their record times.
 	started     int64
@@ -57,8 +57,8 @@ type Passage struct {
 
 // Pass measures a batch of at least one record.
 func (f *Flow) Pass(p Passage) {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	weight := f.count(p.Records, p.Bytes, Instant{Wall: p.Wall, Domain: p.Delays.High})
 	f.batches.add(1, weight)
 	f.perBatch.add(float64(p.Records), weight)
@@ -71,8 +71,8 @@ func (f *Flow) Pass(p Passage) {
 
 // Count measures records that are in no batch and have no time of their own.
 func (f *Flow) Count(records, bytes int, wall int64) {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	f.count(records, bytes, Instant{Wall: wall})
 }
 
@@ -99,17 +99,17 @@ func (f *Flow) scale(factor [Views]float64) {
 
 // Messages is the number of records so far.
 func (f *Flow) Messages() uint64 {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	return f.messages.total
 }
 
 // Add takes in what another flow has measured so far.
 func (f *Flow) Add(other *Flow) {
-	f.lock.Lock()
-	defer f.lock.Unlock()
-	other.lock.Lock()
-	defer other.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	other.mu.Lock()
+	defer other.mu.Unlock()
 	if other.started == 0 {
 		return
 	}
@@ -148,8 +148,8 @@ type View struct {
 
 // View reads the flow; now is nanoseconds since the Unix epoch.
 func (f *Flow) View(now int64) View {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	return View{
 		Messages: f.figure(&f.messages, now), Batches: f.figure(&f.batches, now), Bytes: f.figure(&f.bytes, now),
 		PerBatch: f.perBatch.percentiles(), Latency: f.latency.percentiles(),

@@ -7,10 +7,10 @@ import (
 	"nervix/generated/checkpoint"
 )
 
-// Save gives the stored form of what was measured so far.
+// Save returns the stored form of what was measured so far.
 func (f *Flow) Save() *checkpoint.Flow {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	return &checkpoint.Flow{
 		Started: f.started, First: f.first, Last: f.last, Bases: append([]int64(nil), f.decay.base[:]...),
 		Messages: f.messages.save(), Batches: f.batches.save(), Bytes: f.bytes.save(),
@@ -34,10 +34,10 @@ func RestoreFlow(from *checkpoint.Flow) (*Flow, error) {
 	return f, r.err
 }
 
-// Save gives the stored form of the values so far.
+// Save returns the stored form of the values so far.
 func (d *Distribution) Save() *checkpoint.Distribution {
-	d.lock.Lock()
-	defer d.lock.Unlock()
+	d.mu.Lock()
+	defer d.mu.Unlock()
 	return &checkpoint.Distribution{Count: d.count, Bases: append([]int64(nil), d.decay.base[:]...), Buckets: d.buckets.save()}
 }
 

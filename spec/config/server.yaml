@@ -12,18 +12,18 @@ groups:
   - {name: Memory, doc: "The node counts the records it holds and looks at its live heap. From the high watermark on every ingestor treats its source by its ON QUIESCE mode; from the low one on they resume one by one."}
   - {name: Branches}
   - {name: Language}
-  - {name: Transactions, doc: "The limits live in one replicated record that the leader proposes when its flags differ from it. A lowered limit never invalidates what was admitted (table T1)."}
+  - {name: Transactions, doc: "The limits live in one replicated record that the leader proposes when its flags differ from it. A lowered limit never invalidates what was admitted."}
   - {name: Commands, doc: "Table T2."}
   - {name: Deadlines, doc: "Table T3."}
   - {name: Logging}
 settings:
-  - {flag: db-path, type: path, group: Node, default: nervix-data, required: true, doc: "Directory of everything durable; consensus keeps its part in the directory consensus below it. Relative to the working directory, so that servers started in different directories never share a store.", basis: [CP-026, "control-plane-tables T3"]}
+  - {flag: db-path, type: path, group: Node, default: nervix-data, required: true, doc: "Directory of everything durable; consensus keeps its part in the directory consensus below it. Relative to the working directory, so that servers started in different directories never share a store.", basis: [CP-026]}
   - {flag: node-id, type: string, group: Node, default: node-1, required: true, doc: "Name of the node in its cluster; it must not change during the life of a store."}
   - {flag: cluster-id, type: string, group: Node, default: nervix, required: true, doc: "Name of the cluster, shown by SHOW CLUSTER STATUS."}
   - {flag: grpc-listen, type: address, group: Listeners, default: "127.0.0.1:47391", required: true, doc: "Address of the session listener for clients."}
   - {flag: http-listen, type: address, group: Listeners, default: "127.0.0.1:8080", doc: "Address of the HTTP endpoint listener; empty turns it off."}
-  - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off.", basis: ["runtime-semantics §13"]}
-  - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off.", basis: ["runtime-semantics §13.2"]}
+  - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off."}
+  - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off."}
   - {flag: superuser-name, type: string, group: Access, default: admin, required: true, doc: "Name of the user that exists from the first start."}
   - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only."}
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
@@ -45,15 +45,15 @@ settings:
   - {flag: rebuild-consensus-log, type: bool, group: Consensus and storage, default: "false", doc: "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes."}
   - {flag: store-min-free, type: bytes, group: Consensus and storage, default: 0B, doc: "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less."}
   - {flag: store-cache-size, type: bytes, group: Consensus and storage, default: 64MiB, minimum: 1MiB, doc: "Block cache that the state, the log and the node state share."}
-  - {flag: state-snapshot-interval, type: duration, group: Consensus and storage, default: 1s, minimum: 10ms, maximum: 10m, doc: "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once.", basis: ["runtime-semantics §1"]}
+  - {flag: state-snapshot-interval, type: duration, group: Consensus and storage, default: 1s, minimum: 10ms, maximum: 10m, doc: "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once."}
   - {flag: resource-max-files, type: int, group: Resources, default: "10000", minimum: "1", maximum: "65536", doc: "Files of one uploaded version."}
   - {flag: resource-max-size, type: bytes, group: Resources, default: 1GiB, minimum: 1KiB, doc: "Bytes of one uploaded version."}
   - {flag: resource-max-uploads, type: int, group: Resources, default: "4", minimum: "1", maximum: "256", doc: "Uploads the node takes at a time; further ones are refused as busy."}
   - {flag: memory-limit, type: bytes, group: Memory, default: 0B, doc: "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers."}
-  - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on every ingestor and generator pauses. 0B takes four fifths of the limit.", basis: ["runtime-semantics §7.5"]}
-  - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on paused ingestors resume. 0B takes seven eighths of the high watermark.", basis: ["runtime-semantics §7.5"]}
-  - {flag: branch-scan-interval, type: duration, group: Branches, default: 30s, minimum: 10ms, maximum: 1h, doc: "Longest time between two scans for expired branches.", basis: ["runtime-semantics §4"]}
-  - {flag: derive-quiesce, type: bool, group: Language, default: "false", doc: "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints.", basis: ["nspl-grammar D1"]}
+  - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on every ingestor and generator pauses. 0B takes four fifths of the limit."}
+  - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on paused ingestors resume. 0B takes seven eighths of the high watermark."}
+  - {flag: branch-scan-interval, type: duration, group: Branches, default: 30s, minimum: 10ms, maximum: 1h, doc: "Longest time between two scans for expired branches."}
+  - {flag: derive-quiesce, type: bool, group: Language, default: "false", doc: "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints."}
   - {flag: transaction-idle-timeout, type: duration, group: Transactions, default: 30m, minimum: 1m, doc: "Inactivity after which an OPEN transaction becomes EXPIRED.", basis: [CP-183]}
   - {flag: transaction-max-statements, type: int, group: Transactions, default: "1024", minimum: "1", maximum: "65536", doc: "Statements of one transaction.", basis: [CP-184]}
   - {flag: transaction-max-source-bytes, type: bytes, group: Transactions, default: 1MiB, minimum: 1KiB, maximum: 64MiB, doc: "UTF-8 bytes of the statements of one transaction.", basis: [CP-185]}
@@ -74,5 +74,5 @@ rules:
   - {less: transaction-max-open-per-owner, than: transaction-max-open, or_equal: true, doc: "must not be above --transaction-max-open", basis: [CP-186]}
   - {exclusive: [superuser-password, superuser-password-file], doc: "must not be given together with --superuser-password-file"}
   - {loopback: grpc-listen, unless: [superuser-password, superuser-password-file], method: ValidateWithoutStoredPassword, doc: "must be a loopback address while the superuser has no password"}
-  - {less: memory-low-watermark, than: memory-high-watermark, unless_zero: [memory-low-watermark, memory-high-watermark], doc: "must be below --memory-high-watermark", basis: ["runtime-semantics §7.5"]}
+  - {less: memory-low-watermark, than: memory-high-watermark, unless_zero: [memory-low-watermark, memory-high-watermark], doc: "must be below --memory-high-watermark"}
   - {less: memory-high-watermark, than: memory-limit, or_equal: true, unless_zero: [memory-limit], doc: "must not be above --memory-limit"}

@@ -1,4 +1,4 @@
-# The settings of clients (grammar reference, 3.8). Names are compared without regard to case; a
+# The settings of clients. Names are compared without regard to case; a
 # required setting is needed when the client is used. In every value, {{ name }} stands for the local
 # directory of the resource version that the client mounts under that name. A numeric setting has its
 # largest value in `most`.

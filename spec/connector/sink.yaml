@@ -1,4 +1,4 @@
-# What emitters may declare per sink (grammar reference, 3.17). One entry per variant of model.Sink.
+# What emitters may declare per sink. One entry per variant of model.Sink.
 # codec is REQUIRED, OPTIONAL or FORBIDDEN; construction is FULL, or VALUES for columns with WHERE.
 # runs: the server has a driver, and revision.Sink has a variant of the same name.
 sinks:

@@ -1,4 +1,4 @@
-# What ingestors may declare per source (grammar reference, 3.9). One entry per variant of model.Source.
+# What ingestors may declare per source. One entry per variant of model.Source.
 #   runs          the server has a driver, and revision.Source has a variant of the same name
 #   endpoint      records arrive at the intake listener, through the endpoint in this field
 #   backlog       the system neither delivers again nor waits, so unadmitted records pass to the next source

@@ -1,4 +1,4 @@
-# Dispositions (control-plane table C1) and failure classes: what a client may conclude from a
+# Dispositions and failure classes: what a client may conclude from a
 # failure without reading its text. Exit codes are those of nervix-cli; 0 is success.
 area: classes
 doc: The vocabulary shared by all areas.

@@ -8,7 +8,6 @@ failures:
     message: "unexpected {Found}, expected {Expected}"
     hint: "did you mean {Suggestion}?"
     doc: The parser cannot continue at the place.
-    basis: ["nspl-grammar §7.1"]
     fields:
       - {name: Found, type: string, doc: "What stands there, quoted, or `end of input`."}
       - {name: Expected, type: string, doc: "The expected set in terms of the language."}
@@ -45,7 +44,6 @@ failures:
     placed: true
     message: "invalid {Form} '{Text}': {Reason}"
     doc: A number, duration, size, instant or string literal is out of range or malformed.
-    basis: ["expressions §1"]
     fields:
       - {name: Form, type: string, doc: "The kind of literal."}
       - {name: Text, type: string, doc: "The literal as written; never the text of a password or a client configuration."}
@@ -57,7 +55,6 @@ failures:
     message: "'{Text}' is no instant: {Reason}"
     hint: "an instant is written like 2030-01-31T00:00:00Z"
     doc: START AT names an instant that cannot be read or stored.
-    basis: ["nspl-grammar §1.9"]
     fields:
       - {name: Text, type: string, doc: "The instant as written."}
       - {name: Reason, type: string, doc: "Why it is refused."}
@@ -67,7 +64,6 @@ failures:
     placed: true
     message: "'{Name}' is not usable as {Use}: {Reason}"
     doc: A word is reserved or malformed in a position that needs a name.
-    basis: ["nspl-grammar §1"]
     fields:
       - {name: Name, type: string}
       - {name: Use, type: string, doc: "What the name was needed for, such as `relay name`."}
@@ -125,6 +121,5 @@ failures:
     placed: true
     message: "{Form} is answered by the client and never sent to a server"
     doc: A statement that only a client understands reached a server.
-    basis: ["nspl-grammar §5.1"]
     fields:
       - {name: Form, type: string}

@@ -1,9 +1,9 @@
 area: transaction
-doc: Refusals of transactions and of their inspection (control-plane tables C3 and C4).
+doc: Refusals of transactions and of their inspection.
 failures:
-  - {name: TransactionActive, code: transaction_active, class: State, message: "transaction is already active", doc: "BEGIN inside a transaction.", basis: ["CP-041", "runtime-semantics §16.2"]}
+  - {name: TransactionActive, code: transaction_active, class: State, message: "transaction is already active", doc: "BEGIN inside a transaction.", basis: ["CP-041"]}
   - {name: NoTransaction, code: no_transaction, class: State, message: "no transaction is active", doc: "COMMIT or REVERT outside of a transaction.", basis: ["CP-041"]}
-  - {name: ImplicitBatch, code: implicit_batch, class: State, message: "multiple commands require BEGIN", doc: "Several statements outside of a transaction.", basis: ["CP-042", "runtime-semantics §16.2"]}
+  - {name: ImplicitBatch, code: implicit_batch, class: State, message: "multiple commands require BEGIN", doc: "Several statements outside of a transaction.", basis: ["CP-042"]}
   - {name: TransactionNotOwner, code: transaction_not_owner, class: Permission, message: "transaction '{Transaction}' belongs to another user", doc: "Attach or inspection by another user.", basis: ["CP-051", "CP-142"], fields: [{name: Transaction, type: string}]}
   - {name: UnknownTransaction, code: unknown_transaction, class: NotFound, message: "unknown or reclaimed transaction '{Transaction}'", doc: "The transaction never existed or its record is gone.", basis: ["CP-149", "CP-172"], fields: [{name: Transaction, type: string}]}
   - {name: TransactionTakenOver, code: transaction_taken_over, class: Detached, message: "transaction '{Transaction}' was taken over by another session", doc: "Another session attached to the transaction.", basis: ["CP-052"], fields: [{name: Transaction, type: string}]}
@@ -19,7 +19,7 @@ failures:
   - {name: PreviewStale, code: preview_stale, class: Preview, message: "the preview is stale: it was {Expected}, it is {Current}", hint: "inspect the transaction again before COMMIT", doc: "Something the preview depends on changed.", basis: ["CP-088"], fields: [{name: Expected, type: string}, {name: Current, type: string}]}
   - {name: PreviewMismatch, code: preview_mismatch, class: Preview, message: "COMMIT names preview {Expected}, the transaction has {Current}", doc: "COMMIT names another preview.", basis: ["CP-092", "CC-098"], fields: [{name: Expected, type: string}, {name: Current, type: string}]}
   - {name: TransactionTerminal, code: transaction_terminal, class: State, message: "transaction '{Transaction}' is already {Outcome}", doc: "An operation on a finished transaction.", fields: [{name: Transaction, type: string}, {name: Outcome, type: string}]}
-  - {name: TransactionCommitting, code: transaction_committing, class: State, message: "transaction '{Transaction}' is committing", doc: "APPEND or REVERT while COMMIT runs.", basis: ["control-plane-tables S1"], fields: [{name: Transaction, type: string}]}
+  - {name: TransactionCommitting, code: transaction_committing, class: State, message: "transaction '{Transaction}' is committing", doc: "APPEND or REVERT while COMMIT runs.", fields: [{name: Transaction, type: string}]}
   - {name: NotAlone, code: not_alone, class: Validation, placed: true, message: "{Form} must be the only statement of its request", doc: "A statement that must stand alone is paired with others.", basis: ["CP-154"], fields: [{name: Form, type: string}]}
   - {name: NoAttachedTransaction, code: no_attached_transaction, class: State, message: "the session has no attached transaction", hint: "name one: DESCRIBE TRANSACTION '<id>'", doc: "An inspection without an id outside of a transaction.", basis: ["CP-149"]}
   - {name: OperationOutOfRange, code: operation_out_of_range, class: Validation, placed: true, message: "transaction '{Transaction}' has {Accepted} operation(s), not {Operation}", doc: "An inspection names an operation that was never accepted.", basis: ["CP-149"], fields: [{name: Transaction, type: string}, {name: Operation, type: u64}, {name: Accepted, type: u64}]}

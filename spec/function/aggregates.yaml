@@ -1,10 +1,10 @@
 group: aggregates
 doc: Functions over all rows of a window; they stand in SET of a window processor only.
 functions:
-  - {name: count, signatures: ["(any) -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Number of rows in the window, whatever the argument is.", basis: ["expressions §11"]}
-  - {name: sum, signatures: ["(N) -> N"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sum over the rows; integer overflow fails the window.", basis: ["expressions §11"]}
-  - {name: min, signatures: ["(S) -> S"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Smallest value; floats in total order.", basis: ["expressions §11"]}
-  - {name: max, signatures: ["(S) -> S"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Largest value; floats in total order.", basis: ["expressions §11"]}
-  - {name: first, signatures: ["(T) -> T"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Value of the row that comes first by event time and arrival.", basis: ["expressions §11"]}
-  - {name: last, signatures: ["(T) -> T"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Value of the row that comes last by event time and arrival.", basis: ["expressions §11"]}
-  - {name: percentile_linear_histogram, signatures: ["(num, const num, const int, const num, const num, const STRING) -> F64"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Percentile over equal buckets between two bounds; leaving values are removed after a delay.", basis: ["expressions §11"]}
+  - {name: count, signatures: ["(any) -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Number of rows in the window, whatever the argument is."}
+  - {name: sum, signatures: ["(N) -> N"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sum over the rows; integer overflow fails the window."}
+  - {name: min, signatures: ["(S) -> S"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Smallest value; floats in total order."}
+  - {name: max, signatures: ["(S) -> S"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Largest value; floats in total order."}
+  - {name: first, signatures: ["(T) -> T"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Value of the row that comes first by event time and arrival."}
+  - {name: last, signatures: ["(T) -> T"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Value of the row that comes last by event time and arrival."}
+  - {name: percentile_linear_histogram, signatures: ["(num, const num, const int, const num, const num, const STRING) -> F64"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Percentile over equal buckets between two bounds; leaving values are removed after a delay."}

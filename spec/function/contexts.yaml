@@ -1,5 +1,5 @@
-# The clauses in which expressions stand and what each scope reads in them (grammar reference, 4.5;
-# expressions reference, sections 9 and 12.2). A scope that a clause does not list is not available.
+# The clauses in which expressions stand and what each scope reads in them.
+# A scope that a clause does not list is not available.
 group: contexts
 doc: Clauses, what their scopes read, and named sets of them.
 readings:

@@ -1,6 +1,6 @@
 group: null_handling
 doc: Functions about null.
 functions:
-  - {name: coalesce, signatures: ["(T...) -> T"], null_rule: all, volatility: immutable, contexts: [everywhere], supported: true, doc: "First argument that is not null; all arguments are evaluated.", basis: ["expressions §10.2"]}
-  - {name: is_null, signatures: ["(any) -> BOOL"], null_rule: never, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the argument is null.", basis: ["expressions §10.2"]}
-  - {name: nullif, id: NullIf, signatures: ["(S, S) -> S"], null_rule: always, volatility: immutable, contexts: [everywhere], supported: true, doc: "Null when both arguments are equal, otherwise the first one.", basis: ["expressions §10.2"]}
+  - {name: coalesce, signatures: ["(T...) -> T"], null_rule: all, volatility: immutable, contexts: [everywhere], supported: true, doc: "First argument that is not null; all arguments are evaluated."}
+  - {name: is_null, signatures: ["(any) -> BOOL"], null_rule: never, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the argument is null."}
+  - {name: nullif, id: NullIf, signatures: ["(S, S) -> S"], null_rule: always, volatility: immutable, contexts: [everywhere], supported: true, doc: "Null when both arguments are equal, otherwise the first one."}

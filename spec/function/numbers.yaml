@@ -1,17 +1,17 @@
 group: numbers
 doc: Functions about numbers. A non-finite result of a float operation fails the row.
 functions:
-  - {name: abs, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Magnitude; fails for the minimum of a signed integer and for non-finite floats.", basis: ["expressions §10.5"]}
-  - {name: ceil, aliases: [ceiling], signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Smallest integral value not below the argument; integers unchanged.", basis: ["expressions §10.5"]}
-  - {name: floor, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Largest integral value not above the argument; integers unchanged.", basis: ["expressions §10.5"]}
-  - {name: round, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Nearest integral value, half away from zero; integers unchanged.", basis: ["expressions §10.5"]}
-  - {name: acos, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc cosine in F64.", basis: ["expressions §10.5"]}
-  - {name: asin, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc sine in F64.", basis: ["expressions §10.5"]}
-  - {name: atan, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc tangent in F64.", basis: ["expressions §10.5"]}
-  - {name: cos, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Cosine in F64.", basis: ["expressions §10.5"]}
-  - {name: tan, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Tangent in F64.", basis: ["expressions §10.5"]}
-  - {name: exp, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "e to the power of the argument in F64.", basis: ["expressions §10.5"]}
-  - {name: ln, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Natural logarithm in F64.", basis: ["expressions §10.5"]}
-  - {name: sqrt, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Square root in F64.", basis: ["expressions §10.5"]}
-  - {name: log, signatures: ["(num) -> F64", "(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Logarithm to base 10 of the only argument, or to the base of the first of the second argument.", basis: ["expressions §10.5"]}
-  - {name: pow, aliases: [power], signatures: ["(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "First argument to the power of the second in F64.", basis: ["expressions §10.5"]}
+  - {name: abs, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Magnitude; fails for the minimum of a signed integer and for non-finite floats."}
+  - {name: ceil, aliases: [ceiling], signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Smallest integral value not below the argument; integers unchanged."}
+  - {name: floor, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Largest integral value not above the argument; integers unchanged."}
+  - {name: round, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Nearest integral value, half away from zero; integers unchanged."}
+  - {name: acos, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc cosine in F64."}
+  - {name: asin, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc sine in F64."}
+  - {name: atan, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc tangent in F64."}
+  - {name: cos, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Cosine in F64."}
+  - {name: tan, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Tangent in F64."}
+  - {name: exp, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "e to the power of the argument in F64."}
+  - {name: ln, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Natural logarithm in F64."}
+  - {name: sqrt, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Square root in F64."}
+  - {name: log, signatures: ["(num) -> F64", "(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Logarithm to base 10 of the only argument, or to the base of the first of the second argument."}
+  - {name: pow, aliases: [power], signatures: ["(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "First argument to the power of the second in F64."}

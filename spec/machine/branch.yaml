@@ -1,6 +1,5 @@
 machine: branch
 doc: One concrete branch instance of a branch declaration on its owner.
-basis: ["runtime-semantics §4"]
 initial: ACTIVE
 states:
   - {name: ACTIVE, doc: "The key has node instances, buffers and a place in the LRU order; the first batch creates it."}
@@ -14,8 +13,8 @@ events:
   - {name: DRAINED, doc: "The materialized record is withdrawn, waits are negatively acknowledged and the writer is released."}
   - {name: STOP, doc: "The execution stops or is replaced."}
 transitions:
-  - {from: [ACTIVE], event: BATCH, to: SAME, effect: "the deadline is armed again", basis: ["runtime-semantics §4"]}
-  - {from: [ACTIVE], event: TTL, to: EVICTING, effect: "counted as an eviction with reason ttl", basis: ["runtime-semantics §4"]}
-  - {from: [ACTIVE], event: LRU, to: EVICTING, effect: "counted as an eviction with reason lru", basis: ["runtime-semantics §4"]}
+  - {from: [ACTIVE], event: BATCH, to: SAME, effect: "the deadline is armed again"}
+  - {from: [ACTIVE], event: TTL, to: EVICTING, effect: "counted as an eviction with reason ttl"}
+  - {from: [ACTIVE], event: LRU, to: EVICTING, effect: "counted as an eviction with reason lru"}
   - {from: [EVICTING], event: DRAINED, to: EVICTED, effect: "record withdrawn first, writer released second", basis: [EP-057]}
-  - {from: [ACTIVE, EVICTING], event: STOP, to: STOPPED, effect: "not counted as an eviction", basis: ["runtime-semantics §4"]}
+  - {from: [ACTIVE, EVICTING], event: STOP, to: STOPPED, effect: "not counted as an eviction"}

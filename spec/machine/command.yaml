@@ -1,6 +1,6 @@
 machine: command
 doc: The execution of one ordered command under its execution reference.
-basis: ["control-plane-tables S4", CC-035]
+basis: [CC-035]
 initial: ADMITTED
 states:
   - {name: ADMITTED, doc: "Identity and semantic effect are durable; no attempt has started."}

@@ -1,6 +1,5 @@
 machine: connection
 doc: The connection of an emitter or client ingestor to its external system, as DESCRIBE shows it.
-basis: ["runtime-semantics §7.3", "runtime-semantics §9.1"]
 initial: CONNECTING
 states:
   - {name: CONNECTING, doc: "The client is being instantiated or the first connection is being made."}
@@ -16,8 +15,8 @@ events:
   - {name: DRAIN, doc: "A stop, pause or handoff asks to finish what was taken."}
   - {name: CLOSED, doc: "Everything taken is confirmed or negatively acknowledged, and the client is closed."}
 transitions:
-  - {from: [CONNECTING, RETRYING], event: CONNECTED, to: READY, effect: "transient error and backoff cleared", basis: ["runtime-semantics §7.3"]}
-  - {from: [CONNECTING, READY, RETRYING], event: FAILED, to: BACKING_OFF, effect: "transient error and backoff shown", basis: ["runtime-semantics §7.3", "runtime-semantics §9.1"]}
+  - {from: [CONNECTING, RETRYING], event: CONNECTED, to: READY, effect: "transient error and backoff cleared"}
+  - {from: [CONNECTING, READY, RETRYING], event: FAILED, to: BACKING_OFF, effect: "transient error and backoff shown"}
   - {from: [BACKING_OFF], event: BACKOFF_ELAPSED, to: RETRYING}
   - {from: [CONNECTING, READY, BACKING_OFF, RETRYING], event: DRAIN, to: DRAINING, basis: [CP-376]}
   - {from: [DRAINING], event: FAILED, to: SAME, effect: "what remains is negatively acknowledged", basis: [CP-380]}

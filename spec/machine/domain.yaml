@@ -1,6 +1,5 @@
 machine: domain
 doc: The replicated status of a domain. Starting and stopping are not statuses of their own - START and STOP answer only when every node has finished, and until then their command execution is applying.
-basis: ["runtime-semantics §10", "control-plane-tables R1"]
 initial: STOPPED
 states:
   - {name: STOPPED, doc: "Passive - models are inspectable, nothing takes or moves records."}
@@ -13,8 +12,8 @@ events:
   - {name: RESUME, doc: "The pause ends, with the new graph or the old one."}
   - {name: RECOVER, doc: "A process takes the domain up from its stored status."}
 transitions:
-  - {from: [STOPPED], event: START, to: RUNNING, effect: "new start version; materialized relay state cleared", basis: ["runtime-semantics §10", EP-062]}
-  - {from: [RUNNING], event: STOP, to: STOPPED, effect: "sources and tasks end, clock discarded, persisted state kept", basis: ["runtime-semantics §10"]}
+  - {from: [STOPPED], event: START, to: RUNNING, effect: "new start version; materialized relay state cleared", basis: [EP-062]}
+  - {from: [RUNNING], event: STOP, to: STOPPED, effect: "sources and tasks end, clock discarded, persisted state kept"}
   - {from: [RUNNING], event: PAUSE, to: PAUSED, effect: "intake and generators held, attached work drains", basis: [CP-256, CP-293]}
   - {from: [PAUSED], event: RESUME, to: RUNNING, basis: [CP-414, CP-294]}
   - {from: [STOPPED, RUNNING, PAUSED], event: RECOVER, to: SAME, effect: "passive surfaces or the running execution are rebuilt", basis: [EP-129]}

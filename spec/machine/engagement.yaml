@@ -1,6 +1,5 @@
 machine: engagement
 doc: One attempt to pause for a step of a committing transaction.
-basis: ["control-plane-tables S3"]
 initial: REQUESTED
 states:
   - {name: REQUESTED, doc: "The attempt is recorded; whether anything paused is not known."}

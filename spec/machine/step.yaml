@@ -1,6 +1,5 @@
 machine: step
 doc: One frozen step of a committing transaction or of an ordinary command's attempt.
-basis: ["control-plane-tables S2"]
 initial: UNATTEMPTED
 states:
   - {name: UNATTEMPTED, doc: "Nothing of the step has happened."}

@@ -1,6 +1,5 @@
 machine: transaction
 doc: A replicated transaction from BEGIN, which creates it, to the removal of its record.
-basis: ["control-plane-tables S1"]
 initial: OPEN
 states:
   - {name: OPEN, doc: "Statements are queued; the idle deadline runs."}

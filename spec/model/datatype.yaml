@@ -4,7 +4,7 @@ doc: |
   signatures; a type is exact everywhere and is never converted without a written cast.
 enums:
   - name: Kind
-    doc: The kind of an NSPL type; scalar kinds come first (expressions reference, section 2.1).
+    doc: The kind of an NSPL type; scalar kinds come first.
     values:
       - {name: U8, doc: Unsigned 8-bit integer.}
       - {name: I8, doc: Signed 8-bit integer.}

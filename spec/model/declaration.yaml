@@ -1,9 +1,9 @@
-# Schemas, codecs, clients, resources and what binds them (grammar reference, 3.2 to 3.8, 3.18 to 3.20).
+# Schemas, codecs, clients, resources and what binds them.
 package: model
 structs:
   - name: Schema
     kind: SCHEMA
-    doc: A named list of typed fields (grammar reference, 3.2).
+    doc: A named list of typed fields.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Fields, type: "[]SchemaField", min: 1, quiesce: DOMAIN_PAUSE, aspect: definition, distinct: true, doc: At least one field with distinct names.}
@@ -53,7 +53,7 @@ structs:
 
   - name: Codec
     kind: CODEC
-    doc: Binds a wire form to a schema (grammar reference, 3.3).
+    doc: Binds a wire form to a schema.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Wire, type: CodecWire, quiesce: DOMAIN_PAUSE, aspect: definition, doc: External side.}
@@ -90,14 +90,14 @@ structs:
     fields: []
 
   - name: ResourceBinding
-    doc: One version of an uploaded resource (grammar reference, 3.4).
+    doc: One version of an uploaded resource.
     fields:
       - {name: Resource, type: string, ref: RESOURCE, role: resource, doc: The resource.}
       - {name: Version, type: u64, bound: Compared, doc: "The version; 0 is LATEST and is made concrete when the statement is applied."}
 
   - name: Client
     kind: CLIENT
-    doc: Connection settings (grammar reference, 3.8).
+    doc: Connection settings.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Type, type: ClientType, quiesce: DOMAIN_PAUSE, aspect: definition, doc: The external system.}
@@ -110,7 +110,7 @@ structs:
 
   - name: Vhost
     kind: VHOST
-    doc: Host names of the intake listener (grammar reference, 3.5).
+    doc: Host names of the intake listener.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Hosts, type: "[]string", min: 1, pattern: "[a-z]{1,8}[.]example", quiesce: DOMAIN_PAUSE, aspect: hostnames, doc: Lower-case host names without port.}
@@ -132,7 +132,7 @@ structs:
 
   - name: SignalingProtocol
     kind: SIGNALING_PROTOCOL
-    doc: The handshake of a WebSocket before its data (grammar reference, 3.6).
+    doc: The handshake of a WebSocket before its data.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Frames, type: SignalingFormat, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Form of the exchanged frames.}
@@ -161,7 +161,7 @@ structs:
 
   - name: Branch
     kind: BRANCH
-    doc: A key space; its name is its identity (grammar reference, 3.7).
+    doc: A key space; its name is its identity.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Schema, type: string, ref: SCHEMA, role: key schema, quiesce: DOMAIN_PAUSE, aspect: key schema, doc: Key fields.}
@@ -172,7 +172,7 @@ structs:
     fields: [{name: Branch, type: string, ref: BRANCH, role: branch, pattern: "(name)?", doc: Empty for UNBRANCHED.}]
   - name: Relay
     kind: RELAY
-    doc: A bounded fan-out of batches (grammar reference, 3.7).
+    doc: A bounded fan-out of batches.
     fields:
       - {name: Name, type: string, key: true, pattern: relay, doc: Name in the domain.}
       - {name: Schema, type: string, ref: SCHEMA, role: schema, quiesce: DOMAIN_PAUSE, aspect: schema, doc: Fields of its rows.}
@@ -182,7 +182,7 @@ structs:
 
   - name: Placement
     kind: PLACEMENT
-    doc: Where groups of nodes should run (grammar reference, 3.18).
+    doc: Where groups of nodes should run.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: From, type: "[]string", min: 1, pattern: name, quiesce: DYNAMIC, aspect: definition, distinct: true, doc: Unqualified names of nodes without repetition.}
@@ -191,7 +191,7 @@ structs:
       - {name: Rank, type: u64, bound: Compared, quiesce: DYNAMIC, aspect: definition, doc: "The lower wins; 0 is unranked and comes last."}
   - name: HashMap
     kind: HASH_MAP
-    doc: A lookup table from a resource (grammar reference, 3.19).
+    doc: A lookup table from a resource.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: KeyField, type: string, pattern: name, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Scalar field of the codec's schema.}
@@ -200,7 +200,7 @@ structs:
       - {name: Codec, type: string, ref: CODEC, role: codec, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Decodes the records.}
   - name: UDF
     kind: UDF
-    doc: A user-defined function (grammar reference, 3.20).
+    doc: A user-defined function.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Arguments, type: "[]UDFArgument", min: 1, max: 8, quiesce: DOMAIN_PAUSE, aspect: definition, distinct: true, doc: One to eight with distinct names.}

@@ -5,7 +5,7 @@ doc: |
   control plane and never reach the data plane.
 enums:
   - name: Scope
-    doc: Where a field reference reads from (grammar reference, section 4.5).
+    doc: Where a field reference reads from.
     values:
       - {name: BARE, doc: No scope written; resolved by the clause.}
       - {name: MESSAGE, doc: The working message.}

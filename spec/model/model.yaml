@@ -1,10 +1,10 @@
-# What all Models share: kinds, enums, quantities and the clauses of routes (grammar reference, 2).
+# What all Models share: kinds, enums, quantities and the clauses of routes.
 package: model
 imports: [datatype]
 enums:
   - name: Kind
     doc: |
-      The kind of a Model. A Model's key is its domain, kind and name (grammar reference, 5.3).
+      The kind of a Model. A Model's key is its domain, kind and name.
       A RESOURCE is referred to like a Model but is none: it is content with versions.
     traits:
       - {name: Node, doc: models of the kind are scheduled and execute. The others only configure nodes.}
@@ -149,7 +149,7 @@ structs:
       - {name: Target, type: string, pattern: ident, doc: The assigned field.}
       - {name: Value, type: Expression, doc: The value.}
   - name: Construction
-    doc: How a route builds its output row (grammar reference, 2.3).
+    doc: How a route builds its output row.
     fields:
       - {name: Inherit, type: "?Inherit", doc: Fields taken over from the input.}
       - {name: Set, type: "[]Assignment", doc: Assignments in written order.}

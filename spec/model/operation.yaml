@@ -1,4 +1,4 @@
-# Operations of ALTER statements, applied left to right to one candidate (grammar reference, 3 and 5.3).
+# Operations of ALTER statements, applied left to right to one candidate.
 package: statement
 structs:
   - {name: AddField, doc: ADD FIELD of a schema., fields: [{name: Field, type: model.SchemaField, doc: The new field.}]}

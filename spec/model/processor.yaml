@@ -1,9 +1,9 @@
-# Processors: junctions, deduplicators, reorderers, windows, correlators, inferencers, WASM (grammar reference, 3.11 to 3.15).
+# Processors: junctions, deduplicators, reorderers, windows, correlators, inferencers, WASM.
 package: model
 structs:
   - name: Junction
     kind: JUNCTION
-    doc: Stateless transforming fan-out (grammar reference, 3.11).
+    doc: Stateless transforming fan-out.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -15,7 +15,7 @@ structs:
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: Deduplicator
     kind: DEDUPLICATOR
-    doc: Suppresses rows whose key was seen recently (grammar reference, 3.11).
+    doc: Suppresses rows whose key was seen recently.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -29,7 +29,7 @@ structs:
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: Reorderer
     kind: REORDERER
-    doc: Brings rows into order within a time (grammar reference, 3.11).
+    doc: Brings rows into order within a time.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -55,7 +55,7 @@ structs:
       - {name: MessageError, type: MessageError, quiesce: NESTED, aspect: error policy, otherwise: ENTITY_PAUSE, untargeted: DYNAMIC, doc: Policy for failed rows.}
   - name: WindowProcessor
     kind: WINDOW_PROCESSOR
-    doc: Aggregates over windows of rows (grammar reference, 3.12).
+    doc: Aggregates over windows of rows.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -81,7 +81,7 @@ structs:
       - {name: Timeout, type: TimeoutAction, quiesce: ENTITY_PAUSE, aspect: timeout route, doc: What happens to a row without partner.}
   - name: Correlator
     kind: CORRELATOR
-    doc: Pairs rows of two sides (grammar reference, 3.13).
+    doc: Pairs rows of two sides.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -108,7 +108,7 @@ structs:
     fields: [{name: Tensor, type: Tensor, doc: The tensor.}, {name: Value, type: Expression, doc: The value of one row.}]
   - name: Inferencer
     kind: INFERENCER
-    doc: Runs a model of a resource over rows (grammar reference, 3.14).
+    doc: Runs a model of a resource over rows.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -131,7 +131,7 @@ structs:
       - {name: MessageError, type: MessageError, quiesce: NESTED, aspect: error policy, otherwise: ENTITY_PAUSE, untargeted: DYNAMIC, doc: Policy for failed rows.}
   - name: WASMProcessor
     kind: WASM_PROCESSOR
-    doc: Runs a guest module over rows (grammar reference, 3.15).
+    doc: Runs a guest module over rows.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}

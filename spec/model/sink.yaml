@@ -1,4 +1,4 @@
-# Emitters: where records leave a graph (grammar reference, 3.17).
+# Emitters: where records leave a graph.
 package: model
 structs:
   - name: SinkNoAck
@@ -104,7 +104,7 @@ structs:
     fields: [{name: MaxMessages, type: u64, bound: ClientBatch, min: 1, max: 65536, doc: Most records of a batch.}, {name: MaxSize, type: ByteSize, doc: Most bytes of a batch.}]
   - name: Emitter
     kind: EMITTER
-    doc: A sink (grammar reference, 3.17).
+    doc: A sink.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}

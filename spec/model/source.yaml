@@ -1,4 +1,4 @@
-# Ingestors, reingestors and generators: where records enter a graph (grammar reference, 3.9, 3.10, 3.16).
+# Ingestors, reingestors and generators: where records enter a graph.
 package: model
 structs:
   - name: AckSequential
@@ -119,7 +119,7 @@ structs:
       - {name: MessageError, type: MessageError, doc: Policy for failed rows.}
   - name: Ingestor
     kind: INGESTOR
-    doc: A source with its routes (grammar reference, 3.9).
+    doc: A source with its routes.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Source, type: Source, quiesce: ENTITY_PAUSE, aspect: source, doc: Where records come from.}
@@ -131,7 +131,7 @@ structs:
       - {name: GeneralError, type: ErrorAction, quiesce: ENTITY_PAUSE, aspect: general error, doc: Policy for source failures.}
   - name: Reingestor
     kind: REINGESTOR
-    doc: Moves rows to other branches (grammar reference, 3.10).
+    doc: Moves rows to other branches.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: Detached, type: bool, quiesce: ENTITY_PAUSE, aspect: attachment, doc: DETACHED instead of ATTACHED.}
@@ -142,7 +142,7 @@ structs:
       - {name: Routes, type: "[]EntryRoute", min: 1, quiesce: ENTITY_PAUSE, aspect: routes, doc: At least one.}
   - name: Generator
     kind: GENERATOR
-    doc: Emits rows from materialized state by the clock (grammar reference, 3.16).
+    doc: Emits rows from materialized state by the clock.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
       - {name: State, type: string, ref: RELAY, role: materialized state, quiesce: ENTITY_PAUSE, aspect: state, doc: The materialized relay.}

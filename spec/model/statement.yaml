@@ -5,7 +5,7 @@ doc: |
   them; execution never reparses source text (CP-046).
 enums:
   - name: Class
-    doc: How a statement is admitted and routed (grammar reference, 5.1).
+    doc: How a statement is admitted and routed.
     traits:
       - {name: Ordered, doc: statements of the class go through the consensus log.}
       - {name: Queued, doc: statements of the class become the content of an open transaction.}
@@ -27,7 +27,7 @@ enums:
   - name: Entity
     doc: |
       The connector and entity that a statement names an ingestor by; it must fit the ingestor's
-      source (grammar reference, 3.9).
+      source.
     values:
       - {name: NONE, doc: Plain INGESTOR.}
       - {name: KAFKA_TOPIC, text: KAFKA TOPIC, doc: A Kafka source.}

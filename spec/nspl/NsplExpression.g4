@@ -1,4 +1,4 @@
-// Expressions (section 4 of the language). Alternatives are ordered from the tightest binding to
+// Expressions. Alternatives are ordered from the tightest binding to
 // the loosest; every binary level is left-associative.
 parser grammar NsplExpression;
 

@@ -1,4 +1,4 @@
-// Productions that many statements share (section 2 of the language).
+// Productions that many statements share.
 parser grammar NsplShared;
 
 ifNotExists : IF NOT EXISTS ;

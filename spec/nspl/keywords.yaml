@@ -1,7 +1,7 @@
 # The words and marks of NSPL. gen/parser makes from this file the keyword and punctuation tokens,
 # the name rules of the grammar, and the tables that completion and diagnostics read.
 
-# Keywords (grammar reference, section 1.3). None is reserved where the grammar asks for a name.
+# Keywords. None is reserved where the grammar asks for a name.
 keywords: [
   ACCEPT, ACK, ADD, ADDRESSES, ALL, ALTER, AND, ARGS, ARRAY, AS, AT, ATTACHED, AVRO,
   AZURE_BLOB, BACKOFF, BATCH, BEGIN, BLOCKING, BOOL, BOOLEAN, BRANCH, BRANCHED, BROKER, BY,
@@ -31,7 +31,7 @@ keywords: [
   WHERE, WIDTH, WINDOW, WIRE, WITH, XML, YAML, ZEROMQ
 ]
 
-# Keywords that the specification chapters and later releases added.
+# Further keywords.
 added: [
   AFTER, ATTACH, BACKUP, BODY, BRANCHES, BUFFER, CONNECTION, DRY, EXISTING, FOLLOW, FORCE, IN,
   LISTENER, METHOD, NAMED, NEWEST, OFFSETS, OLDEST, ONTO, OPERATION, OVERFLOW, PAUSE, POLL,
@@ -46,13 +46,13 @@ expression: [
   UINT16, INT16, UINT32, INT32, UINT64, INT64, FLOAT32, FLOAT64, UTF8
 ]
 
-# Words that are never a field, function, argument or target inside an expression (section 4.2).
+# Words that are never a field, function, argument or target inside an expression.
 reserved: [
   WHERE, SET, INHERIT, ALL, EXCEPT, LEAK, SENSITIVE, INVOKE, AS, AND, OR, NOT, "TRUE", "FALSE",
   "NULL", IF, CASE, WHEN, THEN, ELSE, END, UDF
 ]
 
-# Words that never name a relay (section 1.4).
+# Words that never name a relay.
 relay_reserved: [MESSAGE, BRANCH]
 
 # Words that have a meaning of their own where an instant may stand.

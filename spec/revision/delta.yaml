@@ -13,12 +13,12 @@ structs:
     doc: Only hot-applicable aspects differ; buffers and branch state stay.
     fields: [{name: Nodes, type: "[]DynamicNode", doc: Nodes with a new plan identity.}]
   - name: EntitySwap
-    doc: Nodes were added, removed or changed in structure (D1).
+    doc: Nodes were added, removed or changed in structure.
     fields:
       - {name: Added, type: "[]Identity", doc: New nodes.}
       - {name: Changed, type: "[]Identity", doc: Replaced nodes.}
       - {name: Removed, type: "[]Identity", doc: Ended nodes.}
-      - {name: Dynamic, type: "[]Identity", doc: "Nodes that only take a new plan identity, between batches (D2)."}
+      - {name: Dynamic, type: "[]Identity", doc: "Nodes that only take a new plan identity, between batches."}
       - {name: GateRelays, type: "[]string", doc: Relays whose admission is closed during the swap.}
       - {name: Purges, type: "[]Identity", doc: Nodes whose state starts empty.}
   - name: Lifecycle
@@ -39,4 +39,4 @@ structs:
       - {name: DesiredDigest, type: bytes, doc: Digest of the desired revision.}
       - {name: Change, type: Change, doc: What to do.}
 unions:
-  - {name: Change, doc: Kinds of change (D1)., variants: [Unchanged, Install, Dynamic, EntitySwap, Lifecycle, Rebuild, Teardown]}
+  - {name: Change, doc: Kinds of change., variants: [Unchanged, Install, Dynamic, EntitySwap, Lifecycle, Rebuild, Teardown]}

@@ -22,7 +22,7 @@ enums:
     doc: Operations on one column.
     values: [{name: NEGATE, doc: Arithmetic negation; overflow is a row error.}, {name: NOT, doc: Logical negation.}]
   - name: BinaryOperation
-    doc: Operations on two columns of the identical type (expressions reference, section 5).
+    doc: Operations on two columns of the identical type.
     values:
       - {name: ADD, doc: Sum.}
       - {name: SUBTRACT, doc: Difference.}
@@ -80,8 +80,8 @@ structs:
   - name: ChooseStep
     doc: |
       A conditional; the first matching arm wins. Every arm is computed for the whole batch, but a
-      row error counts only in conditions that were reached and in the selected result
-      (expressions reference, section 6). Simple CASE is lowered to equality conditions.
+      row error counts only in conditions that were reached and in the selected result.
+      Simple CASE is lowered to equality conditions.
     fields: [{name: Arms, type: "[]ChooseArm", doc: At least one.}, {name: Otherwise, type: "?Block", doc: Null when absent.}]
   - name: Instruction
     doc: Computes one register. Registers are numbered over the whole program and assigned once.
@@ -108,7 +108,7 @@ structs:
       - {name: Value, type: Block, doc: The value.}
       - {name: Fields, type: "[]string", doc: "Affected paths: the target first, then every field read, sorted."}
   - name: Construction
-    doc: Builds output rows from input rows (expressions reference, section 8).
+    doc: Builds output rows from input rows.
     fields:
       - {name: Registers, type: u32, doc: Number of registers over all blocks.}
       - {name: Operations, type: "[]ConstructionOperation", doc: In order; positions are the operation_index of errors.}

@@ -43,7 +43,7 @@ enums:
     doc: What a full quiesce buffer does.
     values: [{name: BACKPRESSURE, doc: The sender waits.}, {name: OLDEST, doc: The oldest record is dropped.}, {name: NEWEST, doc: The newest record is dropped.}]
   - name: Aggregate
-    doc: Window accumulators (expressions reference, section 11).
+    doc: Window accumulators.
     values: [{name: COUNT, doc: Rows.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}]
   - name: StateAbsence
     doc: What happens to rows whose branch has no materialized state.
@@ -81,7 +81,7 @@ structs:
       - {name: Text, type: string, doc: "Schemas, keys and definition that the state is laid out by; equal in every release."}
       - {name: Released, type: bytes, doc: "The name that release 1 gave to the same state, which was a digest of a plan."}
   - name: Branch
-    doc: A key space (R3).
+    doc: A key space.
     fields:
       - {name: Name, type: string, doc: Identity.}
       - {name: Schema, type: u32, doc: Index of the key schema in Schemas.}
@@ -133,7 +133,7 @@ structs:
     doc: "Syslog messages of RFC 5424, whose parts are fields by their names."
     fields: []
   - name: Codec
-    doc: A conversion between payloads and rows (R3).
+    doc: A conversion between payloads and rows.
     fields:
       - {name: Name, type: string, doc: Codec name.}
       - {name: Schema, type: u32, doc: Index in Schemas.}
@@ -142,7 +142,7 @@ structs:
     doc: One version of a resource of the domain; its content never changes.
     fields: [{name: Resource, type: string, doc: Name.}, {name: Version, type: u64, doc: Counted from 1.}]
   - name: HashMap
-    doc: A lookup table of the records in one file (R3).
+    doc: A lookup table of the records in one file.
     fields:
       - {name: Name, type: string, doc: Hash map name.}
       - {name: Codec, type: u32, doc: "Index in Codecs; its schema is that of the records."}
@@ -153,22 +153,22 @@ structs:
     doc: One connection setting; the value may be secret.
     fields: [{name: Key, type: string, doc: As written.}, {name: Value, type: string, sensitive: true, doc: Verbatim.}]
   - name: Client
-    doc: Connection settings of an external system (R2).
+    doc: Connection settings of an external system.
     fields: [{name: Name, type: string, doc: Client name.}, {name: System, type: string, doc: "KAFKA or NATS; selects the registered connector."}, {name: Mount, type: "?ResourceVersion", doc: Version whose directory the templates of Settings can name.}, {name: Settings, type: "[]Setting", doc: In written order.}]
   - name: Endpoint
-    doc: An intake route (R1).
+    doc: An intake route.
     fields: [{name: Name, type: string, doc: Endpoint name.}, {name: Vhost, type: string, doc: Vhost name.}, {name: Hosts, type: "[]string", doc: Lower-case host names.}, {name: Path, type: string, doc: Exact path.}, {name: Secure, type: bool, doc: Requests arrive on the HTTPS listener.}]
   - name: Certificate
-    doc: What the HTTPS listener presents for a virtual host (R1). It is no part of any node, so that another version exchanges none.
+    doc: What the HTTPS listener presents for a virtual host. It is no part of any node, so that another version exchanges none.
     fields:
       - {name: Vhost, type: string, doc: Vhost name.}
       - {name: Hosts, type: "[]string", doc: Lower-case host names.}
       - {name: Content, type: ResourceVersion, doc: What holds the bundle.}
   - name: Identity
-    doc: Identity of a node inside its domain (R8).
+    doc: Identity of a node inside its domain.
     fields: [{name: Kind, type: NodeKind, doc: Kind.}, {name: Name, type: string, doc: Name.}]
   - name: Placement
-    doc: Where a node runs (R8).
+    doc: Where a node runs.
     fields: [{name: Primary, type: string, doc: Owning node; empty when every live node runs it.}, {name: Replicas, type: "[]string", doc: State replicas.}, {name: EveryNode, type: bool, doc: Endpoint ingestors run on every live node.}]
   - name: BranchContract
     doc: The exact branch of a node's rows.
@@ -177,10 +177,10 @@ structs:
     doc: When buffered rows leave.
     fields: [{name: Interval, type: i64, doc: "Nanoseconds from the first arrival; 100 microseconds for IMMEDIATE."}, {name: MaxBytes, type: u64, doc: Pending bytes that force a flush; 0 for none.}]
   - name: ErrorPolicy
-    doc: Treatment of failed rows (R7).
+    doc: Treatment of failed rows.
     fields: [{name: Action, type: ErrorAction, doc: The action.}, {name: Relay, type: u32, doc: Destination relay for SEND.}, {name: Construction, type: "?Construction", doc: Error record for SEND; reads INPUT ERROR PARTIAL_OUTPUT OUTPUT.}]
   - name: Relay
-    doc: A bounded fan-out (R3).
+    doc: A bounded fan-out.
     fields: [{name: Name, type: string, doc: Relay name.}, {name: Schema, type: u32, doc: Index in Schemas.}, {name: Branch, type: BranchContract, doc: Branch of its rows.}, {name: Capacity, type: u64, doc: Queued batches per consumer and concrete branch.}, {name: Materialized, type: bool, doc: The latest row of each concrete branch is kept.}, {name: State, type: "?StateMeaning", doc: Of its materialized rows.}]
   - name: Collect
     doc: "COLLECT FOR: batches of one relay and concrete branch are joined before they are processed."
@@ -226,7 +226,7 @@ structs:
     doc: What the external source meets during a hold.
     fields: [{name: Mode, type: QuiesceMode, doc: The mode.}, {name: MaxBytes, type: u64, doc: Bound of BUFFER.}, {name: Overflow, type: Overflow, doc: Treatment of a full BUFFER.}, {name: RetryAfter, type: i64, doc: Nanoseconds told by REJECT.}]
   - name: Ingestor
-    doc: Entrypoint plan (R4).
+    doc: Entrypoint plan.
     fields:
       - {name: Source, type: Source, doc: The connector's settings.}
       - {name: Delivery, type: Delivery, doc: ACK boundary.}
@@ -238,19 +238,19 @@ structs:
       - {name: Routes, type: "[]Route", doc: Ordered routes.}
       - {name: GeneralError, type: ErrorAction, doc: Source failures.}
   - name: Junction
-    doc: Processor plan of a junction (R6).
+    doc: Processor plan of a junction.
     fields: []
   - name: Deduplicator
-    doc: Processor plan of a deduplicator (R6).
+    doc: Processor plan of a deduplicator.
     fields: [{name: Keys, type: Values, doc: Key tuple.}, {name: KeyTypes, type: "[]datatype.Type", doc: Types of the tuple.}, {name: MaxTime, type: i64, doc: Nanoseconds that a key is remembered.}]
   - name: Reorderer
-    doc: Processor plan of a reorderer (R6).
+    doc: Processor plan of a reorderer.
     fields: [{name: By, type: Values, doc: Ordering tuple.}, {name: ByTypes, type: "[]datatype.Type", doc: Types of the tuple.}, {name: MaxTime, type: i64, doc: Nanoseconds of domain time that a row waits at most.}]
   - name: Reingest
-    doc: Processor plan of a reingestor (R6), whose routes choose the branch of their rows.
+    doc: Processor plan of a reingestor, whose routes choose the branch of their rows.
     fields: []
   - name: Correlator
-    doc: Processor plan of a correlator (R6). The inputs are those of the left side, then those of the right.
+    doc: Processor plan of a correlator. The inputs are those of the left side, then those of the right.
     fields:
       - {name: Right, type: u32, doc: Index of the first input of the right side.}
       - {name: RightSchema, type: u32, doc: Schema of the right inputs; that of the processor is the left one.}
@@ -260,7 +260,7 @@ structs:
       - {name: LeftTimeout, type: "?u32", doc: Relay of left rows without partner; they are dropped when absent.}
       - {name: RightTimeout, type: "?u32", doc: Relay of right rows without partner; they are dropped when absent.}
   - name: Generator
-    doc: Plan of a generator (R4), which has no inputs; its only dependency is the state that it reads.
+    doc: Plan of a generator, which has no inputs; its only dependency is the state that it reads.
     fields: [{name: Interval, type: i64, doc: Nanoseconds of domain time between rounds.}]
   - name: WindowBound
     doc: A bound; zero parts are unbounded.
@@ -277,7 +277,7 @@ structs:
     doc: One shared aggregate.
     fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}]
   - name: WindowProcessor
-    doc: Processor plan of a window processor (R6).
+    doc: Processor plan of a window processor.
     fields:
       - {name: Width, type: WindowBound, doc: When a window is complete.}
       - {name: Step, type: WindowBound, doc: What leaves after an emission.}
@@ -286,7 +286,7 @@ structs:
       - {name: Accumulators, type: "[]Accumulator", doc: "Columns of the AGGREGATE source, in order."}
       - {name: StateFingerprint, type: bytes, doc: Identity of the window model; retained rows of another one are not restored.}
   - name: Processor
-    doc: What all processors share (R6).
+    doc: What all processors share.
     fields:
       - {name: Detached, type: bool, doc: Upstream is acknowledged at fan-out.}
       - {name: Inputs, type: "[]Input", doc: Consumed relays.}
@@ -302,7 +302,7 @@ structs:
     doc: NATS subject; confirming modes publish through JetStream.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}]
   - name: Emitter
-    doc: Emitter plan (R5).
+    doc: Emitter plan.
     fields:
       - {name: Detached, type: bool, doc: Upstream is acknowledged at fan-out.}
       - {name: Inputs, type: "[]Input", doc: Consumed relays.}
@@ -319,7 +319,7 @@ structs:
     doc: A relay's own entry in the node table.
     fields: [{name: Relay, type: u32, doc: Index in Relays.}]
   - name: Node
-    doc: One node of the node table (R8).
+    doc: One node of the node table.
     fields:
       - {name: Identity, type: Identity, doc: Kind and name.}
       - {name: SchemaFingerprint, type: bytes, doc: Fingerprint of the schemas that it touches.}

@@ -2,7 +2,6 @@ shapes:
   - name: ErrorRecord
     title: The structured message error
     doc: "What an error route reads in the scope error: one failed message."
-    basis: ["expressions §7"]
     fields:
       - {name: reference, type: STRING, doc: "Identity of the error, a UUIDv7; reports of the node name it too."}
       - {name: code, type: STRING, doc: "Stable code of what failed."}

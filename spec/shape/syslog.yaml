@@ -2,7 +2,6 @@ shapes:
   - name: SyslogRecord
     title: The syslog record
     doc: "What a SYSLOG codec reads and writes: the parts of one RFC 5424 message. Its schema may declare any of these fields with exactly these types."
-    basis: ["nspl-grammar §5.4"]
     fields:
       - {name: facility, type: U8, doc: "Facility, 0 to 23."}
       - {name: severity, type: U8, doc: "Severity, 0 to 7."}

@@ -7,8 +7,7 @@ doc: |
 structs:
   - name: Offsets
     doc: |
-      The positions of a source in a partitioned log, where the domain and not the log keeps them
-      (runtime semantics, section 7.3).
+      The positions of a source in a partitioned log, where the domain and not the log keeps them.
     fields:
       - {name: Topic, type: string, doc: The log.}
       - {name: TopicID, type: bytes, doc: Tells it from another one of the same name.}
@@ -34,7 +33,7 @@ structs:
       - {name: Departed, type: bytes, doc: Values that left a window and still count in its histograms; empty for none.}
   - name: Series
     doc: |
-      One summary of what DESCRIBE shows (runtime semantics, section 17): of an edge of a node, or of
+      One summary of what DESCRIBE shows: of an edge of a node, or of
       the queues of a relay. One with neither is forgotten.
     fields:
       - {name: Kind, type: string, doc: Kind of the node.}

@@ -9,7 +9,7 @@ enums:
     doc: What a lifecycle step asks for.
     values: [{name: START, doc: The domain runs.}, {name: STOP, doc: The domain is passive.}]
   - name: StepKind
-    doc: What a step of a transaction does (control-plane tables E).
+    doc: What a step of a transaction does.
     values:
       - {name: MODELS, text: model run, doc: A run of model statements as one change.}
       - {name: DOMAIN, text: domain, doc: ALTER DOMAIN.}
@@ -17,7 +17,7 @@ enums:
       - {name: RESOURCE, text: resource, doc: CREATE RESOURCE.}
       - {name: RESET, text: guest-state reset, doc: RESET WASM PROCESSOR STATE.}
   - name: EdgeKind
-    doc: What passes along an edge of a reported topology (control-plane tables E).
+    doc: What passes along an edge of a reported topology.
     values:
       - {name: CONFIGURATION, text: configuration, doc: "Nothing; the target reads the source when it is built."}
       - {name: DELIVERY, text: delivery, doc: Records.}
@@ -26,7 +26,7 @@ enums:
       - {name: STATE, text: materialized state, doc: Reads of materialized state.}
 structs:
   - name: Settings
-    doc: Limits that every leader admits by (control-plane tables T1 and T2, CP-181).
+    doc: Limits that every leader admits by (CP-181).
     fields:
       - {name: RetryValidity, type: i64, doc: "Milliseconds a command may be repeated and its result be read."}
       - {name: HistoryCapacity, type: u64, doc: "Applying, finished and expired executions kept."}
@@ -130,7 +130,7 @@ structs:
       - {name: Expected, type: "?Preview", doc: Preview that a refused COMMIT named.}
       - {name: Current, type: "?Preview", doc: Preview that described the transaction when a COMMIT was refused.}
   - name: Execution
-    doc: One ordered command under its reference; an expired one keeps only the reference (S4).
+    doc: One ordered command under its reference; an expired one keeps only the reference.
     fields:
       - {name: Reference, type: string, doc: UUIDv7.}
       - {name: State, type: u8, doc: Value of machine.CommandState.}
@@ -150,7 +150,7 @@ structs:
       - {name: Outcome, type: "?Outcome", doc: Terminal result.}
       - {name: Finished, type: i64, doc: Instant of the terminal result.}
   - name: Transaction
-    doc: A replicated transaction or its tombstone (S1).
+    doc: A replicated transaction or its tombstone.
     fields:
       - {name: ID, type: string, doc: UUIDv7.}
       - {name: Owner, type: string, doc: User.}
@@ -199,7 +199,7 @@ structs:
       - {name: After, type: bytes, doc: Digest of the affected topology that its activation installs; empty for none.}
       - {name: Notes, type: "[]string", doc: Lines that the finished step adds to the result.}
   - name: Engagement
-    doc: "One attempt to pause for a step (S3). It is stored apart from the plan, which it never changes (CP-130)."
+    doc: "One attempt to pause for a step. It is stored apart from the plan, which it never changes (CP-130)."
     fields:
       - {name: Transaction, type: string, doc: The transaction.}
       - {name: Step, type: u64, doc: The step.}
@@ -345,7 +345,7 @@ structs:
     fields:
       - {name: User, type: UserCreation, doc: Name and credentials.}
   - name: Admit
-    doc: Admits a command under its reference (C2).
+    doc: Admits a command under its reference.
     fields:
       - {name: Execution, type: Execution, doc: The new execution.}
   - name: Record

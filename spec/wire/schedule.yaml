@@ -1,7 +1,7 @@
 package: record
 enums:
   - name: DomainStatus
-    doc: Lifecycle of a domain (table R1).
+    doc: Lifecycle of a domain.
     values:
       - {name: CREATED, doc: Never started.}
       - {name: RUNNING, doc: Its graph executes.}
@@ -10,7 +10,7 @@ structs:
   - name: DomainClock
     doc: |
       The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
-      passed since Wall (runtime semantics, section 10). All parts are nanoseconds.
+      passed since Wall. All parts are nanoseconds.
     fields:
       - {name: Period, type: i64, doc: Domain time between ticks; above 0.}
       - {name: Skew, type: i64, doc: How far from a tick an event may be.}
@@ -23,7 +23,7 @@ structs:
       - {name: Version, type: u64, doc: Start version of the START AT that set it.}
       - {name: At, type: "?i64", doc: "UTC nanoseconds; absent for what arrives from that START on."}
   - name: ScheduledNode
-    doc: Where one node of the graph runs (table R8).
+    doc: Where one node of the graph runs.
     fields:
       - {name: Key, type: model.Key, doc: The node.}
       - {name: Primary, type: string, doc: Owning cluster node; empty when every live node runs it.}

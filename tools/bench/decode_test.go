@@ -42,7 +42,7 @@ func newPipeline(t testing.TB) *pipeline {
 	return p
 }
 
-// run takes one body through and gives the encoded text and the number of encoded records. The
+// run takes one body through and returns the encoded text and the number of encoded records. The
 // text is valid until the next run.
 func (p *pipeline) run(t testing.TB, body []byte) (text []byte, records int) {
 	p.decoder.AppendLines(body, func(_ int, err error) { t.Fatal(err) })

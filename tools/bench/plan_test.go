@@ -39,7 +39,7 @@ CREATE EMITTER items_out FROM kept TO NATS broker SUBJECT items MODE NO_ACK RETR
     ON GENERAL ERROR LOG;
 `
 
-// planned gives the running revision of NSPL text.
+// planned returns the running revision of NSPL text.
 func planned(t testing.TB, text string) *revision.ExecutionRevision {
 	t.Helper()
 	schedule, err := scheduler.Place(nil, registrytest.Graph(t, text),

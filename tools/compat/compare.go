@@ -49,7 +49,7 @@ func build(ctx context.Context, commit string, today *release.Tree) (*release.Tr
 	return released, released.Build(ctx, ".", "./cmd/...", "./"+customer)
 }
 
-// sessions compares what clients see. A difference of the server is told once, by the released client.
+// sessions compares what clients see. A difference of the server is reported once, by the released client.
 func (c *comparison) sessions(ctx context.Context) error {
 	before, err := play(ctx, c.released, c.released)
 	if err != nil {

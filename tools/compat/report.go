@@ -67,7 +67,7 @@ func (r *report) tell(title string, differences []string) {
 	r.differences += len(differences)
 }
 
-// end gives the verdict over all comparisons.
+// end returns the verdict over all comparisons.
 func (r *report) end() error {
 	for _, c := range r.corrections {
 		if !c.used {

@@ -103,7 +103,7 @@ func run(ctx context.Context, home, programs string, server *launch.Server, line
 	return answer, nil
 }
 
-// send makes a request, METHOD http|observability PATH [BODY], and gives its status.
+// send makes a request, METHOD http|observability PATH [BODY], and returns its status.
 func send(ctx context.Context, server *launch.Server, request string) (string, error) {
 	parts := append(strings.SplitN(request, " ", 4), "")
 	address := map[string]string{"http": server.HTTP, "observability": server.Observability}[parts[1]]

@@ -37,7 +37,7 @@ func parse(text string) func() error {
 	}
 }
 
-// graph gives the models of a text.
+// graph returns the models of a text.
 func graph(text string) *registry.Graph {
 	empty, err := registry.NewGraph("shop", nil)
 	if err != nil {

@@ -17,14 +17,14 @@ const (
 // given are the ports that this process has handed out, so that one stays free while no server
 // listens on it, such as between two runs of a server.
 var given = struct {
-	lock  sync.Mutex
+	mu    sync.Mutex
 	ports map[int]bool
 }{ports: map[int]bool{}}
 
 // FreeAddress finds a loopback address that is free now and that the process gets only once.
 func FreeAddress() (string, error) {
-	given.lock.Lock()
-	defer given.lock.Unlock()
+	given.mu.Lock()
+	defer given.mu.Unlock()
 	for range 1000 {
 		port := firstPort + rand.IntN(ports)
 		if given.ports[port] {

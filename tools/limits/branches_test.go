@@ -48,7 +48,7 @@ CREATE EMITTER totals_out FROM totals TO NATS broker SUBJECT totals MODE NO_ACK 
     ENCODE USING total_json INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
 `
 
-// live gives the bytes that are alive after a collection.
+// live returns the bytes that are alive after a collection.
 func live() int64 {
 	runtime.GC()
 	runtime.GC()

@@ -77,22 +77,22 @@ type consumer struct {
 	digest   byte
 	produced atomic.Int64
 
-	lock      sync.Mutex
+	mu        sync.Mutex
 	delivered map[int64]bool
 	saved     *checkpoint.Offsets // what the domain saved last; nil when a group owns the offsets
 }
 
 // keeper notes what the domain saves.
 type keeper struct {
-	connector.OffsetKeeper
+	connector.OffsetStore
 	consumer *consumer
 }
 
 func (k keeper) Save(offsets *checkpoint.Offsets) error {
-	err := k.OffsetKeeper.Save(offsets)
+	err := k.OffsetStore.Save(offsets)
 	if err == nil {
-		k.consumer.lock.Lock()
-		defer k.consumer.lock.Unlock()
+		k.consumer.mu.Lock()
+		defer k.consumer.mu.Unlock()
 		k.consumer.saved = offsets
 	}
 	return err
@@ -113,8 +113,8 @@ func (c *consumer) Publish(ctx context.Context, messages []connector.Message, ou
 		case <-ctx.Done():
 		}
 	}
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	for i, message := range messages {
 		var row struct{ ID int64 }
 		if outcomes[i] = json.Unmarshal(message.Payload, &row); outcomes[i] != nil {
@@ -203,11 +203,11 @@ func (c *consumer) produce(ctx context.Context) error {
 	return nil
 }
 
-// committed gives the positions of the partitions.
+// committed returns the positions of the partitions.
 func (c *consumer) committed() (positions [itemsPartitions]int64) {
-	c.lock.Lock()
+	c.mu.Lock()
 	saved := c.saved
-	c.lock.Unlock()
+	c.mu.Unlock()
 	if saved != nil {
 		for _, o := range saved.Partitions {
 			positions[o.Partition] = o.Next
@@ -226,8 +226,8 @@ func (c *consumer) committed() (positions [itemsPartitions]int64) {
 // missing lists the records before the committed positions that the sink has not got.
 func (c *consumer) missing() (numbers []int64) {
 	positions := c.committed()
-	c.lock.Lock()
-	defer c.lock.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 	for partition, end := range positions {
 		for at := range end {
 			if n := at*itemsPartitions + int64(partition); !c.delivered[n] {
@@ -321,7 +321,7 @@ func (c *consumer) relieve() {
 	c.delay.Store(0)
 }
 
-// seeds gives what LIMIT_SEEDS and LIMIT_CHAOS ask for.
+// seeds returns what LIMIT_SEEDS and LIMIT_CHAOS ask for.
 func seeds(t *testing.T) (count int, each time.Duration) {
 	count, each = 1, chaosTime
 	var err error

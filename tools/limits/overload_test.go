@@ -50,7 +50,7 @@ const (
 type overload struct {
 	engine       *engine
 	sent         atomic.Int64
-	lock         sync.Mutex
+	mu           sync.Mutex
 	acknowledged []int64
 	most         int64 // bytes that were accounted at the same time
 	delivered    map[int64]bool
@@ -59,7 +59,7 @@ type overload struct {
 
 // take is the slow sink.
 func (o *overload) take(messages []connector.Message) {
-	o.lock.Lock()
+	o.mu.Lock()
 	o.most = max(o.most, o.engine.budget.Reserved())
 	for _, message := range messages {
 		var row struct{ ID int64 }
@@ -68,7 +68,7 @@ func (o *overload) take(messages []connector.Message) {
 		}
 		o.delivered[row.ID] = true
 	}
-	o.lock.Unlock()
+	o.mu.Unlock()
 	<-time.After(time.Duration(len(messages)) * time.Second / sinkRecords)
 }
 
@@ -92,8 +92,8 @@ func (o *overload) send(ctx context.Context) {
 				o.fail(errors.Join(err, errors.New("a group was not settled")))
 				return
 			}
-			o.lock.Lock()
-			defer o.lock.Unlock()
+			o.mu.Lock()
+			defer o.mu.Unlock()
 			for i := range attempt.Len() {
 				if attempt.Err(i) == nil {
 					o.acknowledged = append(o.acknowledged, first+int64(i))
@@ -104,8 +104,8 @@ func (o *overload) send(ctx context.Context) {
 }
 
 func (o *overload) fail(err error) {
-	o.lock.Lock()
-	defer o.lock.Unlock()
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	o.broken = errors.Join(o.broken, err)
 }
 
@@ -132,8 +132,8 @@ func TestOverloadIsBoundedAndLosesNothing(t *testing.T) {
 	grown := live() - before
 	sending.Wait()
 	e.await("everything is out", func() bool { return e.budget.Reserved() == 0 })
-	o.lock.Lock()
-	defer o.lock.Unlock()
+	o.mu.Lock()
+	defer o.mu.Unlock()
 	t.Logf("%d records sent, %d acknowledged, at most %d bytes accounted, %d bytes of heap under pressure", o.sent.Load(), len(o.acknowledged), o.most, grown)
 	require.NoError(t, o.broken)
 	require.NotEmpty(t, o.acknowledged)

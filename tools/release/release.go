@@ -27,7 +27,7 @@ type Tree struct {
 	Source, Programs string
 }
 
-// Open gives the source of a commit of a repository, below a cache folder. It fails with a MissingError
+// Open returns the source of a commit of a repository, below a cache folder. It fails with a MissingError
 // when the clone does not have the commit.
 func Open(ctx context.Context, repository, cache, commit string) (*Tree, error) {
 	name, err := run(ctx, repository, "git", "rev-parse", "--quiet", "--verify", "--end-of-options", commit+"^{commit}")
@@ -76,12 +76,12 @@ func (t *Tree) Build(ctx context.Context, module string, packages ...string) err
 	return err
 }
 
-// Run runs a command in the source and gives its output.
+// Run runs a command in the source and returns its output.
 func (t *Tree) Run(ctx context.Context, name string, arguments ...string) (string, error) {
 	return run(ctx, t.Source, name, arguments...)
 }
 
-// run runs a command and gives its output. An error has what the command said. What Go compiles has no
+// run runs a command and returns its output. An error has what the command said. What Go compiles has no
 // paths in it, so that commits share what is the same in them.
 func run(ctx context.Context, directory, name string, arguments ...string) (string, error) {
 	command := exec.CommandContext(ctx, name, arguments...)

@@ -89,8 +89,8 @@ func pairs(args []string) (list [][2]string, err error) {
 
 // recording appends arrived records to a file until it is closed.
 type recording struct {
-	mutex sync.Mutex
-	file  *os.File
+	mu   sync.Mutex
+	file *os.File
 }
 
 func newRecording(ts *testscript.TestScript, name string) (*recording, error) {
@@ -99,8 +99,8 @@ func newRecording(ts *testscript.TestScript, name string) (*recording, error) {
 }
 
 func (r *recording) write(payload []byte, headers [][2]string) {
-	r.mutex.Lock()
-	defer r.mutex.Unlock()
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	line := bytes.Clone(payload)
 	for _, header := range headers {
 		line = fmt.Appendf(line, " %s=%s", header[0], header[1])

@@ -27,7 +27,7 @@ type kafkaBroker struct {
 	addresses []string
 	names     map[[16]byte]string // of the topics, by their ids
 
-	mutex  sync.Mutex
+	mu     sync.Mutex
 	broken map[string]int16 // error code of produce requests by topic
 }
 
@@ -148,8 +148,8 @@ func (b *kafkaBroker) intercept() {
 		b.cluster.KeepControl()
 		produce := request.(*kmsg.ProduceRequest)
 		response := produce.ResponseKind().(*kmsg.ProduceResponse)
-		b.mutex.Lock()
-		defer b.mutex.Unlock()
+		b.mu.Lock()
+		defer b.mu.Unlock()
 		answered := false
 		for _, topic := range produce.Topics {
 			answer := kmsg.NewProduceResponseTopic()
@@ -176,8 +176,8 @@ func (b *kafkaBroker) name(topic kmsg.ProduceRequestTopic) string {
 }
 
 func (b *kafkaBroker) set(topic string, code int16) {
-	b.mutex.Lock()
-	defer b.mutex.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	b.broken[topic] = code
 }
 

@@ -16,8 +16,8 @@ func (l *ledger) unsettled(repaired time.Time, lost allowance) string {
 		return open
 	}
 	complete := l.unbalanced(nothing) == ""
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if !complete && min(time.Since(l.moved), time.Since(repaired)) < quiet {
 		return "flow: records keep arriving"
 	}
@@ -31,8 +31,8 @@ func (l *ledger) unsettled(repaired time.Time, lost allowance) string {
 
 // unbalanced names records that are not accounted for; empty when there are none.
 func (l *ledger) unbalanced(lost allowance) string {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for _, p := range l.paths {
 		var outside, absent []record
 		for _, e := range l.entries[p[0]] {

@@ -84,7 +84,7 @@ func (s *server) change() {
 	}
 }
 
-// pause gives nil when the change is refused.
+// pause returns nil when the change is refused.
 func (s *server) pause(change *quiesce.Result) (resume func()) {
 	whole, bound := change.Level == model.LevelDomainPause, gateTimeout
 	if whole {

@@ -15,7 +15,7 @@ func (d dice) fork() dice { return newDice(d.Uint64()) }
 
 func (d dice) oneIn(n int) bool { return d.IntN(n) == 0 }
 
-// upTo gives whole milliseconds, so that events often meet in one instant.
+// upTo returns whole milliseconds, so that events often meet in one instant.
 func (d dice) upTo(most time.Duration) time.Duration {
 	return time.Duration(d.Int64N(most.Milliseconds()+1)) * time.Millisecond
 }

@@ -35,7 +35,7 @@ type faults struct {
 	skew    atomic.Int64 // of the system's UTC
 	unsaved atomic.Int64 // faults of the offset store
 
-	lock     sync.Mutex
+	mu       sync.Mutex
 	sinks    map[string]condition
 	blocking int       // sinks that fail or hang
 	repaired time.Time // the last of them
@@ -71,8 +71,8 @@ func (f *faults) breakSink(d dice) (repair func()) {
 }
 
 func (f *faults) set(sink string, to condition) {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	f.say("the sink of %s %s%s", sink, to, when(to == works, "works"))
 	if from := f.sinks[sink]; from == fails || from == hangs {
 		f.blocking, f.repaired = f.blocking-1, time.Now()
@@ -83,17 +83,17 @@ func (f *faults) set(sink string, to condition) {
 }
 
 func (f *faults) of(sink string) condition {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	return f.sinks[sink]
 }
 
-// blocked tells whether a sink may be holding the graph back at present.
+// blocked reports whether a sink may be holding the graph back at present.
 func (f *faults) blocked() bool { return f.blockedSince(time.Now()) }
 
 func (f *faults) blockedSince(moment time.Time) bool {
-	f.lock.Lock()
-	defer f.lock.Unlock()
+	f.mu.Lock()
+	defer f.mu.Unlock()
 	return f.blocking > 0 || !f.repaired.Add(recovery).Before(moment)
 }
 
@@ -119,7 +119,7 @@ func (f *faults) utc() int64 { return time.Now().UnixNano() + f.skew.Load() }
 
 // offsets is an offset store that fails for a while.
 type offsets struct {
-	connector.OffsetKeeper
+	connector.OffsetStore
 	faults *faults
 }
 
@@ -128,7 +128,7 @@ func (o offsets) Save(positions *checkpoint.Offsets) error {
 		o.faults.reach("offsets not saved")
 		return errInjected
 	}
-	return o.OffsetKeeper.Save(positions)
+	return o.OffsetStore.Save(positions)
 }
 
 // sink enters what it gets in the ledger.

@@ -61,7 +61,7 @@ func (p path) has(kind string) bool {
 	return slices.ContainsFunc(p, func(n *node) bool { return n.kind == kind })
 }
 
-// awaited tells whether the source waits for its rows up to the end of the path.
+// awaited reports whether the source waits for its rows up to the end of the path.
 func (p path) awaited() bool {
 	return p[0].acknowledges() && !slices.ContainsFunc(p, func(n *node) bool { return n.detached })
 }
@@ -70,7 +70,7 @@ func (r *relay) behind(kind string) bool {
 	return slices.ContainsFunc(r.paths, func(p path) bool { return p.has(kind) })
 }
 
-// meets tells whether two relays have a source in common.
+// meets reports whether two relays have a source in common.
 func (r *relay) meets(other *relay) bool {
 	return slices.ContainsFunc(r.paths, func(p path) bool {
 		return slices.ContainsFunc(other.paths, func(q path) bool { return p[0] == q[0] })
@@ -200,7 +200,7 @@ func (g *graph) all(kind string) []*node {
 	return slices.DeleteFunc(slices.Clone(g.nodes), func(n *node) bool { return n.kind != kind })
 }
 
-// find gives nil for a node that the first graph did not have.
+// find returns nil for a node that the first graph did not have.
 func (g *graph) find(name string) *node {
 	if i := slices.IndexFunc(g.nodes, func(n *node) bool { return n.name == name }); i >= 0 {
 		return g.nodes[i]

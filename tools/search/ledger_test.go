@@ -65,7 +65,7 @@ type ledger struct {
 	// paths lead from the sources to the sinks.
 	paths []path
 
-	lock      sync.Mutex
+	mu        sync.Mutex
 	entries   map[*node][]*entry // by ingestor
 	index     map[entryKey]*entry
 	rows      []*row
@@ -103,8 +103,8 @@ func (l *ledger) entry(ingestor *node, r record) *entry {
 
 // accept enters records that a feed has taken. NATS keeps nothing for a source that does not listen.
 func (l *ledger) accept(f *feed, group []record) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for _, n := range f.ingestors {
 		for _, r := range group {
 			if f.system != overNATS || l.listening[n] {
@@ -116,8 +116,8 @@ func (l *ledger) accept(f *feed, group []record) {
 
 // listen tells that a source begins or ends. What NATS got in the instant of the end may not have reached it.
 func (l *ledger) listen(ingestor *node, listens bool) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if l.listening[ingestor] = listens; listens || ingestor.feed.system != overNATS {
 		return
 	}
@@ -130,8 +130,8 @@ func (l *ledger) listen(ingestor *node, listens bool) {
 
 // offer makes the row for a delivery.
 func (l *ledger) offer(by *tap, r record) *row {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	e := l.entry(by.node, r)
 	if e.doneBy == by || e.admitted && !by.node.acknowledges() {
 		l.fail("repetition: %s delivers record %d again, which succeeded", by.node.name, r)
@@ -141,8 +141,8 @@ func (l *ledger) offer(by *tap, r record) *row {
 }
 
 func (l *ledger) admit(by *tap, rows []*row) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for _, r := range rows {
 		r.entry.admitted = true
 	}
@@ -153,8 +153,8 @@ func (l *ledger) admit(by *tap, rows []*row) {
 
 // conclude enters the outcomes of an attempt. A source repeats what follows a failure too.
 func (l *ledger) conclude(by *tap, rows []*row, outcome func(int) error) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	failed := false
 	for i, r := range rows {
 		if outcome(i) != nil {
@@ -182,8 +182,8 @@ func (l *ledger) arrive(sink string, payload []byte, f fate) {
 	if err := json.Unmarshal(payload, &got); err != nil {
 		l.fail("once: %s got %s: %v", sink, payload, err)
 	}
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if got.Members == 0 {
 		l.generated[l.path(sink, func(n *node) bool { return n.kind == generator }).sink()] = time.Now()
 	}

@@ -21,7 +21,7 @@ type losses struct {
 	*run
 	metrics *metric.Families
 
-	lock     sync.Mutex
+	mu       sync.Mutex
 	reported map[string]int // rows, by node
 	// ending is when the domain began to end; zero while it does not.
 	ending time.Time
@@ -48,8 +48,8 @@ func (l *losses) Report(event report.Event) {
 // a drain that a sink held back.
 func (l *losses) lose(event report.Event) {
 	l.say("%s", event.Text())
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	l.reported[event.Node.Name] += event.Rows
 	n := l.graph.find(event.Node.Name)
 	if retains := n != nil && (n.waits || n.kind == correlator); !retains && (l.ending.IsZero() || !l.faults.blockedSince(l.ending)) {
@@ -60,8 +60,8 @@ func (l *losses) lose(event report.Event) {
 // end runs a change that ends the domain.
 func (l *losses) end(change func()) {
 	mark := func(moment time.Time) {
-		l.lock.Lock()
-		defer l.lock.Unlock()
+		l.mu.Lock()
+		defer l.mu.Unlock()
 		l.ending = moment
 	}
 	began := time.Now()
@@ -90,7 +90,7 @@ func (l *losses) along(p path) int {
 	return l.records(p, rows)
 }
 
-// records gives the most records that the evicted rows and some more stand for.
+// records returns the most records that the evicted rows and some more stand for.
 func (l *losses) records(p path, rows int) int {
 	if evicted := l.counted(metric.LossEvicted); evicted > 0 && len(p) > 1 {
 		l.reach("branch ended")

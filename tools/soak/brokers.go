@@ -78,7 +78,7 @@ func (k *kafka) control(request kmsg.Request) (kmsg.Response, error, bool) {
 	return nil, nil, false
 }
 
-// toSink tells whether a request writes records of the sink.
+// toSink reports whether a request writes records of the sink.
 func (k *kafka) toSink(request kmsg.Request) bool {
 	produce, is := request.(*kmsg.ProduceRequest)
 	return is && slices.ContainsFunc(produce.Topics, func(t kmsg.ProduceRequestTopic) bool {
@@ -159,7 +159,7 @@ func (k *kafka) close() {
 
 // bus is a NATS server in this process with a client of it.
 type bus struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	options natsserver.Options
 	server  *natsserver.Server
 	client  *nats.Conn
@@ -190,8 +190,8 @@ func startBus() (*bus, error) {
 func (b *bus) url() string { return fmt.Sprintf("nats://127.0.0.1:%d", b.options.Port) }
 
 func (b *bus) start() error {
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	options := b.options
 	server, err := natsserver.NewServer(&options)
 	if err != nil {
@@ -206,8 +206,8 @@ func (b *bus) start() error {
 }
 
 func (b *bus) stop() {
-	b.lock.Lock()
-	defer b.lock.Unlock()
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	b.server.Shutdown()
 	b.server.WaitForShutdown()
 }

@@ -23,7 +23,7 @@ type disturber struct {
 	random *rand.Rand
 	// pause is the longest time between two disturbances.
 	pause time.Duration
-	// show is told what happens next.
+	// show announces what happens next.
 	show func(name string)
 	done map[string]int
 	// flooded tells that the graph holds more than it can bring out before a stop gives up: records
@@ -129,7 +129,7 @@ func (d *disturber) wait(ctx context.Context, longest time.Duration) error {
 	}
 }
 
-// either gives the one text and the other in turn.
+// either returns the one text and the other in turn.
 func (d *disturber) either(one, other string) string {
 	d.even = !d.even
 	if d.even {

@@ -91,7 +91,7 @@ func (f *feeders) record(to []byte, source int, n int64) []byte {
 		n, names[source], age, n/16%tenants, n%97)
 }
 
-// post sends one request; only what was answered with 202 counts. It tells whether that was so.
+// post sends one request; only what was answered with 202 counts. It reports whether that was so.
 func (f *feeders) post(ctx context.Context, client *http.Client, count int64) bool {
 	first := f.ledgers[overHTTP].take(count)
 	var body []byte

@@ -19,7 +19,7 @@ var names = [sources]string{"http", "kafka", "nats"}
 // ledger knows the records of one source by their numbers: a bit for each that was acknowledged and for
 // each that was delivered.
 type ledger struct {
-	lock                    sync.Mutex
+	mu                      sync.Mutex
 	acknowledged, delivered bits
 	// next is the number of the next record; repeated counts second deliveries.
 	next, repeated int64
@@ -36,10 +36,10 @@ func (b *bits) add(n int64) {
 	(*b)[n>>6] |= 1 << (n & 63)
 }
 
-// take gives the numbers [first, first+count) to new records.
+// take returns the numbers [first, first+count) to new records.
 func (l *ledger) take(count int64) (first int64) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	first = l.next
 	l.next += count
 	return first
@@ -47,8 +47,8 @@ func (l *ledger) take(count int64) (first int64) {
 
 // acknowledge notes that the server, or the log that it reads, is responsible for records.
 func (l *ledger) acknowledge(first, count int64) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for n := first; n < first+count; n++ {
 		l.acknowledged.add(n)
 	}
@@ -56,8 +56,8 @@ func (l *ledger) acknowledge(first, count int64) {
 
 // deliver notes a record that came out. It is false for a number that nobody took.
 func (l *ledger) deliver(n int64) bool {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	if n < 0 || n >= l.next {
 		return false
 	}
@@ -83,8 +83,8 @@ const mostMissing = 20
 
 // balance compares what was acknowledged with what was delivered.
 func (l *ledger) balance() Account {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	account := Account{Sent: l.next, Repeated: l.repeated}
 	for n := range l.next {
 		acknowledged, delivered := l.acknowledged.has(n), l.delivered.has(n)
@@ -104,10 +104,10 @@ func (l *ledger) balance() Account {
 	return account
 }
 
-// complete tells whether everything that was acknowledged has been delivered.
+// complete reports whether everything that was acknowledged has been delivered.
 func (l *ledger) complete() bool {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	for i, word := range l.acknowledged {
 		delivered := uint64(0)
 		if i < len(l.delivered) {
@@ -122,8 +122,8 @@ func (l *ledger) complete() bool {
 
 // arrived is the number of records that were delivered.
 func (l *ledger) arrived() int64 {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	count := 0
 	for _, word := range l.delivered {
 		count += bits64.OnesCount64(word)

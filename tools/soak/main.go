@@ -90,7 +90,7 @@ type soak struct {
 	show    *progress
 }
 
-// run runs everything and gives what it found. An error tells that something could not be done.
+// run runs everything and returns what it found. An error tells that something could not be done.
 func run(ctx context.Context, o options, show *progress) (result *Result, err error) {
 	directory, err := os.MkdirTemp("", "nervix-soak-")
 	if err != nil {
@@ -191,9 +191,9 @@ func (s *soak) load(ctx context.Context) (seconds float64, err error) {
 func (s *soak) state() string {
 	var sent, delivered int64
 	for i := range s.ledgers {
-		s.ledgers[i].lock.Lock()
+		s.ledgers[i].mu.Lock()
 		sent += s.ledgers[i].next
-		s.ledgers[i].lock.Unlock()
+		s.ledgers[i].mu.Unlock()
 	}
 	delivered = s.deliveredRecords()
 	now := s.watcher.now()
@@ -207,7 +207,7 @@ func (s *soak) deliveredRecords() (count int64) {
 	return count
 }
 
-// drain waits until everything that was acknowledged is out and nothing but state is held, and gives the
+// drain waits until everything that was acknowledged is out and nothing but state is held, and returns the
 // figures of that moment: records that nobody awaits may still arrive. What it leaves is a fault of the
 // result.
 func (s *soak) drain(ctx context.Context) (map[string]float64, error) {
@@ -249,7 +249,7 @@ type progress struct {
 	terminal bool
 	duration time.Duration
 
-	lock sync.Mutex
+	mu   sync.Mutex
 	what string
 }
 
@@ -259,8 +259,8 @@ func newProgress(out io.Writer, terminal bool, duration time.Duration) *progress
 
 // doing tells what disturbs at present; empty when nothing does.
 func (p *progress) doing(what string) {
-	p.lock.Lock()
-	defer p.lock.Unlock()
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	p.what = what
 }
 
@@ -278,9 +278,9 @@ func (p *progress) run(ctx context.Context, state func() string) error {
 			return nil
 		case <-ticker.C:
 		}
-		p.lock.Lock()
+		p.mu.Lock()
 		what := p.what
-		p.lock.Unlock()
+		p.mu.Unlock()
 		line := fmt.Sprintf("%s of %s: %s", time.Since(start).Round(time.Second), p.duration, state())
 		if what != "" {
 			line += ", " + what

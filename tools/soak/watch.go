@@ -28,14 +28,14 @@ const (
 type watcher struct {
 	address string
 
-	lock    sync.Mutex
+	mu      sync.Mutex
 	samples []float64 // of resident memory
 	alive   []float64 // of the live heap
 	last    map[string]float64
 	peak    float64
 }
 
-// read gives the sums of all families, and the single series that are named above.
+// read returns the sums of all families, and the single series that are named above.
 func (w *watcher) read(ctx context.Context) (map[string]float64, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+w.address+"/metrics", nil)
 	if err != nil {
@@ -86,17 +86,17 @@ func (w *watcher) run(ctx context.Context, every time.Duration) error {
 		if err != nil {
 			return err
 		}
-		w.lock.Lock()
+		w.mu.Lock()
 		w.samples, w.alive = append(w.samples, values[resident]), append(w.alive, values[used])
 		w.last, w.peak = values, max(w.peak, values[resident])
-		w.lock.Unlock()
+		w.mu.Unlock()
 	}
 }
 
-// now gives the last sample.
+// now returns the last sample.
 func (w *watcher) now() map[string]float64 {
-	w.lock.Lock()
-	defer w.lock.Unlock()
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	return w.last
 }
 
@@ -135,8 +135,8 @@ type Memory struct {
 }
 
 func (w *watcher) memory() Memory {
-	w.lock.Lock()
-	defer w.lock.Unlock()
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	n := len(w.samples)
 	return Memory{
 		Early: median(w.samples[n/4 : n/2]), Late: median(w.samples[n-n/4:]),

@@ -106,7 +106,7 @@ func (u *uses) add(file *ast.File) {
 	})
 }
 
-// selected gives the name that an expression selects from a package.
+// selected returns the name that an expression selects from a package.
 func selected(e ast.Expr, from string) (string, bool) {
 	selector, isSelector := e.(*ast.SelectorExpr)
 	if !isSelector {
@@ -116,7 +116,7 @@ func selected(e ast.Expr, from string) (string, bool) {
 	return selector.Sel.Name, isName && of.Name == from
 }
 
-// owner gives the last name of an expression.
+// owner returns the last name of an expression.
 func owner(e ast.Expr) string {
 	switch found := e.(type) {
 	case *ast.Ident:

@@ -29,7 +29,7 @@ type Environment struct {
 	AskPassword func(prompt string) (string, error)
 }
 
-// Run runs one command line and gives the exit code. Everything that went wrong was shown.
+// Run runs one command line and returns the exit code. Everything that went wrong was shown.
 func Run(ctx context.Context, environment Environment) int {
 	a := &application{Environment: environment, settings: setting.NewCLI()}
 	a.printer = output.New(a.Out, a.Err, output.Options{})
@@ -89,7 +89,7 @@ func (a *application) options() output.Options {
 	}
 }
 
-// color tells whether a stream gets colours.
+// color reports whether a stream gets colours.
 func (a *application) color(terminal bool) bool {
 	switch a.settings.Color {
 	case "always":
@@ -101,5 +101,5 @@ func (a *application) color(terminal bool) bool {
 	return terminal && unwanted == ""
 }
 
-// interactive tells whether a person types statements.
+// interactive reports whether a person types statements.
 func (a *application) interactive() bool { return a.InTerminal && a.OutTerminal }

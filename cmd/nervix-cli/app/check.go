@@ -82,7 +82,7 @@ func (c *checking) run(files []string) error {
 }
 
 // file checks one file. The error is that of the output.
-func (c *checking) file(r *check.Rehearsal, file string) error {
+func (c *checking) file(r *check.Checker, file string) error {
 	text, err := c.read(file)
 	if err != nil {
 		c.printer.Problem(output.Because("", (&failure.ReadFailed{Path: file}).WithCause(failure.Safe(err))))

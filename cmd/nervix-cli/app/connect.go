@@ -18,7 +18,7 @@ import (
 const farewell = 5 * time.Second
 
 // connected runs something with a conversation over a new session, which it ends afterwards.
-func (a *application) connected(ctx context.Context, run func(context.Context, *client.Client, *runner.Conversation) error) error {
+func (a *application) connected(ctx context.Context, run func(context.Context, *client.Client, *runner.Runner) error) error {
 	c, err := a.dial(ctx)
 	if err != nil {
 		return err

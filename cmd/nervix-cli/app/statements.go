@@ -26,7 +26,7 @@ func (a *application) statements(ctx context.Context) error {
 	case a.interactive():
 		return a.prompt(ctx)
 	}
-	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Conversation) error {
+	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
 		return a.piped(ctx, talk)
 	})
 }
@@ -43,7 +43,7 @@ func (a *application) given(ctx context.Context) error {
 	}
 	ctx, stop := a.Interruptible(ctx)
 	defer stop()
-	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Conversation) error {
+	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
 		for _, text := range a.settings.Command {
 			if err := talk.Request(ctx, text); err != nil {
 				return err
@@ -62,7 +62,7 @@ func (a *application) given(ctx context.Context) error {
 func (a *application) requests(ctx context.Context, texts []string) error {
 	ctx, stop := a.Interruptible(ctx)
 	defer stop()
-	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Conversation) error {
+	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
 		for _, text := range texts {
 			if err := talk.Request(ctx, text); err != nil {
 				return err
@@ -103,7 +103,7 @@ func (a *application) read(path string) (string, error) {
 }
 
 // file runs the statements of a file with progress on long ones.
-func (a *application) file(ctx context.Context, talk *runner.Conversation, path string, statements []script.Statement) error {
+func (a *application) file(ctx context.Context, talk *runner.Runner, path string, statements []script.Statement) error {
 	bar := a.progress(path, len(statements))
 	defer bar.end()
 	for _, statement := range statements {
@@ -126,7 +126,7 @@ func located(err error, where string) error {
 
 // piped runs standard input a piece at a time, so that the program that writes it may wait for
 // results. Only a running statement is interruptible: reading ends with the process.
-func (a *application) piped(ctx context.Context, talk *runner.Conversation) error {
+func (a *application) piped(ctx context.Context, talk *runner.Runner) error {
 	reader := script.NewReader(a.In)
 	for {
 		text, err := reader.Next()
@@ -142,7 +142,7 @@ func (a *application) piped(ctx context.Context, talk *runner.Conversation) erro
 	}
 }
 
-func (a *application) piece(ctx context.Context, talk *runner.Conversation, text string) error {
+func (a *application) piece(ctx context.Context, talk *runner.Runner, text string) error {
 	statements, err := script.Split(text)
 	if err != nil {
 		return output.Because(text, err)
@@ -175,7 +175,7 @@ func (a *application) prompt(ctx context.Context) error {
 		},
 	})
 	a.printer = output.New(terminal.Above(a.Out), terminal.Above(a.Err), a.options())
-	return a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Conversation) error {
+	return a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {
 		session = c
 		welcome := c.Welcome()
 		a.printer.Remark(fmt.Sprintf("Connected to %s (%s) as %s. Type help for help.", welcome.Node, welcome.Server, a.settings.User))

@@ -51,7 +51,7 @@ func (a *application) subscribeCommand() *cobra.Command {
 	return command
 }
 
-// statement gives the NSPL of the subscription. What the flags hold must be its parts and nothing
+// statement returns the NSPL of the subscription. What the flags hold must be its parts and nothing
 // more.
 func (s *subscribing) statement() (string, error) {
 	switch {
@@ -106,7 +106,7 @@ func (a *application) subscribe(ctx context.Context, wanted *subscribing) error 
 		defer cancel()
 	}
 	received := 0
-	err = a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Conversation) error {
+	err = a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
 		subscription, err := talk.Subscribe(ctx, text)
 		if err != nil {
 			return err

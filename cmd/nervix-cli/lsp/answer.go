@@ -145,7 +145,7 @@ func describeFunction(called string) string {
 	return "```nspl\n" + strings.Join(lines, "\n") + "\n```"
 }
 
-// describeField gives the type of a field as completion knows it at its place.
+// describeField returns the type of a field as completion knows it at its place.
 func (d *document) describeField(w word) string {
 	for _, offer := range d.complete(w.start) {
 		if offer.Kind == completion.Field && strings.EqualFold(offer.Text, w.text) {

@@ -13,7 +13,7 @@ import (
 	"nervix/grammar"
 )
 
-// document is one version of an open document. It is judged when somebody asks for the first time.
+// document is one version of an open document. It is judged on first use.
 type document struct {
 	uri     string
 	version int
@@ -22,7 +22,7 @@ type document struct {
 	lines []int
 
 	judged   bool
-	after    *check.Rehearsal
+	after    *check.Checker
 	findings []check.Finding
 	index    *index
 }
@@ -38,7 +38,7 @@ func (d *document) judge(c *catalogue) {
 	d.index = newIndex(d.uri, d.text)
 }
 
-// diagnostics gives the mistakes of the document.
+// diagnostics returns the mistakes of the document.
 func (d *document) diagnostics(c *catalogue) []diagnostic {
 	d.judge(c)
 	list := make([]diagnostic, len(d.findings))
@@ -51,7 +51,7 @@ func (d *document) diagnostics(c *catalogue) []diagnostic {
 	return list
 }
 
-// explain gives the message of a failure with its causes and its hint.
+// explain returns the message of a failure with its causes and its hint.
 func explain(f failure.Projection) string {
 	text := f.Message
 	if f.Hint != "" {
@@ -79,13 +79,13 @@ func (d *document) lineStarts() []int {
 	return d.lines
 }
 
-// span gives the range between two offsets; those outside of the text are moved to its ends.
+// span returns the range between two offsets; those outside of the text are moved to its ends.
 func (d *document) span(start, end int) span {
 	start = min(max(start, 0), len(d.text))
 	return span{d.position(start), d.position(min(max(end, start), len(d.text)))}
 }
 
-// position gives the place of an offset. One inside of a character is that of the character.
+// position returns the place of an offset. One inside of a character is that of the character.
 func (d *document) position(offset int) position {
 	lines := d.lineStarts()
 	line := sort.SearchInts(lines, offset+1) - 1
@@ -104,7 +104,7 @@ func units(r rune) int {
 	return 1
 }
 
-// offset gives the offset of a place; places behind the end of a line or of the text are moved
+// offset returns the offset of a place; places behind the end of a line or of the text are moved
 // there.
 func (d *document) offset(p position) int {
 	lines := d.lineStarts()
@@ -128,7 +128,7 @@ func (d *document) offset(p position) int {
 
 // catalogue is what exists before a document.
 type catalogue struct {
-	after *check.Rehearsal
+	after *check.Checker
 	files []*document
 }
 
@@ -198,10 +198,10 @@ func declares(piece grammar.Piece) (declaration, bool) {
 	return d, true
 }
 
-// slotOf gives the kind of the slots that a kind of models stands in.
+// slotOf returns the kind of the slots that a kind of models stands in.
 func slotOf(kind model.Kind) nspl.SlotKind { return nspl.SlotKind(kind.String()) }
 
-// statement gives the bounds of the statement that an offset is in or at the end of.
+// statement returns the bounds of the statement that an offset is in or at the end of.
 func (x *index) statement(offset int) (start, end int, ok bool) {
 	i := sort.SearchInts(x.ends, offset)
 	if i == len(x.ends) || offset < x.starts[i] {
@@ -210,7 +210,7 @@ func (x *index) statement(offset int) (start, end int, ok bool) {
 	return x.starts[i], x.ends[i], true
 }
 
-// begin gives where the last statement begins that stands before an offset, so that what is typed
+// begin returns where the last statement begins that stands before an offset, so that what is typed
 // there can be read without all that came before.
 func (x *index) begin(offset int) int {
 	if i := sort.SearchInts(x.starts, offset); i > 0 {

@@ -42,7 +42,7 @@ type refusal struct {
 	Message string `json:"message"`
 }
 
-// Error gives the message.
+// Error returns the message.
 func (r *refusal) Error() string { return r.Message }
 
 // errFraming is a stream that holds no messages. Nothing that follows can be understood.
@@ -69,7 +69,7 @@ func readMessage(in *bufio.Reader) (*message, error) {
 	return &m, nil
 }
 
-// readHeader reads the lines before a message and gives the length of the message.
+// readHeader reads the lines before a message and returns the length of the message.
 func readHeader(in *bufio.Reader) (length int, err error) {
 	length = -1
 	for read := 0; ; {

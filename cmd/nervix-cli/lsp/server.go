@@ -92,7 +92,7 @@ func (s *Server) handle(m *message) error {
 	return s.answer(m.ID, result, err)
 }
 
-// request gives the result of a request, or the *refusal that it meets.
+// request returns the result of a request, or the *refusal that it meets.
 func (s *Server) request(m *message) (any, error) {
 	switch {
 	case s.ending:

@@ -71,7 +71,7 @@ func (e *editor) receive() map[string]any {
 	return m
 }
 
-// request asks and gives the answer.
+// request asks and returns the answer.
 func (e *editor) request(method string, params any) map[string]any {
 	e.next++
 	e.send(map[string]any{"id": e.next, "method": method, "params": params})
@@ -109,7 +109,7 @@ func (e *editor) change(uri, text string) {
 	})
 }
 
-// place gives the parameters for the place of a mark in a text.
+// place returns the parameters for the place of a mark in a text.
 func place(uri, text, mark string, shift int) map[string]any {
 	before := text[:strings.Index(text, mark)+shift]
 	line := before[strings.LastIndexByte(before, '\n')+1:]
@@ -126,7 +126,7 @@ func place(uri, text, mark string, shift int) map[string]any {
 	}
 }
 
-// start gives an editor and a function that waits for the end of its server, which tells whether
+// start returns an editor and a function that waits for the end of its server, which reports whether
 // the end was clean.
 func start(t *testing.T, options lsp.Options) (*editor, func() bool) {
 	// Pipes of the system hold a few messages, so that neither side waits for the other.

@@ -78,7 +78,7 @@ func (w *walker) rule(tree antlr.ParserRuleContext, kind nspl.SlotKind, fresh bo
 	}
 }
 
-// special gives the kind of a part of a rule that stands for more than the part's own rule tells:
+// special returns the kind of a part of a rule that stands for more than the part's own rule tells:
 // the relay of relay_state.r.f and the function of udf::f.
 func special(rule, part int, kind nspl.SlotKind) nspl.SlotKind {
 	switch {
@@ -90,7 +90,7 @@ func special(rule, part int, kind nspl.SlotKind) nspl.SlotKind {
 	return kind
 }
 
-// declared gives the text of the smallest declaration around a name: a field of a schema, or the
+// declared returns the text of the smallest declaration around a name: a field of a schema, or the
 // statement.
 func (w *walker) declared(tree antlr.ParserRuleContext) string {
 	for up := tree; up != nil; {
@@ -107,7 +107,7 @@ func (w *walker) declared(tree antlr.ParserRuleContext) string {
 	return ""
 }
 
-// at gives the word at an offset, or the one that ends there.
+// at returns the word at an offset, or the one that ends there.
 func at(list []word, offset int) (word, bool) {
 	for _, w := range list {
 		if w.start <= offset && offset <= w.end {
@@ -117,7 +117,7 @@ func at(list []word, offset int) (word, bool) {
 	return word{}, false
 }
 
-// loose gives the bare word at an offset of a text that does not parse.
+// loose returns the bare word at an offset of a text that does not parse.
 func loose(text string, offset int) (word, bool) {
 	start, end := offset, offset
 	for start > 0 && wordByte(text[start-1]) {

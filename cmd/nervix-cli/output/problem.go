@@ -65,7 +65,7 @@ func Because(text string, err error) *Problem {
 	return problem
 }
 
-// Error gives the message of the first failure.
+// Error returns the message of the first failure.
 func (p *Problem) Error() string { return p.Failures[0].Message }
 
 // Is finds the code or class of the first failure.
@@ -122,7 +122,7 @@ func projections(reports []wire.Failure, offset int) []failure.Projection {
 	return list
 }
 
-// position gives the line and column of a byte offset, from one.
+// position returns the line and column of a byte offset, from one.
 func position(text string, offset int) (line, column int) {
 	before := text[:min(offset, len(text))]
 	start := strings.LastIndexByte(before, '\n') + 1

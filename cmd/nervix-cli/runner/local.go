@@ -11,7 +11,7 @@ import (
 // local executes one of the statements that the server leaves to its clients.
 type local struct {
 	ctx context.Context
-	*Conversation
+	*Runner
 }
 
 type outcome struct {

@@ -15,8 +15,8 @@ import (
 	"nervix/grammar"
 )
 
-// Conversation runs requests one after the other; one goroutine may use it at a time.
-type Conversation struct {
+// Runner runs requests one after the other; one goroutine may use it at a time.
+type Runner struct {
 	client  *client.Client
 	printer *output.Printer
 	// wait bounds the wait for one result; 0 is no bound.
@@ -28,26 +28,26 @@ type Conversation struct {
 	end     context.CancelFunc
 }
 
-// New makes a conversation over a client, which the caller closes afterwards.
-func New(c *client.Client, printer *output.Printer, wait time.Duration) *Conversation {
+// New makes a runner over a client, which the caller closes afterwards.
+func New(c *client.Client, printer *output.Printer, wait time.Duration) *Runner {
 	reading, end := context.WithCancel(context.Background())
-	return &Conversation{client: c, printer: printer, wait: wait, reading: reading, end: end}
+	return &Runner{client: c, printer: printer, wait: wait, reading: reading, end: end}
 }
 
 // Close ends the subscriptions' goroutines and waits for them.
-func (c *Conversation) Close() {
+func (c *Runner) Close() {
 	c.end()
 	c.rows.Wait()
 }
 
 // Request runs a text as one request, whatever it holds. The error is an *output.Problem, or that
 // of the output.
-func (c *Conversation) Request(ctx context.Context, text string) error {
+func (c *Runner) Request(ctx context.Context, text string) error {
 	return c.Statement(ctx, script.Statement{Text: text, Whole: text})
 }
 
 // Statement runs one statement of a longer text.
-func (c *Conversation) Statement(ctx context.Context, statement script.Statement) error {
+func (c *Runner) Statement(ctx context.Context, statement script.Statement) error {
 	result, err := c.answer(ctx, statement.Text)
 	if err != nil {
 		return output.Because(statement.Whole, err)
@@ -63,7 +63,7 @@ func (c *Conversation) Statement(ctx context.Context, statement script.Statement
 
 // answer asks the server. What only clients execute has requests of its
 // own, or none while nothing executes it; a text with mistakes is left to the server, which reports them all.
-func (c *Conversation) answer(ctx context.Context, text string) (*client.Result, error) {
+func (c *Runner) answer(ctx context.Context, text string) (*client.Result, error) {
 	request, err := grammar.Parse(text)
 	if err == nil && len(request.Statements) == 1 {
 		if alone, is := request.Statements[0].Statement.(statement.ClientStatement); is {
@@ -75,7 +75,7 @@ func (c *Conversation) answer(ctx context.Context, text string) (*client.Result,
 }
 
 // domains shows the domains as a result.
-func (c *Conversation) domains(ctx context.Context) (*client.Result, error) {
+func (c *Runner) domains(ctx context.Context) (*client.Result, error) {
 	domains, err := c.client.ListDomains(ctx)
 	if err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (c *Conversation) domains(ctx context.Context) (*client.Result, error) {
 }
 
 // Subscribe opens a subscription that the caller reads. Its statement produces no output.
-func (c *Conversation) Subscribe(ctx context.Context, text string) (*client.Subscription, error) {
+func (c *Runner) Subscribe(ctx context.Context, text string) (*client.Subscription, error) {
 	result, err := c.client.Run(ctx, client.Command{Text: text, Wait: c.wait})
 	switch {
 	case err != nil:
@@ -106,8 +106,8 @@ func (c *Conversation) Subscribe(ctx context.Context, text string) (*client.Subs
 	return result.Subscriptions[0], nil
 }
 
-// show prints the rows of a subscription until it or the conversation ends.
-func (c *Conversation) show(subscription *client.Subscription) {
+// show prints the rows of a subscription until it or the runner ends.
+func (c *Runner) show(subscription *client.Subscription) {
 	for rows, err := range subscription.All(c.reading) {
 		if err == nil {
 			err = c.printer.Rows(subscription, rows, -1)

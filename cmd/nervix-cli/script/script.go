@@ -23,8 +23,8 @@ type Statement struct {
 }
 
 // Split cuts a text into its statements, which are sent one by one: outside of a transaction a
-// request holds one statement, and inside the session queues them in order (grammar reference
-// §1.11). Every mistake of the text is reported before anything is sent; the failures are those
+// request holds one statement, and inside the session queues them in order.
+// Every mistake of the text is reported before anything is sent; the failures are those
 // of grammar.Parse.
 func Split(text string) ([]Statement, error) {
 	request, err := grammar.Parse(text)
@@ -38,11 +38,11 @@ func Split(text string) ([]Statement, error) {
 	return statements, nil
 }
 
-// Secret tells whether a text may hold a password. It errs on the side of caution: the word alone
+// Secret reports whether a text may hold a password. It errs on the side of caution: the word alone
 // counts, wherever it stands.
 func Secret(text string) bool { return strings.Contains(strings.ToUpper(text), "PASSWORD") }
 
-// Finished tells whether typed text can be sent: it is blank or ends with a semicolon.
+// Finished reports whether typed text can be sent: it is blank or ends with a semicolon.
 func Finished(text string) bool { return strings.TrimSpace(text) == "" || grammar.Ended(text) }
 
 // Reader reads a stream of NSPL a piece at a time. A piece ends with the line that ends a
@@ -59,7 +59,7 @@ func NewReader(stream io.Reader) *Reader { return &Reader{lines: bufio.NewReader
 // Line is the number, from one, of the line on which the last piece began.
 func (r *Reader) Line() int { return r.first }
 
-// Next gives the next piece, which holds at least one statement or the unfinished rest of the
+// Next returns the next piece, which holds at least one statement or the unfinished rest of the
 // stream. It ends with io.EOF. A piece above grammar.MaximumText is TextTooLarge.
 func (r *Reader) Next() (string, error) {
 	var piece strings.Builder

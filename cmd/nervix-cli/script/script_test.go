@@ -102,7 +102,7 @@ func FuzzReader(f *testing.F) {
 	})
 }
 
-// split gives nothing for a text with mistakes.
+// split returns nothing for a text with mistakes.
 func split(text string) []script.Statement {
 	statements, err := script.Split(text)
 	if err != nil {

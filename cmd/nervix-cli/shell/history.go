@@ -70,10 +70,10 @@ func (h *History) load() error {
 	return lines.Err()
 }
 
-// keeps tells whether a text belongs into a history.
+// keeps reports whether a text belongs into a history.
 func keeps(text string) bool { return strings.TrimSpace(text) != "" && !script.Secret(text) }
 
-// Write adds a text and gives the number of texts; one that is not kept changes nothing.
+// Write adds a text and returns the number of texts; one that is not kept changes nothing.
 func (h *History) Write(text string) (int, error) {
 	if text = strings.TrimSpace(text); !keeps(text) || len(text) > longest/8 {
 		return len(h.texts), nil
@@ -102,13 +102,13 @@ func (h *History) rewrite() error {
 	return os.WriteFile(h.path, all, 0o600)
 }
 
-// encode gives the line of a text; every string has one.
+// encode returns the line of a text; every string has one.
 func encode(text string) []byte {
 	line, _ := json.Marshal(text)
 	return append(line, '\n')
 }
 
-// GetLine gives a text by its position from zero.
+// GetLine returns a text by its position from zero.
 func (h *History) GetLine(i int) (string, error) {
 	if i < 0 || i >= len(h.texts) {
 		return "", errors.New("no such text in the history")
@@ -119,5 +119,5 @@ func (h *History) GetLine(i int) (string, error) {
 // Len is the number of texts.
 func (h *History) Len() int { return len(h.texts) }
 
-// Dump gives all texts.
+// Dump returns all texts.
 func (h *History) Dump() any { return slices.Clone(h.texts) }

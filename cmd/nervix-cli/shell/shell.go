@@ -16,14 +16,14 @@ var ErrInterrupt = errors.New("interrupted")
 
 // Editor reads what the user types.
 type Editor interface {
-	// Read gives a text for which Finished holds, ErrInterrupt, or io.EOF at the end of input.
+	// Read returns a text for which Finished holds, ErrInterrupt, or io.EOF at the end of input.
 	Read() (string, error)
 }
 
 // Shell reads and runs statements until the user leaves.
 type Shell struct {
 	Editor       Editor
-	Conversation *runner.Conversation
+	Conversation *runner.Runner
 	Printer      *output.Printer
 	// Interruptible derives a context that ends when the user interrupts.
 	Interruptible func(context.Context) (context.Context, context.CancelFunc)
@@ -79,7 +79,7 @@ func (s *Shell) run(ctx context.Context, typed string) {
 	}
 }
 
-// word gives the word that a text consists of when the prompt answers it itself.
+// word returns the word that a text consists of when the prompt answers it itself.
 func word(typed string) string {
 	switch typed = strings.ToLower(strings.TrimRight(strings.TrimSpace(typed), "; \t")); typed {
 	case "help", "?":
@@ -90,7 +90,7 @@ func word(typed string) string {
 	return ""
 }
 
-// Finished tells whether typed text can be handed over: it is a word of the prompt, blank, or ends
+// Finished reports whether typed text can be handed over: it is a word of the prompt, blank, or ends
 // with a semicolon.
 func Finished(typed string) bool { return word(typed) != "" || script.Finished(typed) }
 

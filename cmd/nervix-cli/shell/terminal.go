@@ -77,7 +77,7 @@ func (t *Terminal) read(reading bool) {
 	t.reading = reading
 }
 
-// Above gives a writer for whole lines. While a text is being typed they appear above it.
+// Above returns a writer for whole lines. While a text is being typed they appear above it.
 func (t *Terminal) Above(to io.Writer) io.Writer { return &above{t, to} }
 
 type above struct {

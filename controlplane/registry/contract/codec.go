@@ -104,7 +104,7 @@ func (c *codecCheck) VisitWireNative(m *model.WireNative) Contract {
 	return &Static{}
 }
 
-// protobufEntries are the entries of CONFIG (grammar reference, 3.3).
+// protobufEntries are the entries of CONFIG.
 var protobufEntries = []string{"file", "files", "include", "includes"}
 
 // VisitWireProtobuf checks the programs and the message name; the message itself is found when the
@@ -204,7 +204,7 @@ func (c *codecCheck) field(declared, side string, field *typing.Field, wire *wir
 	}
 }
 
-// encodings checks the ENCODE rules and gives the fields they name.
+// encodings checks the ENCODE rules and returns the fields they name.
 func (r *resolver) encodings(m *model.Codec, declared *typing.Shape) map[string]bool {
 	encoded := map[string]bool{}
 	for i, name := range m.Encodings {
@@ -235,13 +235,12 @@ func documentFields(list []model.WireJSONField) []wireField {
 	return fields
 }
 
-// textCarries tells whether external text converts into a schema type.
+// textCarries reports whether external text converts into a schema type.
 func textCarries(field datatype.Type, encoded bool) bool {
 	return field.Kind == datatype.KindString || field.Kind == datatype.KindDatetime && encoded
 }
 
-// documentCarries tells whether a JSON or CBOR wire type converts into a schema type (grammar
-// reference, 5.4).
+// documentCarries reports whether a JSON or CBOR wire type converts into a schema type.
 func documentCarries(wire model.JSONType, field datatype.Type, encoded bool) bool {
 	switch wire {
 	case model.JSONTypeString:
@@ -259,8 +258,7 @@ func documentCarries(wire model.JSONType, field datatype.Type, encoded bool) boo
 	return false
 }
 
-// avroCarries tells whether an AVRO wire type converts into a schema type; nothing is widened
-// (grammar reference, 5.4).
+// avroCarries reports whether an AVRO wire type converts into a schema type; nothing is widened.
 func avroCarries(wire model.AVROType, field datatype.Type, encoded bool) bool {
 	switch wire {
 	case model.AVROTypeInt:
@@ -282,7 +280,7 @@ func avroCarries(wire model.AVROType, field datatype.Type, encoded bool) bool {
 	return false
 }
 
-// transformed gives the programs of a codec; nil when it needs none.
+// transformed returns the programs of a codec; nil when it needs none.
 func (c *Codec) transformed() *model.Transformation {
 	switch wire := c.Model.Wire.(type) {
 	case *model.WireNative:

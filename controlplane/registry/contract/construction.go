@@ -27,11 +27,11 @@ type site struct {
 	filled bool
 }
 
-// transforms tells whether the route makes its rows from input rows.
+// transforms reports whether the route makes its rows from input rows.
 func (s *site) transforms() bool { return s.set.Reads(model.ScopeMessage) == clause.Working }
 
 // construct checks how a route builds its rows: INHERIT, SET, finalisation, WHERE, INVOKE in this
-// order (expressions reference, section 8).
+// order.
 func (r *resolver) construct(path string, m *model.Construction, s *site) Construction {
 	built := Construction{Output: s.output}
 	output := typing.NewOutput(s.output, revision.ColumnSourceOutput, "output")
@@ -70,7 +70,7 @@ func (r *resolver) finalize(path string, s *site, output *typing.Output) {
 }
 
 // meant gives a field that a faulty assignment was meant for its value, so that one mistake is
-// reported once. When nobody knows which field that is, it may be any that is left.
+// reported once. When that field is unknown, it may be any that is left.
 func meant(output *typing.Output, name string) {
 	if index, known := output.Shape.Find(name); known {
 		output.Initialize(index)

@@ -26,7 +26,7 @@ func (r *resolver) inputRelays(path string, count int, name func(int) string) []
 	return relays
 }
 
-// sameShape checks that all inputs declare equal fields and gives the shape; nil when unknown.
+// sameShape checks that all inputs declare equal fields and returns the shape; nil when unknown.
 func (r *resolver) sameShape(path string, relays []*Relay) *typing.Shape {
 	var first *Relay
 	for i, relay := range relays {

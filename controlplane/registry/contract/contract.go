@@ -10,7 +10,7 @@ import (
 
 // Models finds the models of one domain.
 type Models interface {
-	// Find gives the model of a key.
+	// Find returns the model of a key.
 	Find(model.Key) (model.Model, bool)
 }
 
@@ -219,7 +219,7 @@ type Branch struct {
 }
 
 // Resolve checks every rule of one model that does not compare it with its siblings, records the
-// violations and gives the contract; it is nil when there are violations or when a referenced
+// violations and returns the contract; it is nil when there are violations or when a referenced
 // model is missing, which the caller reports (it knows who dropped what).
 func Resolve(m model.Model, models Models, report *violation.Report) Contract {
 	r := &resolver{models: models, report: report}
@@ -260,7 +260,7 @@ func (r *resolver) schema(name string) *typing.Shape {
 	return SchemaShape(schema)
 }
 
-// SchemaShape gives the columns of a schema.
+// SchemaShape returns the columns of a schema.
 func SchemaShape(schema *model.Schema) *typing.Shape {
 	fields := make([]typing.Field, len(schema.Fields))
 	for i, field := range schema.Fields {
@@ -303,7 +303,7 @@ func (r *resolver) branch(choice model.Branching) *Branch {
 // errorShape is the structured error that error routes read.
 var errorShape = fixed("the structured error", shape.ErrorRecord())
 
-// fixed gives the view of a shape that the language fixes.
+// fixed returns the view of a shape that the language fixes.
 func fixed(name string, schema *revision.Schema) *typing.Shape {
 	s := &typing.Shape{Name: name}
 	for _, field := range schema.Fields {

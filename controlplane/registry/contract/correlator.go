@@ -8,7 +8,7 @@ import (
 )
 
 // VisitCorrelator checks a pairing of two sides: disjoint inputs, each side of one shape, timeout
-// relays that take the rows of their side as they are (grammar reference, 5.4).
+// relays that take the rows of their side as they are.
 func (r *resolver) VisitCorrelator(m *model.Correlator) Contract {
 	resolved := &Correlator{Detached: m.Detached, Match: m.Match, MaxTime: m.MaxTime.Nanoseconds, Branch: r.branch(m.Branching)}
 	branch := m.Branching.Branch

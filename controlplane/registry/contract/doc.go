@@ -1,6 +1,6 @@
 // Package contract resolves one model against the models around it.
 //
-// It owns the static rules of every model kind (grammar reference, section 5.4): references to
+// It owns the static rules of every model kind: references to
 // schemas, relays, branches, codecs and clients, route constructions, branch and error contracts,
 // materialized dependencies, source and sink rules, ranges. Which rows an expression reads follows
 // from its clause (package clause) and from what surrounds it (frame). Resolving a model records

@@ -56,7 +56,7 @@ func (r *resolver) VisitEmitter(m *model.Emitter) Contract {
 	return resolved
 }
 
-// sameSchema checks that all inputs name the same schema and gives its shape; nil when unknown.
+// sameSchema checks that all inputs name the same schema and returns its shape; nil when unknown.
 func (r *resolver) sameSchema(relays []*Relay) *typing.Shape {
 	var first *Relay
 	for i, relay := range relays {
@@ -95,7 +95,7 @@ func (r *resolver) clientBatch(m *model.Emitter) {
 }
 
 // outgoing resolves what an emitter makes of its rows: the shape of its codec or of the schema of
-// a client sink, or nothing for row sinks and requests without a body. It gives false when the shape
+// a client sink, or nothing for row sinks and requests without a body. It returns false when the shape
 // is unknown.
 func (r *resolver) outgoing(m *model.Emitter, use *connector.SinkUse) (*Codec, *typing.Shape, bool) {
 	if use == nil {

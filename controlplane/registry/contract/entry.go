@@ -21,7 +21,7 @@ type entry struct {
 }
 
 // VisitReingestor checks a mover of rows between branches: its inputs share one branch, and each
-// route keeps it or builds the key of another one (grammar reference, 5.4).
+// route keeps it or builds the key of another one.
 func (r *resolver) VisitReingestor(m *model.Reingestor) Contract {
 	branch := ""
 	if len(m.Inputs) > 0 {

@@ -26,7 +26,7 @@ type frame struct {
 	headers bool
 }
 
-// environment gives what expressions of a clause may use within a frame.
+// environment returns what expressions of a clause may use within a frame.
 func (r *resolver) environment(c *clause.Clause, f *frame) *typing.Environment {
 	env := &typing.Environment{Clause: c, Scopes: map[model.Scope]typing.View{}, Headers: f.headers, Library: r}
 	for scope := model.ScopeBare; scope.Valid(); scope++ {
@@ -43,7 +43,7 @@ func (r *resolver) environment(c *clause.Clause, f *frame) *typing.Environment {
 	return env
 }
 
-// view gives the rows of a reading; nil when the frame has none.
+// view returns the rows of a reading; nil when the frame has none.
 func (f *frame) view(reading clause.Reading) typing.View {
 	switch reading {
 	case clause.None, clause.State:

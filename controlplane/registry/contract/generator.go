@@ -8,7 +8,7 @@ import (
 )
 
 // VisitGenerator checks a source of rows from materialized state: its branch is that of the relay,
-// and its routes read that state only (grammar reference, 5.4).
+// and its routes read that state only.
 func (r *resolver) VisitGenerator(m *model.Generator) Contract {
 	r.positive("interval", "EACH", m.Interval.Nanoseconds)
 	routes := setRouteForms(m.Routes)

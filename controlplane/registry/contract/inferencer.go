@@ -32,7 +32,7 @@ func (r *resolver) VisitInferencer(m *model.Inferencer) Contract {
 }
 
 // tensors checks the declarations: distinct names, at most one BATCH axis in a tensor, and all
-// tensors batched or none (runtime semantics, 8.6).
+// tensors batched or none.
 func (r *resolver) tensors(m *model.Inferencer) {
 	var first *model.Tensor
 	check := func(path string, tensor *model.Tensor, seen map[string]bool) {
@@ -107,7 +107,7 @@ func (r *resolver) tensorInputs(m *model.Inferencer, f *frame, inference *Infere
 	}
 }
 
-// tensorType gives the type of one row of a tensor: F32 inside an ARRAY for every fixed axis and a
+// tensorType returns the type of one row of a tensor: F32 inside an ARRAY for every fixed axis and a
 // VEC for every dynamic one; the BATCH axis runs over the rows.
 func tensorType(tensor *model.Tensor) datatype.Type {
 	element := typing.Scalar(datatype.KindF32)

@@ -64,7 +64,7 @@ func (r *resolver) incoming(m *model.Ingestor, use *connector.SourceUse) (*Codec
 	return codec, codec.Shape
 }
 
-// metadataShape gives the metadata of a source; nil without any.
+// metadataShape returns the metadata of a source; nil without any.
 func metadataShape(source *connector.Source) *typing.Shape {
 	if len(source.Metadata) == 0 {
 		return nil

@@ -17,7 +17,7 @@ func (r *resolver) positive(path, subject string, value int64) {
 	}
 }
 
-// retry checks RETRY POLICY: BACKOFF above zero and MAX not below it (grammar reference, 5.4).
+// retry checks RETRY POLICY: BACKOFF above zero and MAX not below it.
 func (r *resolver) retry(path string, retry model.Retry) {
 	r.positive(path+".backoff", "BACKOFF", retry.Backoff.Nanoseconds)
 	if retry.Max.Nanoseconds < retry.Backoff.Nanoseconds {

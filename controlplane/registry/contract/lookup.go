@@ -25,7 +25,7 @@ func (r *resolver) VisitHashMap(m *model.HashMap) Contract {
 	return &Static{}
 }
 
-// Bounds of user-defined functions (grammar reference, 3.20).
+// Bounds of user-defined functions.
 const (
 	maximumArguments = 8
 	maximumCodeBytes = 65536

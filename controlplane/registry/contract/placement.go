@@ -10,7 +10,7 @@ import (
 )
 
 // placed lists the kinds whose models a placement may name, in the order in which a name is looked
-// up (grammar reference, 5.4). Of relays only materialized ones are placed, of ingestors only
+// up. Of relays only materialized ones are placed, of ingestors only
 // those that run on an owner.
 var placed = func() (kinds []model.Kind) {
 	for kind := model.Kind(0); kind.Valid(); kind++ {
@@ -30,7 +30,7 @@ func Candidates(name string) []model.Key {
 	return keys
 }
 
-// Member finds the node that a placement means by an unqualified name. Without one it gives the
+// Member finds the node that a placement means by an unqualified name. Without one it returns the
 // reason, and whether models of placed kinds have the name at all.
 func Member(models Models, name string) (key model.Key, reason string, exists bool) {
 	var eligible []model.Key
@@ -58,7 +58,7 @@ func Member(models Models, name string) (key model.Key, reason string, exists bo
 	return model.Key{}, reason, exists
 }
 
-// Placed tells whether a model runs on an owner of its own, so that a placement can name it.
+// Placed reports whether a model runs on an owner of its own, so that a placement can name it.
 func Placed(m model.Model) bool { return slices.Contains(placed, m.ModelKind()) && unplaced(m) == "" }
 
 // unplaced tells why a model runs nowhere in particular; empty when it has an owner.

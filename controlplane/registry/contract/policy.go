@@ -16,7 +16,7 @@ func scopeName(scope model.Scope) string { return strings.ToLower(scope.String()
 // owner names the model for people.
 func (r *resolver) owner() string { return violation.Owner(r.report.Key) }
 
-// branchText gives a branch choice as it is written.
+// branchText returns a branch choice as it is written.
 func branchText(branch string) string {
 	if branch == "" {
 		return "UNBRANCHED"
@@ -51,7 +51,7 @@ type failing struct {
 }
 
 // policy checks ON MESSAGE ERROR; the assignments of SEND TO must fill the schema of the error
-// relay (expressions reference, section 9).
+// relay.
 func (r *resolver) policy(path string, m model.MessageError, f failing) ErrorPolicy {
 	send, ok := m.(*model.SendError)
 	if !ok {

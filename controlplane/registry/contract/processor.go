@@ -83,7 +83,7 @@ func (r *resolver) VisitReorderer(m *model.Reorderer) Contract {
 	)
 }
 
-// transforming gives the sites of routes that make their rows from input rows.
+// transforming returns the sites of routes that make their rows from input rows.
 func transforming(node string) func(*frame, *Relay) *site {
 	return func(f *frame, relay *Relay) *site {
 		return &site{frame: *f, node: node, output: relay.Shape, set: clause.RouteSet, where: clause.RouteWhere}
@@ -153,7 +153,7 @@ func (r *resolver) route(m *form, branch string, around *frame, place func(*fram
 	return resolved
 }
 
-// shapeOf gives the shape of a branch key; nil without a branch.
+// shapeOf returns the shape of a branch key; nil without a branch.
 func shapeOf(branch *Branch) *typing.Shape {
 	if branch == nil {
 		return nil

@@ -7,7 +7,7 @@ import (
 	"nervix/generated/model"
 )
 
-// Bounds of HTTP requests (grammar reference, 3.17).
+// Bounds of HTTP requests.
 const (
 	maximumMethodBytes = 64
 	maximumPathBytes   = 8 << 10
@@ -85,7 +85,7 @@ var reservedHeaders = map[string]bool{
 	"trailer": true, "transfer-encoding": true, "upgrade": true,
 }
 
-// isToken tells whether a text is a token of HTTP (RFC 9110, 5.6.2).
+// isToken reports whether a text is a token of HTTP (RFC 9110, 5.6.2).
 func isToken(text string) bool {
 	return text != "" && !strings.ContainsFunc(text, func(c rune) bool {
 		letter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'

@@ -84,7 +84,7 @@ func (r *resolver) payloadKeys(count int, field func(int) (name string, external
 	}
 }
 
-// isAvroName tells whether Avro allows the name of a field.
+// isAvroName reports whether Avro allows the name of a field.
 func isAvroName(name string) bool {
 	for i, c := range name {
 		letter := c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c == '_'

@@ -11,7 +11,7 @@ import (
 	"nervix/generated/model"
 )
 
-// sink checks the rules of the sink table (grammar reference, 3.17) that need no expressions, and
+// sink checks the rules of the sink table that need no expressions, and
 // describes the sink; nil when there is none.
 func (r *resolver) sink(m model.Sink) *connector.SinkUse {
 	use := connector.UseSink(m)
@@ -73,7 +73,7 @@ func (r *resolver) sinkMode(sink model.Sink, use *connector.SinkUse) {
 	}
 }
 
-// sinkModeText gives a stored mode as the sink calls it.
+// sinkModeText returns a stored mode as the sink calls it.
 func sinkModeText(sink model.Sink, mode model.SinkMode) string {
 	text := "ACK"
 	if _, unconfirmed := mode.(*model.SinkNoAck); unconfirmed {

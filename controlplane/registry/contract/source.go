@@ -10,7 +10,7 @@ import (
 	"nervix/generated/statement"
 )
 
-// source checks the rules of the source table (grammar reference, 3.9) and describes the source;
+// source checks the rules of the source table and describes the source;
 // nil when there is none.
 func (r *resolver) source(m model.Source) *connector.SourceUse {
 	use := connector.UseSource(m)
@@ -82,7 +82,7 @@ func modeText(m model.SourceMode) string {
 	return "(none)"
 }
 
-// mqttSource checks that several subscribers do not share one identity (grammar reference, 3.8).
+// mqttSource checks that several subscribers do not share one identity.
 func (r *resolver) mqttSource(m *model.MQTTSource) {
 	if m.QoS > 1 {
 		r.report.Add("source.qos", &failure.OutOfRange{Subject: "QOS", Requirement: "must be 0 or 1"})
@@ -98,7 +98,7 @@ func (r *resolver) mqttSource(m *model.MQTTSource) {
 	}
 }
 
-// setting gives an entry of CONFIG; keys are compared without regard to case and the last one counts.
+// setting returns an entry of CONFIG; keys are compared without regard to case and the last one counts.
 func setting(client *model.Client, key string) (string, bool) {
 	for _, entry := range slices.Backward(client.Config) {
 		if strings.EqualFold(entry.Key, key) {
@@ -138,7 +138,7 @@ func (r *resolver) clients(prefix, clause string, clients []connector.Client) {
 	}
 }
 
-// quiesceForm gives the form of an ON QUIESCE clause.
+// quiesceForm returns the form of an ON QUIESCE clause.
 func quiesceForm(m model.Quiesce) connector.Quiesce {
 	switch m := m.(type) {
 	case *model.QuiesceReject:
@@ -163,8 +163,8 @@ func offeredQuiesce(use *connector.SourceUse) []connector.Quiesce {
 	return slices.DeleteFunc(slices.Clone(use.Quiesce), func(form connector.Quiesce) bool { return form == connector.QuiesceSuspend })
 }
 
-// DeriveQuiesce gives the ON QUIESCE clause that a source gets when it declares none and the
-// compatibility setting is on (grammar reference, B D1); nil without a source.
+// DeriveQuiesce returns the ON QUIESCE clause that a source gets when it declares none and the
+// compatibility setting is on; nil without a source.
 func DeriveQuiesce(m model.Source) model.Quiesce {
 	use := connector.UseSource(m)
 	if use == nil {
@@ -216,7 +216,7 @@ func (r *resolver) quiesceBounds(m model.Quiesce) {
 }
 
 // FitEntity checks the entity prefix of a statement against the source of the ingestor that the
-// statement is about, after the statement has been applied (grammar reference, 3.9). The failure is
+// statement is about, after the statement has been applied. The failure is
 // placed at the field that holds the prefix; nil when the prefix fits or the endpoint is missing,
 // which is another fault.
 func FitEntity(m *model.Ingestor, entity statement.Entity, models Models) failure.Placed {

@@ -17,7 +17,7 @@ type State struct {
 }
 
 // states checks USING MATERIALIZED STATE: materialized relays, each once, of exactly the branches
-// of the node's rows (grammar reference, 5.4). It gives false when a relay is missing.
+// of the node's rows. It returns false when a relay is missing.
 func (r *resolver) states(dependencies []model.StateDependency, branches []string) ([]State, bool) {
 	resolved, complete, seen := make([]State, len(dependencies)), true, map[string]bool{}
 	for i := range dependencies {
@@ -73,7 +73,7 @@ func (r *resolver) stateDefault(path string, m *model.DefaultState, relay *Relay
 	return built
 }
 
-// stateViews gives what relay_state reads.
+// stateViews returns what relay_state reads.
 func stateViews(states []State) map[string]typing.View {
 	names, shapes := make([]string, len(states)), make([]*typing.Shape, len(states))
 	for i := range states {

@@ -132,7 +132,7 @@ func (l *Listing) Branch(kind nspl.SlotKind, name string) string {
 	return branchOf(m)
 }
 
-// branchOf gives the branch that a model declares for itself, not for its routes.
+// branchOf returns the branch that a model declares for itself, not for its routes.
 func branchOf(m model.Model) string {
 	for _, reference := range model.References(m) {
 		if reference.Kind == model.KindBranch && strings.HasPrefix(reference.Path, "branching") {
@@ -179,7 +179,7 @@ func (l *Listing) Fields(kind nspl.SlotKind, name string) []completion.Column {
 	return l.read(found)
 }
 
-// read gives the fields that a node reads: those of its inputs, its codec or its source's schema.
+// read returns the fields that a node reads: those of its inputs, its codec or its source's schema.
 func (l *Listing) read(node model.Model) []completion.Column {
 	for _, reference := range model.References(node) {
 		switch {

@@ -49,7 +49,7 @@ func Resources(list []statement.Statement) (registry.Resources, []statement.Stat
 	return resources, others
 }
 
-// Empty gives the graph of a domain without models.
+// Empty returns the graph of a domain without models.
 func Empty(t testing.TB) *registry.Graph {
 	t.Helper()
 	graph, err := registry.NewGraph("shop", nil)
@@ -57,7 +57,7 @@ func Empty(t testing.TB) *registry.Graph {
 	return graph
 }
 
-// Apply gives the graph that valid NSPL text leads to, with the resources that it declares.
+// Apply returns the graph that valid NSPL text leads to, with the resources that it declares.
 func Apply(t testing.TB, base *registry.Graph, text string) *registry.Graph {
 	t.Helper()
 	resources, statements := Resources(Statements(t, text))
@@ -66,7 +66,7 @@ func Apply(t testing.TB, base *registry.Graph, text string) *registry.Graph {
 	return candidate.Graph
 }
 
-// Graph gives the graph of valid NSPL text.
+// Graph returns the graph of valid NSPL text.
 func Graph(t testing.TB, text string) *registry.Graph {
 	t.Helper()
 	return Apply(t, Empty(t), text)

@@ -67,7 +67,7 @@ func ResetScope(graph *registry.Graph, processor *model.WASMProcessor, scope sta
 	return nil
 }
 
-// bind gives every key field of a branch its value; otherwise the place and the reason why the
+// bind returns every key field of a branch its value; otherwise the place and the reason why the
 // bindings do not name one concrete branch.
 func bind(graph *registry.Graph, name, path string, bindings []statement.BranchBinding) (b *Branch, at, reason string) {
 	fields, reason := keyFields(graph, name)

@@ -14,7 +14,7 @@ import (
 	"nervix/runtime/lookup"
 )
 
-// Lookup gives the canonical text of a lookup's key, which must fit the key field of the hash map.
+// Lookup returns the canonical text of a lookup's key, which must fit the key field of the hash map.
 // It fails with failure.WrongLookupKey. A hash map whose codec is not there accepts every key.
 func Lookup(graph *registry.Graph, table *model.HashMap, m *statement.Lookup) (string, error) {
 	declared, _ := graph.Find(model.Key{Kind: model.KindCodec, Name: table.Codec})

@@ -11,7 +11,7 @@ import (
 )
 
 // VisitCall types a call of a built-in. In window routes the names of aggregates denote
-// aggregates (expressions reference, section 10.6).
+// aggregates.
 func (v *visitor) VisitCall(e *model.Call) Expression {
 	if aggregate, ok := function.LookupAggregate(e.Function); ok {
 		switch {
@@ -52,7 +52,7 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 	return &Call{facts: facts{value}, Function: called, Arguments: arguments}
 }
 
-// allowed tells whether a function may stand at the place (expressions reference, section 12.2).
+// allowed reports whether a function may stand at the place.
 func (v *visitor) allowed(called *function.Function) bool {
 	context := v.env.Clause.Text
 	switch {
@@ -68,7 +68,7 @@ func (v *visitor) allowed(called *function.Function) bool {
 	return false
 }
 
-// combine gives what is known of a call from what is known of its arguments.
+// combine returns what is known of a call from what is known of its arguments.
 func combine(called *function.Function, result datatype.Type, arguments []Expression) Facts {
 	nulls := make([]bool, len(arguments))
 	known := Facts{Type: result}
@@ -90,7 +90,7 @@ func (v *visitor) arguments(list []model.Expression) ([]Expression, bool) {
 	return typed, ok
 }
 
-// resolve finds the signature that takes the arguments and gives the type of the call.
+// resolve finds the signature that takes the arguments and returns the type of the call.
 func (v *visitor) resolve(called *function.Function, arguments []Expression) (datatype.Type, bool) {
 	types := make([]datatype.Type, len(arguments))
 	for i, argument := range arguments {

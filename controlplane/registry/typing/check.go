@@ -57,7 +57,7 @@ func scopeText(scope model.Scope) string {
 	return strings.ToLower(scope.String())
 }
 
-// Check types an expression that must have a type of its own. It gives nil after recording at
+// Check types an expression that must have a type of its own. It returns nil after recording at
 // least one violation, or when the library lacks what the expression calls, which the owner of the
 // library reports; the path leads to the expression in the model.
 func Check(report *violation.Report, env *Environment, path string, e model.Expression) Expression {
@@ -81,11 +81,11 @@ func Predicate(report *violation.Report, env *Environment, path string, e model.
 type Target struct {
 	Field
 	// External targets leave the system: every sensitive value needs explicit leakage, also when
-	// the target is declared sensitive (expressions reference, section 2.3).
+	// the target is declared sensitive.
 	External bool
 }
 
-// Value types a complete assigned value, where NULL takes the type of the target. It gives nil
+// Value types a complete assigned value, where NULL takes the type of the target. It returns nil
 // after recording violations.
 func Value(report *violation.Report, env *Environment, path string, e model.Expression, target Target) Expression {
 	if _, null := e.(*model.NullLiteral); null {
@@ -122,7 +122,7 @@ func assigned(report *violation.Report, env *Environment, path string, e model.E
 	return Check(report, env, path, e)
 }
 
-// Null gives a typed null.
+// Null returns a typed null.
 func Null(t datatype.Type) Expression {
 	return &Constant{facts: facts{Facts{Type: t, Nullable: true}}, Null: true}
 }
@@ -300,8 +300,7 @@ func (v *visitor) VisitBinary(e *model.Binary) Expression {
 	return &Binary{facts: facts{known}, Operation: rule.operation, Left: left, Right: right}
 }
 
-// binaryRule tells which types an operator takes and what it gives (expressions reference,
-// section 5).
+// binaryRule tells which types an operator takes and what it gives.
 type binaryRule struct {
 	operation revision.BinaryOperation
 	text      string
@@ -333,7 +332,7 @@ func ordered(t datatype.Type) bool {
 
 func isBool(t datatype.Type) bool { return t.Kind == datatype.KindBool }
 
-// indexed gives the path of a list element.
+// indexed returns the path of a list element.
 func indexed(path, field string, i int) string {
 	return path + "." + field + "[" + strconv.Itoa(i) + "]"
 }

@@ -119,7 +119,7 @@ type result struct {
 }
 
 // results types the result arms: all non-NULL arms have one exact scalar type, which NULL arms
-// take (expressions reference, section 6). It gives nil after recording violations.
+// take. It returns nil after recording violations.
 func (v *visitor) results(arms []result) []Expression {
 	typed, ok := make([]Expression, len(arms)), true
 	var common *datatype.Type
@@ -160,7 +160,7 @@ func (v *visitor) results(arms []result) []Expression {
 }
 
 // choose builds a conditional whose parts fit together. A sensitive operand or condition taints
-// the result (expressions reference, section 2.3).
+// the result.
 func choose(operand Expression, arms []Arm, otherwise Expression) Expression {
 	known := Facts{Type: arms[0].Then.Facts().Type, Nullable: otherwise == nil}
 	if operand != nil {

@@ -7,7 +7,7 @@ import (
 
 // Expression is a typed expression. It is sealed; its variants are the pointers below.
 type Expression interface {
-	// Facts gives what is statically known of the value.
+	// Facts returns what is statically known of the value.
 	Facts() Facts
 	isExpression()
 }

@@ -10,11 +10,11 @@ import (
 )
 
 // Library finds what expressions of a domain call besides the built-ins. What it lacks makes an
-// expression untyped without a violation: whoever owns the library reports missing models.
+// expression untyped without a violation: the library's owner reports missing models.
 type Library interface {
-	// UDF gives a user-defined function; nil when it is missing.
+	// UDF returns a user-defined function; nil when it is missing.
 	UDF(name string) *UDF
-	// HashMap gives a lookup table; nil when it is missing.
+	// HashMap returns a lookup table; nil when it is missing.
 	HashMap(name string) *HashMap
 }
 
@@ -35,7 +35,7 @@ type HashMap struct {
 	Record *Shape
 }
 
-// text gives the signature for people.
+// text returns the signature for people.
 func (u *UDF) text() string {
 	parameters := make([]string, len(u.Parameters))
 	for i := range u.Parameters {
@@ -48,7 +48,7 @@ func (u *UDF) text() string {
 }
 
 // VisitUDFCall types a call of a user-defined function: argument types are exact, and a null for a
-// parameter that is not OPTIONAL gives null (expressions reference, sections 2.2 and 12).
+// parameter that is not OPTIONAL gives null.
 func (v *visitor) VisitUDFCall(e *model.UDFCall) Expression {
 	arguments, ok := v.arguments(e.Arguments)
 	var called *UDF
@@ -87,7 +87,7 @@ func (v *visitor) VisitUDFCall(e *model.UDFCall) Expression {
 }
 
 // lookupHashMap types lookup_hash_map('map', key, 'field'): the names are literals, and a lookup
-// does not stand inside the key of another (expressions reference, section 10.1).
+// does not stand inside the key of another.
 func (v *visitor) lookupHashMap(e *model.Call, called *function.Function) Expression {
 	if len(e.Arguments) != 3 {
 		v.report.Add(v.path, &failure.InvalidFunctionArity{Function: called.Name, Expected: called.Arity(), Found: len(e.Arguments)})

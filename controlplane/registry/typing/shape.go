@@ -38,7 +38,7 @@ type Shape struct {
 // wide is the number of fields from which an index is worth its making.
 const wide = 24
 
-// NewShape gives a shape that finds its columns fast, however many there are. The first of equal
+// NewShape returns a shape that finds its columns fast, however many there are. The first of equal
 // names counts.
 func NewShape(name string, fields []Field) *Shape {
 	s := &Shape{Name: name, Fields: fields}
@@ -52,7 +52,7 @@ func NewShape(name string, fields []Field) *Shape {
 	return s
 }
 
-// Find gives the index of a column.
+// Find returns the index of a column.
 func (s *Shape) Find(name string) (uint32, bool) {
 	if s.index != nil {
 		i, ok := s.index[name]
@@ -66,7 +66,7 @@ func (s *Shape) Find(name string) (uint32, bool) {
 	return 0, false
 }
 
-// Suggest gives the field name nearest to a misspelled one; empty when none is near.
+// Suggest returns the field name nearest to a misspelled one; empty when none is near.
 func (s *Shape) Suggest(name string) string {
 	names := make([]string, len(s.Fields))
 	for i := range s.Fields {
@@ -75,7 +75,7 @@ func (s *Shape) Suggest(name string) string {
 	return Nearest(name, names)
 }
 
-// AllNullable gives the shape with every field nullable, as partial outputs have it.
+// AllNullable returns the shape with every field nullable, as partial outputs have it.
 func (s *Shape) AllNullable(name string) *Shape {
 	nullable := &Shape{Name: name, Fields: make([]Field, len(s.Fields)), index: s.index}
 	copy(nullable.Fields, s.Fields)
@@ -85,21 +85,21 @@ func (s *Shape) AllNullable(name string) *Shape {
 	return nullable
 }
 
-// Scalar gives the type of a scalar kind.
+// Scalar returns the type of a scalar kind.
 func Scalar(kind datatype.Kind) datatype.Type { return datatype.Type{Kind: kind} }
 
-// IsCollection tells whether the type is ARRAY or VEC.
+// IsCollection reports whether the type is ARRAY or VEC.
 func IsCollection(t datatype.Type) bool {
 	return t.Kind == datatype.KindArray || t.Kind == datatype.KindVec
 }
 
-// IsInteger tells whether the type is one of the integer kinds.
+// IsInteger reports whether the type is one of the integer kinds.
 func IsInteger(t datatype.Type) bool { return t.Kind <= datatype.KindI64 }
 
-// IsNumeric tells whether the type is an integer or a float.
+// IsNumeric reports whether the type is an integer or a float.
 func IsNumeric(t datatype.Type) bool { return t.Kind <= datatype.KindF64 }
 
-// TypeText gives the canonical NSPL text of a type, with nested arrays flattened.
+// TypeText returns the canonical NSPL text of a type, with nested arrays flattened.
 func TypeText(t datatype.Type) string {
 	switch t.Kind {
 	case datatype.KindVec:
@@ -123,6 +123,6 @@ func elementText(element *datatype.Type) string {
 	return TypeText(*element)
 }
 
-// Nearest gives the candidate with the least edits to a misspelled name, the first one of several;
+// Nearest returns the candidate with the least edits to a misspelled name, the first one of several;
 // it is empty when every candidate needs more than a third of the letters changed.
 func Nearest(name string, candidates []string) string { return near.Nearest(name, candidates) }

@@ -71,7 +71,7 @@ func environment(s *typing.Shape) *typing.Environment {
 	}
 }
 
-// Every operator accepts exactly the kinds of the table in section 5, on equal operand types only.
+// Every operator accepts exactly the kinds listed here, on equal operand types only.
 func TestOperators(t *testing.T) {
 	s := shape()
 	check := func(e model.Expression) typing.Expression {

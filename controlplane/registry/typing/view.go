@@ -20,7 +20,7 @@ type View interface {
 	suggest(name string) string
 }
 
-// States gives the views of materialized states by relay name. The columns of all shapes stand one
+// States returns the views of materialized states by relay name. The columns of all shapes stand one
 // after the other in the source STATE.
 func States(relays []string, shapes []*Shape) map[string]View {
 	views, first := make(map[string]View, len(relays)), uint32(0)
@@ -31,7 +31,7 @@ func States(relays []string, shapes []*Shape) map[string]View {
 	return views
 }
 
-// Rows gives a view of all columns of a row source; prefix starts the paths in errors.
+// Rows returns a view of all columns of a row source; prefix starts the paths in errors.
 func Rows(shape *Shape, source revision.ColumnSource, prefix string) View {
 	return &rows{shape: shape, source: source, prefix: prefix}
 }
@@ -87,7 +87,7 @@ func (o *Output) Complete() {
 	}
 }
 
-// Initialized tells whether the column has a value.
+// Initialized reports whether the column has a value.
 func (o *Output) Initialized(index uint32) bool { return o.initialized[index] }
 
 func (o *Output) read(name string) (*Column, reading) {
@@ -103,11 +103,11 @@ func (o *Output) read(name string) (*Column, reading) {
 
 func (o *Output) suggest(name string) string { return o.Shape.Suggest(name) }
 
-// Finished gives a view of the output after finalisation, where every column has a value.
+// Finished returns a view of the output after finalisation, where every column has a value.
 func (o *Output) Finished() View { return Rows(o.Shape, o.Source, o.Prefix) }
 
-// Working gives the working message: the output value of a field once it has one, before that
-// the input value, if the output declares the field alike (expressions reference, section 8).
+// Working returns the working message: the output value of a field once it has one, before that
+// the input value, if the output declares the field alike.
 func Working(output *Output, input *Shape) View { return &working{output, input} }
 
 type working struct {
@@ -139,8 +139,7 @@ func (w *working) suggest(name string) string {
 	return w.output.Shape.Suggest(name)
 }
 
-// Generated gives what a node generated, except for fields of the output that have a value by now
-// (expressions reference, section 8).
+// Generated returns what a node generated, except for fields of the output that have a value by now.
 func Generated(output *Output, made *Shape) View { return &generated{output, made} }
 
 type generated struct {
@@ -170,7 +169,7 @@ func (g *generated) suggest(name string) string {
 	return g.output.Shape.Suggest(name)
 }
 
-// Alike tells whether two fields have the identical type and nullability.
+// Alike reports whether two fields have the identical type and nullability.
 func Alike(a, b *Field) bool {
 	return a.Type.Equal(&b.Type) && a.Nullable == b.Nullable
 }

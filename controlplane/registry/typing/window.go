@@ -13,7 +13,7 @@ import (
 )
 
 // aggregate types a window aggregate. Its first argument reads input rows only, the others are
-// constants (expressions reference, section 11).
+// constants.
 func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression {
 	outer := v.env
 	v.env = outer.Aggregates
@@ -82,7 +82,7 @@ func (v *visitor) histogram(called *function.Function, arguments []Expression) (
 	return read, v.report.Count() == before
 }
 
-// constantNumber gives the value of a number literal, also a negated or converted one.
+// constantNumber returns the value of a number literal, also a negated or converted one.
 func constantNumber(e Expression) (float64, bool) {
 	switch e := e.(type) {
 	case *Constant:
@@ -111,7 +111,7 @@ func (v *visitor) VisitArrayLiteral(*model.ArrayLiteral) Expression {
 }
 
 // array types an array literal by its target: an ARRAY of as many items, or a VEC; items are never
-// null. It gives nil after recording violations.
+// null. It returns nil after recording violations.
 func (c *checker) array(path string, literal *model.ArrayLiteral, name string, target datatype.Type) Expression {
 	if !IsCollection(target) || target.Kind == datatype.KindArray && uint64(target.Length) != uint64(len(literal.Items)) {
 		c.report.Add(path, &failure.TypeMismatch{

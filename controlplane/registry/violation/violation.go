@@ -19,10 +19,10 @@ type Violation struct {
 	Statement int
 }
 
-// Error gives the text of the failure after the name of the model.
+// Error returns the text of the failure after the name of the model.
 func (v *Violation) Error() string { return Owner(v.Key) + ": " + v.Failure.Error() }
 
-// Unwrap gives the failure.
+// Unwrap returns the failure.
 func (v *Violation) Unwrap() error { return v.Failure }
 
 // All lists the violations that an error joins, in order.
@@ -42,7 +42,7 @@ func All(err error) []*Violation {
 	return nil
 }
 
-// Owner gives the kind and the name of a model for people, such as: junction 'totals'.
+// Owner returns the kind and the name of a model for people, such as: junction 'totals'.
 func Owner(key model.Key) string { return key.Kind.Text() + " '" + key.Name + "'" }
 
 // Report gathers the violations of one model. The zero value with its Key is ready for use; it is
@@ -58,7 +58,7 @@ func (r *Report) Add(path string, fault failure.Placed) {
 	r.found = append(r.found, &Violation{Key: r.Key, Failure: fault})
 }
 
-// Count gives the number of violations so far; comparing two counts tells whether a check found
+// Count returns the number of violations so far; comparing two counts reports whether a check found
 // something.
 func (r *Report) Count() int { return len(r.found) }
 

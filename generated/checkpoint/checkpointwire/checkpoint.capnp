@@ -9,8 +9,7 @@ $Go.package("checkpointwire");
 $Go.import("nervix/generated/checkpoint/checkpointwire");
 
 struct Offsets {
-  # The positions of a source in a partitioned log, where the domain and not the log keeps them
-  # (runtime semantics, section 7.3).
+  # The positions of a source in a partitioned log, where the domain and not the log keeps them.
   topic @0 :Text;
   # The log.
   topicId @1 :Data;
@@ -52,8 +51,8 @@ struct Section {
 }
 
 struct Series {
-  # One summary of what DESCRIBE shows (runtime semantics, section 17): of an edge of a node, or of
-  # the queues of a relay. One with neither is forgotten.
+  # One summary of what DESCRIBE shows: of an edge of a node, or of the queues of a relay. One with
+  # neither is forgotten.
   kind @0 :Text;
   # Kind of the node.
   name @1 :Text;

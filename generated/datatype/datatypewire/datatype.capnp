@@ -9,7 +9,7 @@ $Go.package("datatypewire");
 $Go.import("nervix/generated/datatype/datatypewire");
 
 enum Kind {
-  # The kind of an NSPL type; scalar kinds come first (expressions reference, section 2.1).
+  # The kind of an NSPL type; scalar kinds come first.
   u8 @0;
   # Unsigned 8-bit integer.
   i8 @1;

@@ -9,8 +9,8 @@ $Go.import("nervix/generated/model/modelwire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
 enum Level {
-  # How much work a change pauses (control-plane table Q0, CP-227 to CP-256). Levels are ordered; a
-  # batch takes the highest (CP-223).
+  # How much work a change pauses (CP-227 to CP-256). Levels are ordered; a batch takes the highest
+  # (CP-223).
   dynamic @0;
   # Nothing pauses and buffered state stays.
   entityPause @1;
@@ -20,7 +20,7 @@ enum Level {
 }
 
 enum Scope {
-  # Where a field reference reads from (grammar reference, section 4.5).
+  # Where a field reference reads from.
   bare @0;
   # No scope written; resolved by the clause.
   message @1;
@@ -84,8 +84,8 @@ enum BinaryOperator {
 }
 
 enum Kind {
-  # The kind of a Model. A Model's key is its domain, kind and name (grammar reference, 5.3). A
-  # RESOURCE is referred to like a Model but is none: it is content with versions.
+  # The kind of a Model. A Model's key is its domain, kind and name. A RESOURCE is referred to like
+  # a Model but is none: it is content with versions.
   resource @0;
   # Uploaded content with numbered versions.
   schema @1;
@@ -341,7 +341,7 @@ enum IcebergStorage {
 }
 
 struct Change {
-  # One changed aspect of a Model (control-plane table Q1).
+  # One changed aspect of a Model.
   path @0 :Text;
   # The changed field, such as routes[0].flush; empty when the Models differ in kind.
   aspect @1 :Text;
@@ -353,7 +353,7 @@ struct Change {
 }
 
 struct Reference {
-  # One use of a Model by another (grammar reference, 5.3).
+  # One use of a Model by another.
   kind @0 :Kind;
   # Kind of the used Model.
   name @1 :Text;
@@ -365,7 +365,7 @@ struct Reference {
 }
 
 struct Schema {
-  # A named list of typed fields (grammar reference, 3.2).
+  # A named list of typed fields.
   name @0 :Text;
   # Name in the domain.
   fields @1 :List(SchemaField);
@@ -443,7 +443,7 @@ struct WireAVROField {
 }
 
 struct Codec {
-  # Binds a wire form to a schema (grammar reference, 3.3).
+  # Binds a wire form to a schema.
   name @0 :Text;
   # Name in the domain.
   wire @1 :CodecWire;
@@ -509,7 +509,7 @@ struct WireSyslog {
 }
 
 struct ResourceBinding {
-  # One version of an uploaded resource (grammar reference, 3.4).
+  # One version of an uploaded resource.
   resource @0 :Text;
   # The resource.
   version @1 :UInt64;
@@ -517,7 +517,7 @@ struct ResourceBinding {
 }
 
 struct Client {
-  # Connection settings (grammar reference, 3.8).
+  # Connection settings.
   name @0 :Text;
   # Name in the domain.
   type @1 :ClientType;
@@ -539,7 +539,7 @@ struct ConfigEntry {
 }
 
 struct Vhost {
-  # Host names of the intake listener (grammar reference, 3.5).
+  # Host names of the intake listener.
   name @0 :Text;
   # Name in the domain.
   hosts @1 :List(Text);
@@ -571,7 +571,7 @@ struct Endpoint {
 }
 
 struct SignalingProtocol {
-  # The handshake of a WebSocket before its data (grammar reference, 3.6).
+  # The handshake of a WebSocket before its data.
   name @0 :Text;
   # Name in the domain.
   frames @1 :SignalingFormat;
@@ -621,7 +621,7 @@ struct SignalingWait {
 }
 
 struct Branch {
-  # A key space; its name is its identity (grammar reference, 3.7).
+  # A key space; its name is its identity.
   name @0 :Text;
   # Name in the domain.
   schema @1 :Text;
@@ -639,7 +639,7 @@ struct Branching {
 }
 
 struct Relay {
-  # A bounded fan-out of batches (grammar reference, 3.7).
+  # A bounded fan-out of batches.
   name @0 :Text;
   # Name in the domain.
   schema @1 :Text;
@@ -653,7 +653,7 @@ struct Relay {
 }
 
 struct Placement {
-  # Where groups of nodes should run (grammar reference, 3.18).
+  # Where groups of nodes should run.
   name @0 :Text;
   # Name in the domain.
   from @1 :List(Text);
@@ -667,7 +667,7 @@ struct Placement {
 }
 
 struct HashMap {
-  # A lookup table from a resource (grammar reference, 3.19).
+  # A lookup table from a resource.
   name @0 :Text;
   # Name in the domain.
   keyField @1 :Text;
@@ -681,7 +681,7 @@ struct HashMap {
 }
 
 struct UDF {
-  # A user-defined function (grammar reference, 3.20).
+  # A user-defined function.
   name @0 :Text;
   # Name in the domain.
   arguments @1 :List(UDFArgument);
@@ -913,7 +913,7 @@ struct Assignment {
 }
 
 struct Construction {
-  # How a route builds its output row (grammar reference, 2.3).
+  # How a route builds its output row.
   inherit @0 :Inherit;
   # Fields taken over from the input.
   set @1 :List(Assignment);
@@ -1003,7 +1003,7 @@ struct Key {
 }
 
 struct Junction {
-  # Stateless transforming fan-out (grammar reference, 3.11).
+  # Stateless transforming fan-out.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1023,7 +1023,7 @@ struct Junction {
 }
 
 struct Deduplicator {
-  # Suppresses rows whose key was seen recently (grammar reference, 3.11).
+  # Suppresses rows whose key was seen recently.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1047,7 +1047,7 @@ struct Deduplicator {
 }
 
 struct Reorderer {
-  # Brings rows into order within a time (grammar reference, 3.11).
+  # Brings rows into order within a time.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1091,7 +1091,7 @@ struct WindowRoute {
 }
 
 struct WindowProcessor {
-  # Aggregates over windows of rows (grammar reference, 3.12).
+  # Aggregates over windows of rows.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1135,7 +1135,7 @@ struct CorrelatorSide {
 }
 
 struct Correlator {
-  # Pairs rows of two sides (grammar reference, 3.13).
+  # Pairs rows of two sides.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1183,7 +1183,7 @@ struct TensorInput {
 }
 
 struct Inferencer {
-  # Runs a model of a resource over rows (grammar reference, 3.14).
+  # Runs a model of a resource over rows.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1223,7 +1223,7 @@ struct GuestRoute {
 }
 
 struct WASMProcessor {
-  # Runs a guest module over rows (grammar reference, 3.15).
+  # Runs a guest module over rows.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1523,7 +1523,7 @@ struct ClientBatch {
 }
 
 struct Emitter {
-  # A sink (grammar reference, 3.17).
+  # A sink.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1785,7 +1785,7 @@ struct EntryRoute {
 }
 
 struct Ingestor {
-  # A source with its routes (grammar reference, 3.9).
+  # A source with its routes.
   name @0 :Text;
   # Name in the domain.
   source @1 :Source;
@@ -1805,7 +1805,7 @@ struct Ingestor {
 }
 
 struct Reingestor {
-  # Moves rows to other branches (grammar reference, 3.10).
+  # Moves rows to other branches.
   name @0 :Text;
   # Name in the domain.
   detached @1 :Bool;
@@ -1823,7 +1823,7 @@ struct Reingestor {
 }
 
 struct Generator {
-  # Emits rows from materialized state by the clock (grammar reference, 3.16).
+  # Emits rows from materialized state by the clock.
   name @0 :Text;
   # Name in the domain.
   state @1 :Text;

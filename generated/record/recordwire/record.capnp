@@ -19,7 +19,7 @@ enum Lifecycle {
 }
 
 enum StepKind {
-  # What a step of a transaction does (control-plane tables E).
+  # What a step of a transaction does.
   models @0;
   # A run of model statements as one change.
   domain @1;
@@ -33,7 +33,7 @@ enum StepKind {
 }
 
 enum EdgeKind {
-  # What passes along an edge of a reported topology (control-plane tables E).
+  # What passes along an edge of a reported topology.
   configuration @0;
   # Nothing; the target reads the source when it is built.
   delivery @1;
@@ -47,7 +47,7 @@ enum EdgeKind {
 }
 
 enum DomainStatus {
-  # Lifecycle of a domain (table R1).
+  # Lifecycle of a domain.
   created @0;
   # Never started.
   running @1;
@@ -57,7 +57,7 @@ enum DomainStatus {
 }
 
 struct Settings {
-  # Limits that every leader admits by (control-plane tables T1 and T2, CP-181).
+  # Limits that every leader admits by (CP-181).
   retryValidity @0 :Int64;
   # Milliseconds a command may be repeated and its result be read.
   historyCapacity @1 :UInt64;
@@ -243,7 +243,7 @@ struct Outcome {
 }
 
 struct Execution {
-  # One ordered command under its reference; an expired one keeps only the reference (S4).
+  # One ordered command under its reference; an expired one keeps only the reference.
   reference @0 :Text;
   # UUIDv7.
   state @1 :UInt8;
@@ -282,7 +282,7 @@ struct Execution {
 }
 
 struct Transaction {
-  # A replicated transaction or its tombstone (S1).
+  # A replicated transaction or its tombstone.
   id @0 :Text;
   # UUIDv7.
   owner @1 :Text;
@@ -379,7 +379,7 @@ struct Step {
 }
 
 struct Engagement {
-  # One attempt to pause for a step (S3). It is stored apart from the plan, which it never changes
+  # One attempt to pause for a step. It is stored apart from the plan, which it never changes
   # (CP-130).
   transaction @0 :Text;
   # The transaction.
@@ -635,7 +635,7 @@ struct Enrol {
 }
 
 struct Admit {
-  # Admits a command under its reference (C2).
+  # Admits a command under its reference.
   execution @0 :Execution;
   # The new execution.
 }
@@ -783,7 +783,7 @@ struct StoreReport {
 
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
-  # passed since Wall (runtime semantics, section 10). All parts are nanoseconds.
+  # passed since Wall. All parts are nanoseconds.
   period @0 :Int64;
   # Domain time between ticks; above 0.
   skew @1 :Int64;
@@ -807,7 +807,7 @@ struct SourceOrigin {
 }
 
 struct ScheduledNode {
-  # Where one node of the graph runs (table R8).
+  # Where one node of the graph runs.
   key @0 :Model.Key;
   # The node.
   primary @1 :Text;

@@ -44,7 +44,7 @@ enum UnaryOperation {
 }
 
 enum BinaryOperation {
-  # Operations on two columns of the identical type (expressions reference, section 5).
+  # Operations on two columns of the identical type.
   add @0;
   # Sum.
   subtract @1;
@@ -208,7 +208,7 @@ enum Overflow {
 }
 
 enum Aggregate {
-  # Window accumulators (expressions reference, section 11).
+  # Window accumulators.
   count @0;
   # Rows.
   sum @1;
@@ -264,7 +264,7 @@ struct Dynamic {
 }
 
 struct EntitySwap {
-  # Nodes were added, removed or changed in structure (D1).
+  # Nodes were added, removed or changed in structure.
   added @0 :List(Identity);
   # New nodes.
   changed @1 :List(Identity);
@@ -272,7 +272,7 @@ struct EntitySwap {
   removed @2 :List(Identity);
   # Ended nodes.
   dynamic @3 :List(Identity);
-  # Nodes that only take a new plan identity, between batches (D2).
+  # Nodes that only take a new plan identity, between batches.
   gateRelays @4 :List(Text);
   # Relays whose admission is closed during the swap.
   purges @5 :List(Identity);
@@ -404,8 +404,8 @@ struct ChooseArm {
 
 struct ChooseStep {
   # A conditional; the first matching arm wins. Every arm is computed for the whole batch, but a
-  # row error counts only in conditions that were reached and in the selected result (expressions
-  # reference, section 6). Simple CASE is lowered to equality conditions.
+  # row error counts only in conditions that were reached and in the selected result. Simple CASE
+  # is lowered to equality conditions.
   arms @0 :List(ChooseArm);
   # At least one.
   otherwise @1 :Block;
@@ -460,7 +460,7 @@ struct AssignColumn {
 }
 
 struct Construction {
-  # Builds output rows from input rows (expressions reference, section 8).
+  # Builds output rows from input rows.
   registers @0 :UInt32;
   # Number of registers over all blocks.
   operations @1 :List(ConstructionOperation);
@@ -554,7 +554,7 @@ struct StateMeaning {
 }
 
 struct Branch {
-  # A key space (R3).
+  # A key space.
   name @0 :Text;
   # Identity.
   schema @1 :UInt32;
@@ -650,7 +650,7 @@ struct SyslogWire {
 }
 
 struct Codec {
-  # A conversion between payloads and rows (R3).
+  # A conversion between payloads and rows.
   name @0 :Text;
   # Codec name.
   schema @1 :UInt32;
@@ -668,7 +668,7 @@ struct ResourceVersion {
 }
 
 struct HashMap {
-  # A lookup table of the records in one file (R3).
+  # A lookup table of the records in one file.
   name @0 :Text;
   # Hash map name.
   codec @1 :UInt32;
@@ -690,7 +690,7 @@ struct Setting {
 }
 
 struct Client {
-  # Connection settings of an external system (R2).
+  # Connection settings of an external system.
   name @0 :Text;
   # Client name.
   system @1 :Text;
@@ -702,7 +702,7 @@ struct Client {
 }
 
 struct Endpoint {
-  # An intake route (R1).
+  # An intake route.
   name @0 :Text;
   # Endpoint name.
   vhost @1 :Text;
@@ -716,8 +716,8 @@ struct Endpoint {
 }
 
 struct Certificate {
-  # What the HTTPS listener presents for a virtual host (R1). It is no part of any node, so that
-  # another version exchanges none.
+  # What the HTTPS listener presents for a virtual host. It is no part of any node, so that another
+  # version exchanges none.
   vhost @0 :Text;
   # Vhost name.
   hosts @1 :List(Text);
@@ -727,7 +727,7 @@ struct Certificate {
 }
 
 struct Identity {
-  # Identity of a node inside its domain (R8).
+  # Identity of a node inside its domain.
   kind @0 :NodeKind;
   # Kind.
   name @1 :Text;
@@ -735,7 +735,7 @@ struct Identity {
 }
 
 struct Placement {
-  # Where a node runs (R8).
+  # Where a node runs.
   primary @0 :Text;
   # Owning node; empty when every live node runs it.
   replicas @1 :List(Text);
@@ -761,7 +761,7 @@ struct Flush {
 }
 
 struct ErrorPolicy {
-  # Treatment of failed rows (R7).
+  # Treatment of failed rows.
   action @0 :ErrorAction;
   # The action.
   relay @1 :UInt32;
@@ -771,7 +771,7 @@ struct ErrorPolicy {
 }
 
 struct Relay {
-  # A bounded fan-out (R3).
+  # A bounded fan-out.
   name @0 :Text;
   # Relay name.
   schema @1 :UInt32;
@@ -898,7 +898,7 @@ struct Quiesce {
 }
 
 struct Ingestor {
-  # Entrypoint plan (R4).
+  # Entrypoint plan.
   source @0 :Source;
   # The connector's settings.
   delivery @1 :Delivery;
@@ -923,11 +923,11 @@ struct Ingestor {
 }
 
 struct Junction {
-  # Processor plan of a junction (R6).
+  # Processor plan of a junction.
 }
 
 struct Deduplicator {
-  # Processor plan of a deduplicator (R6).
+  # Processor plan of a deduplicator.
   keys @0 :Values;
   # Key tuple.
   keyTypes @1 :List(Datatype.Type);
@@ -937,7 +937,7 @@ struct Deduplicator {
 }
 
 struct Reorderer {
-  # Processor plan of a reorderer (R6).
+  # Processor plan of a reorderer.
   by @0 :Values;
   # Ordering tuple.
   byTypes @1 :List(Datatype.Type);
@@ -947,12 +947,11 @@ struct Reorderer {
 }
 
 struct Reingest {
-  # Processor plan of a reingestor (R6), whose routes choose the branch of their rows.
+  # Processor plan of a reingestor, whose routes choose the branch of their rows.
 }
 
 struct Correlator {
-  # Processor plan of a correlator (R6). The inputs are those of the left side, then those of the
-  # right.
+  # Processor plan of a correlator. The inputs are those of the left side, then those of the right.
   right @0 :UInt32;
   # Index of the first input of the right side.
   rightSchema @1 :UInt32;
@@ -974,7 +973,7 @@ struct Correlator {
 }
 
 struct Generator {
-  # Plan of a generator (R4), which has no inputs; its only dependency is the state that it reads.
+  # Plan of a generator, which has no inputs; its only dependency is the state that it reads.
   interval @0 :Int64;
   # Nanoseconds of domain time between rounds.
 }
@@ -1014,7 +1013,7 @@ struct Accumulator {
 }
 
 struct WindowProcessor {
-  # Processor plan of a window processor (R6).
+  # Processor plan of a window processor.
   width @0 :WindowBound;
   # When a window is complete.
   step @1 :WindowBound;
@@ -1030,7 +1029,7 @@ struct WindowProcessor {
 }
 
 struct Processor {
-  # What all processors share (R6).
+  # What all processors share.
   detached @0 :Bool;
   # Upstream is acknowledged at fan-out.
   inputs @1 :List(Input);
@@ -1064,7 +1063,7 @@ struct NatsSink {
 }
 
 struct Emitter {
-  # Emitter plan (R5).
+  # Emitter plan.
   detached @0 :Bool;
   # Upstream is acknowledged at fan-out.
   inputs @1 :List(Input);
@@ -1096,7 +1095,7 @@ struct RelayNode {
 }
 
 struct Node {
-  # One node of the node table (R8).
+  # One node of the node table.
   identity @0 :Identity;
   # Kind and name.
   schemaFingerprint @1 :Data;
@@ -1156,7 +1155,7 @@ struct ExecutionRevision {
 }
 
 struct Change {
-  # Kinds of change (D1).
+  # Kinds of change.
   union {
     none @0 :Void;
     # Refused where a value is required.

@@ -11,7 +11,7 @@ using Datatype = import "/datatype/datatypewire/datatype.capnp";
 using Model = import "/model/modelwire/model.capnp";
 
 enum Class {
-  # How a statement is admitted and routed (grammar reference, 5.1).
+  # How a statement is admitted and routed.
   model @0;
   # Model mutation; consecutive ones form one atomic batch.
   effect @1;
@@ -48,7 +48,7 @@ enum Format {
 
 enum Entity {
   # The connector and entity that a statement names an ingestor by; it must fit the ingestor's
-  # source (grammar reference, 3.9).
+  # source.
   none @0;
   # Plain INGESTOR.
   kafkaTopic @1;

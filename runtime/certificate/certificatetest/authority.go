@@ -47,10 +47,10 @@ func NewAuthority() (*Authority, error) {
 	return a, err
 }
 
-// Issue gives a certificate for names and addresses, of servers and of clients.
+// Issue returns a certificate for names and addresses, of servers and of clients.
 func (a *Authority) Issue(hosts ...string) (*Bundle, error) { return a.IssueFor(validity, hosts...) }
 
-// IssueFor gives a certificate that ends after a time; one that is negative has ended already.
+// IssueFor returns a certificate that ends after a time; one that is negative has ended already.
 func (a *Authority) IssueFor(valid time.Duration, hosts ...string) (*Bundle, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -78,7 +78,7 @@ func (a *Authority) IssueFor(valid time.Duration, hosts ...string) (*Bundle, err
 	return &Bundle{Chain: chain, Key: pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: encoded}), Authority: a.PEM}, nil
 }
 
-// sign completes a template and gives the certificate, also as PEM.
+// sign completes a template and returns the certificate, also as PEM.
 func (a *Authority) sign(template, parent *x509.Certificate, key *ecdsa.PrivateKey) (*x509.Certificate, []byte, error) {
 	serial, err := rand.Int(rand.Reader, big.NewInt(1<<62))
 	if err != nil {

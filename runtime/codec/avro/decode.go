@@ -68,7 +68,7 @@ func (d *Decoder) Append(payload []byte) error {
 // AppendFirst implements codec.Sequencer.
 func (d *Decoder) AppendFirst(sequence []byte) (int, error) { return d.append(sequence, false) }
 
-// append decodes the record at the start of data, or all of it, and gives the index behind it.
+// append decodes the record at the start of data, or all of it, and returns the index behind it.
 func (d *Decoder) append(data []byte, whole bool) (int, error) {
 	d.data = data
 	d.path.Reset()
@@ -86,7 +86,7 @@ func (d *Decoder) append(data []byte, whole bool) (int, error) {
 	return end, nil
 }
 
-// record reads the fields of one record into a row and gives the index behind it.
+// record reads the fields of one record into a row and returns the index behind it.
 func (d *Decoder) record(row int, columns []codec.Column) (at int, ok bool) {
 	for i := range d.fields {
 		field := &d.fields[i]
@@ -134,7 +134,7 @@ func (d *Decoder) mistyped(field *field, expected string) bool {
 	return false
 }
 
-// long reads an integer and gives the index behind it.
+// long reads an integer and returns the index behind it.
 func (d *Decoder) long(at int) (value int64, next int, ok bool) {
 	if at < len(d.data) && d.data[at] < 0x80 {
 		bits := uint64(d.data[at])

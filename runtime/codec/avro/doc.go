@@ -1,4 +1,4 @@
-// Package avro is the schema-driven AVRO codec (runtime semantics, section 12.2).
+// Package avro is the schema-driven AVRO codec.
 //
 // A record is one binary datum, without container and schema id, of the record schema that follows
 // from the wire schema: its fields in their order, optional ones as a union of null and the type.

@@ -78,7 +78,7 @@ func (e *Encoder) record(to []byte, row int) ([]byte, error) {
 	return to, nil
 }
 
-// innermost gives the scalars of a field.
+// innermost returns the scalars of a field.
 func (f *field) innermost() *field {
 	for f.items != nil {
 		f = f.items

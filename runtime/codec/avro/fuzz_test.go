@@ -80,7 +80,7 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// lists gives the value of a list of lists of integers.
+// lists returns the value of a list of lists of integers.
 func lists(c *array.List) []any {
 	out := []any{}
 	inner := c.ListValues().(*array.List)

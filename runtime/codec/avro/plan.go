@@ -53,7 +53,7 @@ func items(name string, t *datatype.Type) *field {
 	return &field{name: name, kind: t.Element.Kind, wire: itemType(t.Element.Kind), items: items(name, t.Element)}
 }
 
-// itemType gives the AVRO type of items.
+// itemType returns the AVRO type of items.
 func itemType(kind datatype.Kind) revision.AvroType {
 	switch kind {
 	case datatype.KindF32:
@@ -71,7 +71,7 @@ func itemType(kind datatype.Kind) revision.AvroType {
 	}
 }
 
-// fits tells whether an AVRO type carries a kind without coercion. Instants inside of collections
+// fits reports whether an AVRO type carries a kind without coercion. Instants inside of collections
 // are RFC 3339 texts.
 func fits(wire *revision.AvroField, kind datatype.Kind) bool {
 	switch wire.Type {

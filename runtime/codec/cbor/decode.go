@@ -72,7 +72,7 @@ func (d *Decoder) Append(payload []byte) error {
 // AppendFirst implements codec.Sequencer.
 func (d *Decoder) AppendFirst(sequence []byte) (int, error) { return d.append(sequence, false) }
 
-// append decodes the record at the start of data, or all of it, and gives the index behind it.
+// append decodes the record at the start of data, or all of it, and returns the index behind it.
 func (d *Decoder) append(data []byte, whole bool) (int, error) {
 	d.data, d.err = data, nil
 	row, columns := d.columns.Begin()
@@ -89,7 +89,7 @@ func (d *Decoder) append(data []byte, whole bool) (int, error) {
 	return end, nil
 }
 
-// record reads the map of one record into a row and gives the index behind it.
+// record reads the map of one record into a row and returns the index behind it.
 func (d *Decoder) record(row int, columns []codec.Column) (int, bool) {
 	h, at, ok := d.head(0)
 	if ok && h.major == majorTag && h.value == tagSelfDescribed {

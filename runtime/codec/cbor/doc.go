@@ -1,4 +1,4 @@
-// Package cbor is the schema-driven CBOR codec (runtime semantics, section 12.1): the model of the
+// Package cbor is the schema-driven CBOR codec: the model of the
 // JSON codec over maps with text keys.
 //
 // Decoder reads RFC 8949 items and writes values straight into column buffers: no tree, no map, no

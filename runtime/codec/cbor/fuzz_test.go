@@ -78,7 +78,7 @@ func FuzzDecode(f *testing.F) {
 	})
 }
 
-// wanted gives the values of a record by the rules of the schema; nil when it must be refused.
+// wanted returns the values of a record by the rules of the schema; nil when it must be refused.
 func wanted(s *revision.Schema, read map[any]any) map[string]any {
 	if read == nil {
 		return nil
@@ -103,7 +103,7 @@ func wanted(s *revision.Schema, read map[any]any) map[string]any {
 	return want
 }
 
-// convert gives the value that a column holds; nil when the type cannot carry it.
+// convert returns the value that a column holds; nil when the type cannot carry it.
 func convert(t datatype.Type, value any) any {
 	switch t.Kind {
 	case datatype.KindI64:

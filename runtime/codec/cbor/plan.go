@@ -9,7 +9,7 @@ import (
 // format names the wire format in failures.
 const format = "CBOR"
 
-// compile gives the external side of a codec and its fields.
+// compile returns the external side of a codec and its fields.
 func compile(from *revision.Codec, schema *revision.Schema) (*revision.FieldWire, []codec.Field, error) {
 	wire, ok := from.Wire.(*revision.FieldWire)
 	if !ok || wire.Format != revision.FieldFormatCbor {
@@ -19,7 +19,7 @@ func compile(from *revision.Codec, schema *revision.Schema) (*revision.FieldWire
 	return wire, fields, err
 }
 
-// keys gives the encoded names of fields.
+// keys returns the encoded names of fields.
 func keys(fields []codec.Field) []string {
 	texts := make([]string, len(fields))
 	for i := range fields {

@@ -46,10 +46,10 @@ type head struct {
 	value uint64 // the argument; 0 for indefinite lengths
 }
 
-// float tells whether the item is a floating-point number.
+// float reports whether the item is a floating-point number.
 func (h head) float() bool { return h.major == majorSimple && h.info > infoOne }
 
-// simple tells whether the item is a simple value.
+// simple reports whether the item is a simple value.
 func (h head) simple(value uint64) bool {
 	return h.major == majorSimple && h.info <= infoOne && h.value == value
 }
@@ -73,7 +73,7 @@ func (s *scanner) fail(at int, reason string) bool {
 	return false
 }
 
-// head reads the beginning of an item and gives the index behind it.
+// head reads the beginning of an item and returns the index behind it.
 func (s *scanner) head(at int) (h head, next int, ok bool) {
 	if at >= len(s.data) {
 		return h, at, s.fail(at, "an item is missing")
@@ -112,7 +112,7 @@ func (s *scanner) head(at int) (h head, next int, ok bool) {
 	return h, next + size, true
 }
 
-// stops tells whether a break stands at an index.
+// stops reports whether a break stands at an index.
 func (s *scanner) stops(at int) bool { return at < len(s.data) && s.data[at] == stop }
 
 // chunk reads the bytes of a string of definite length.
@@ -151,7 +151,7 @@ func (s *scanner) text(to []byte, h head, at int) ([]byte, int, bool) {
 	return to, at + 1, true
 }
 
-// skip passes over a well-formed item and gives the index behind it.
+// skip passes over a well-formed item and returns the index behind it.
 func (s *scanner) skip(at, depth int) (int, bool) {
 	h, next, ok := s.head(at)
 	if !ok {

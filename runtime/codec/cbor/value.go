@@ -133,7 +133,7 @@ func setFloat(h head, row int, column *codec.Column) bool {
 	return single-single == 0
 }
 
-// number gives the value of a floating-point item.
+// number returns the value of a floating-point item.
 func (h head) number() float64 {
 	switch h.info {
 	case infoOne + 1:

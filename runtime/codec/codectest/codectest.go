@@ -249,7 +249,7 @@ func Equal(t require.TestingT, schema *revision.Schema, want, got []arrow.Array)
 	}
 }
 
-// Texts gives the values of a row.
+// Texts returns the values of a row.
 func Texts(columns []arrow.Array, row int) []string {
 	var out []string
 	for _, c := range columns {

@@ -43,7 +43,7 @@ func readCBOR(payload []byte) (any, error) {
 	return cborValue(value, 0)
 }
 
-// First gives the size of the CBOR item at the start of a sequence. The failures are those of Read.
+// First returns the size of the CBOR item at the start of a sequence. The failures are those of Read.
 func First(sequence []byte) (int, error) {
 	var item cbor.RawMessage
 	rest, err := cborDecoding.UnmarshalFirst(sequence, &item)

@@ -11,7 +11,7 @@ import (
 	"nervix/runtime/codec"
 )
 
-// Read gives the value of one document. The failures are MalformedPayload and PayloadTooDeep.
+// Read returns the value of one document. The failures are MalformedPayload and PayloadTooDeep.
 func Read(format revision.DocumentFormat, payload []byte) (any, error) {
 	switch format {
 	case revision.DocumentFormatJson:

@@ -33,7 +33,7 @@ func readTOML(payload []byte) (any, error) {
 	return tomlValue(table, 0)
 }
 
-// offset gives the byte at which a document is broken.
+// offset returns the byte at which a document is broken.
 func offset(payload []byte, err *toml.DecodeError) int {
 	row, column := err.Position()
 	at := 0
@@ -47,7 +47,7 @@ func offset(payload []byte, err *toml.DecodeError) int {
 	return min(at+max(column-1, 0), len(payload))
 }
 
-// nests tells whether a document nests too deep to be parsed: the parser recurses for every
+// nests reports whether a document nests too deep to be parsed: the parser recurses for every
 // bracket, and for every part of a dotted key.
 func nests(payload []byte) bool {
 	depth, parts := 0, 0
@@ -75,7 +75,7 @@ func nests(payload []byte) bool {
 	return false
 }
 
-// behindString gives the index behind a string that begins at an index; a string of one line ends
+// behindString returns the index behind a string that begins at an index; a string of one line ends
 // with its line at the latest.
 func behindString(payload []byte, at int) int {
 	quote := payload[at]

@@ -152,7 +152,7 @@ func (r *xmlReader) text(text []byte) error {
 	return nil
 }
 
-// qualified gives a name as it is written.
+// qualified returns a name as it is written.
 func qualified(name xml.Name) string {
 	if name.Space == "" {
 		return name.Local
@@ -257,12 +257,12 @@ func appendText(to []byte, value any) ([]byte, error) {
 	return append(to, escaped.Bytes()...), nil
 }
 
-// isCharacter tells whether a document may hold a character (XML 1.0, production 2).
+// isCharacter reports whether a document may hold a character (XML 1.0, production 2).
 func isCharacter(c rune) bool {
 	return c == '\t' || c == '\n' || c == '\r' || c >= 0x20 && c <= 0xd7ff || c >= 0xe000 && c <= 0xfffd || c >= 0x10000
 }
 
-// isName tells whether an element or attribute may have a name: a letter, an underscore or any
+// isName reports whether an element or attribute may have a name: a letter, an underscore or any
 // character beyond ASCII, then also digits, points and hyphens, and one colon inside.
 func isName(name string) bool {
 	colons := 0

@@ -261,7 +261,7 @@ func yamlNode(value any) (*yaml.Node, error) {
 
 func plainYAML(text string) *yaml.Node { return &yaml.Node{Kind: yaml.ScalarNode, Value: text} }
 
-// isWord tells whether a text is an ASCII letter with letters, digits, underscores and hyphens behind
+// isWord reports whether a text is an ASCII letter with letters, digits, underscores and hyphens behind
 // it that no version of YAML reads as something else than text.
 func isWord(text string) bool {
 	if text == "" || text[0]|0x20 < 'a' || text[0]|0x20 > 'z' {

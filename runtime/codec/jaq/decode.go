@@ -99,7 +99,7 @@ func (d *Decoder) Append(payload []byte) error {
 	return nil
 }
 
-// Sequencer gives the decoder as a codec.Sequencer when its documents tell their ends, as CBOR does.
+// Sequencer returns the decoder as a codec.Sequencer when its documents tell their ends, as CBOR does.
 func (d *Decoder) Sequencer() codec.Decoder {
 	if d.form == documents(revision.DocumentFormatCbor) {
 		return sequencer{d}

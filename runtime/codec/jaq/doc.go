@@ -1,5 +1,4 @@
-// Package jaq is the codec of documents that jaq programs turn into rows and back (runtime
-// semantics, section 12.3).
+// Package jaq is the codec of documents that jaq programs turn into rows and back.
 //
 // Decoder reads a document, runs the program ON INGESTION and writes the object that it gives into
 // column buffers by the rules of the JSON codec: an integer is any number without a fraction, since

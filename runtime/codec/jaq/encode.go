@@ -74,7 +74,7 @@ func (e *Encoder) record(to []byte, row int) ([]byte, error) {
 	return to, err
 }
 
-// object gives a row as an object, without its nulls.
+// object returns a row as an object, without its nulls.
 func (e *Encoder) object(row int) (map[string]any, error) {
 	object := make(map[string]any, len(e.fields))
 	for i := range e.fields {
@@ -96,7 +96,7 @@ func (e *Encoder) object(row int) (map[string]any, error) {
 	return object, nil
 }
 
-// value gives the value of a row; false for a number that is not finite. A text is the program's
+// value returns the value of a row; false for a number that is not finite. A text is the program's
 // own, since the columns may end before it.
 func (e *Encoder) value(view *codec.View, row int) (any, bool) {
 	switch view.Kind {
@@ -124,7 +124,7 @@ func (e *Encoder) value(view *codec.View, row int) (any, bool) {
 	return int(magnitude), true
 }
 
-// double gives the number that the shortest text of an F32 spells, as programs would read it in
+// double returns the number that the shortest text of an F32 spells, as programs would read it in
 // JSON.
 func double(value float32) (float64, bool) {
 	if value-value != 0 {

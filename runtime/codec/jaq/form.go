@@ -10,7 +10,7 @@ import (
 type Form interface {
 	// Name is the form in failures.
 	Name() string
-	// Read gives the value of one payload.
+	// Read returns the value of one payload.
 	Read(payload []byte) (any, error)
 	// Append writes a value as one payload behind what is there.
 	Append(to []byte, value any) ([]byte, error)

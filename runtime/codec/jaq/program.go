@@ -36,7 +36,7 @@ func compile(text string) (*program, error) {
 	return &program{code: code, limit: MaximumTime}, nil
 }
 
-// run gives the only value that a program makes of an input.
+// run returns the only value that a program makes of an input.
 func (p *program) run(input any) (any, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), p.limit)
 	defer cancel()
@@ -70,8 +70,8 @@ func (p *program) fault(err error) error {
 
 func failed(reason string) error { return &failure.TransformationFailed{Reason: reason} }
 
-// settle gives a value in which no number is kept as text, as jq keeps those it only passes on, and
-// tells whether it differs. What is not changed is shared, since the program may own it.
+// settle returns a value in which no number is kept as text, as jq keeps those it only passes on, and
+// reports whether it differs. What is not changed is shared, since the program may own it.
 func settle(value any, depth int) (settled any, changed bool, err error) {
 	if depth > codec.MaximumDepth {
 		return nil, false, &failure.PayloadTooDeep{Limit: codec.MaximumDepth}

@@ -148,7 +148,7 @@ func nextLine(body []byte, at int) int {
 	return len(body)
 }
 
-// skipBlank gives the index of what comes behind white space.
+// skipBlank returns the index of what comes behind white space.
 func (d *Decoder) skipBlank(at int) int {
 	if at < len(d.text) && d.text[at] > ' ' {
 		return at
@@ -163,7 +163,7 @@ func (d *Decoder) skipBlanks(at int) int {
 	return at
 }
 
-// record scans the object of one record into a row and gives the index behind it.
+// record scans the object of one record into a row and returns the index behind it.
 func (d *Decoder) record(at, row int) (int, bool) {
 	text := d.text
 	if text[at] != '{' {

@@ -1,4 +1,4 @@
-// Package json is the schema-driven JSON codec (runtime semantics, section 12.1).
+// Package json is the schema-driven JSON codec.
 //
 // Decoder scans bytes and writes values straight into column buffers: no tree, no map, no
 // allocation per record. Encoder writes rows of Arrow columns into one reused buffer. Both are

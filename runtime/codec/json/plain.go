@@ -99,7 +99,7 @@ func copyString(room, text []byte) int {
 	return count
 }
 
-// validText tells whether a text is UTF-8. It expects ASCII and other characters mixed, in which
+// validText reports whether a text is UTF-8. It expects ASCII and other characters mixed, in which
 // utf8.Valid goes by single bytes.
 func validText(text []byte) bool {
 	at := 0

@@ -11,7 +11,7 @@ import (
 // format names the wire format in failures.
 const format = "JSON"
 
-// compile gives the external side of a codec and its fields.
+// compile returns the external side of a codec and its fields.
 func compile(from *revision.Codec, schema *revision.Schema) (*revision.FieldWire, []codec.Field, error) {
 	wire, ok := from.Wire.(*revision.FieldWire)
 	if !ok || wire.Format != revision.FieldFormatJson {
@@ -54,7 +54,7 @@ func (k *key) put(room []byte) int {
 	return len(k.text)
 }
 
-// opens tells whether text begins with the key.
+// opens reports whether text begins with the key.
 func (k *key) opens(text []byte) bool {
 	if len(text) < keySize || len(k.text) > keySize {
 		return len(text) >= len(k.text) && string(text[:len(k.text)]) == k.text

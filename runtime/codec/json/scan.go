@@ -62,7 +62,7 @@ func eightValue(values uint64) uint64 {
 // tens are the powers of ten up to eight digits.
 var tens = [...]uint64{1, 10, 100, 1000, 10_000, 100_000, 1_000_000, 10_000_000, 100_000_000}
 
-// scanDigits appends the digits at an index to a number and gives the index behind them. The
+// scanDigits appends the digits at an index to a number and returns the index behind them. The
 // number wraps around silently after nineteen digits.
 func scanDigits(text []byte, at int, number uint64) (uint64, int) {
 	for at+8 <= len(text) {
@@ -80,7 +80,7 @@ func scanDigits(text []byte, at int, number uint64) (uint64, int) {
 	return number, at
 }
 
-// shortInteger reads an integer of one to seven digits without sign and gives the index behind it,
+// shortInteger reads an integer of one to seven digits without sign and returns the index behind it,
 // 0 for everything else.
 func shortInteger(text []byte, at int) (number uint64, end int) {
 	if at+8 > len(text) {
@@ -93,7 +93,7 @@ func shortInteger(text []byte, at int) (number uint64, end int) {
 	return eightValue(values << (64 - 8*count)), at + count
 }
 
-// shortDecimal reads one to seven digits, a point and one to seven digits and gives the index behind
+// shortDecimal reads one to seven digits, a point and one to seven digits and returns the index behind
 // them, 0 for everything else. The mantissa is exact in a float64.
 func shortDecimal(text []byte, at int) (mantissa uint64, places, end int) {
 	if at+16 > len(text) {
@@ -111,7 +111,7 @@ func shortDecimal(text []byte, at int) (mantissa uint64, places, end int) {
 	return eightValue(whole<<(64-8*count))*tens[places] + eightValue(part<<(64-8*places)), places, end + places
 }
 
-// continues tells whether a number goes on with a character that is no digit.
+// continues reports whether a number goes on with a character that is no digit.
 func continues(c byte) bool { return c == '.' || c|0x20 == 'e' }
 
 // number is a scanned JSON number.

@@ -154,7 +154,7 @@ func (d *Decoder) stringValue(at, row int, field *codec.Field, column *codec.Col
 // escapes are the characters that a backslash and another character mean.
 var escapes = [...]byte{'"': '"', '\\': '\\', '/': '/', 'b': '\b', 'f': '\f', 'n': '\n', 'r': '\r', 't': '\t'}
 
-// appendEscaped appends what the escape of one character at the start of a text means. It gives the
+// appendEscaped appends what the escape of one character at the start of a text means. It returns the
 // size of the escape, 0 when there is none or it is written in hexadecimal digits.
 func appendEscaped(to, text []byte) (extended []byte, size int) {
 	if len(text) < 2 || text[0] != '\\' || int(text[1]) >= len(escapes) || escapes[text[1]] == 0 {
@@ -241,7 +241,7 @@ func (d *Decoder) integerValue(at, row int, field *codec.Field, column *codec.Co
 	return n.end, true
 }
 
-// fitsUnsigned tells whether more than nineteen digits fit 64 bits.
+// fitsUnsigned reports whether more than nineteen digits fit 64 bits.
 func fitsUnsigned(digits []byte) bool {
 	return len(digits) == 20 && string(digits) <= "18446744073709551615"
 }
@@ -321,7 +321,7 @@ func (n *number) single(text []byte, at int) (float32, bool) {
 // borrow views bytes as a string that must not outlive them.
 func borrow(text []byte) string { return unsafe.String(unsafe.SliceData(text), len(text)) }
 
-// skipValue scans a value of an undeclared field and gives the index behind it.
+// skipValue scans a value of an undeclared field and returns the index behind it.
 func (d *Decoder) skipValue(at, depth int) (int, bool) {
 	if depth > codec.MaximumDepth {
 		d.err = &failure.PayloadTooDeep{Limit: codec.MaximumDepth}

@@ -112,7 +112,7 @@ func sources(wire *revision.ProtobufWire, files content.Files) ([]string, error)
 	return names, nil
 }
 
-// imported gives the name by which other files import a file: the shortest below a directory that
+// imported returns the name by which other files import a file: the shortest below a directory that
 // imports start at.
 func imported(file string, includes []string) string {
 	name := file

@@ -1,5 +1,4 @@
-// Package protobuf is the codec of Protobuf messages that jaq programs turn into rows and back
-// (runtime semantics, section 12.4).
+// Package protobuf is the codec of Protobuf messages that jaq programs turn into rows and back.
 //
 // Compile compiles the proto files of a resource version and finds the message; nothing is generated,
 // messages are read and written through their descriptors. The program ON INGESTION gets the JSON

@@ -56,7 +56,7 @@ func (f form) Append(to []byte, value any) ([]byte, error) {
 	return written, nil
 }
 
-// value gives the value of a message. Types whose JSON form is no object of their fields have that
+// value returns the value of a message. Types whose JSON form is no object of their fields have that
 // form.
 func (f form) value(message protoreflect.Message) (any, error) {
 	name := message.Descriptor().FullName()
@@ -81,7 +81,7 @@ func fieldName(field protoreflect.FieldDescriptor) string {
 	return field.TextName()
 }
 
-// wellKnown gives the value of a type that JSON writes in its own way; known is false for others.
+// wellKnown returns the value of a type that JSON writes in its own way; known is false for others.
 func (f form) wellKnown(message protoreflect.Message) (value any, known bool, err error) {
 	switch message.Descriptor().Name() {
 	case "DoubleValue", "FloatValue", "Int64Value", "UInt64Value", "Int32Value", "UInt32Value", "BoolValue", "StringValue", "BytesValue":
@@ -123,7 +123,7 @@ func (f form) field(field protoreflect.FieldDescriptor, value protoreflect.Value
 	return f.single(field, value)
 }
 
-// single gives one value in the forms of package document.
+// single returns one value in the forms of package document.
 func (f form) single(field protoreflect.FieldDescriptor, value protoreflect.Value) (any, error) {
 	switch field.Kind() {
 	case protoreflect.BoolKind:
@@ -158,7 +158,7 @@ func (f form) single(field protoreflect.FieldDescriptor, value protoreflect.Valu
 	return nil, malformed("a field has an unknown kind")
 }
 
-// double gives a number, or the JSON text of one that is not finite.
+// double returns a number, or the JSON text of one that is not finite.
 func double(value float64) any {
 	switch {
 	case math.IsNaN(value):
@@ -171,7 +171,7 @@ func double(value float64) any {
 	return value
 }
 
-// single gives the number that the shortest text of a float spells, as JSON has it.
+// single returns the number that the shortest text of a float spells, as JSON has it.
 func single(value float64) any {
 	if value-value != 0 {
 		return double(value)

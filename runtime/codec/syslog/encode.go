@@ -51,7 +51,7 @@ func (e *Encoder) Encode(columns []arrow.Array, rows int, selection []int32) (bu
 	return e.records.Write(e.views, columns, rows, selection, e.record)
 }
 
-// view gives the column of a part; nil when it is not declared or null in the row.
+// view returns the column of a part; nil when it is not declared or null in the row.
 func (e *Encoder) view(part, row int) *codec.View {
 	column := e.columns[part]
 	if column < 0 || e.views[column].Null(row) {
@@ -60,7 +60,7 @@ func (e *Encoder) view(part, row int) *codec.View {
 	return e.views[column]
 }
 
-// number gives a part that is a number, within its bounds.
+// number returns a part that is a number, within its bounds.
 func (e *Encoder) number(part, row int, otherwise, least, most uint64) (uint64, error) {
 	view := e.view(part, row)
 	if view == nil {

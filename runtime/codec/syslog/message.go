@@ -42,7 +42,7 @@ type message struct {
 	texts             [parts][]byte
 }
 
-// columnsOf gives the part of every field. The failure is CodecMismatch for a field that is no part.
+// columnsOf returns the part of every field. The failure is CodecMismatch for a field that is no part.
 func columnsOf(name string, schema *revision.Schema) ([]int, error) {
 	record := shape.SyslogRecord()
 	columns := make([]int, len(schema.Fields))

@@ -17,10 +17,10 @@ type Names struct {
 	Password                     string // of an encrypted key
 }
 
-// Standard are the names that most systems share (grammar reference, section 3.8).
+// Standard are the names that most systems share.
 var Standard = Names{AuthoritiesFile: "tls_ca_file", CertificateFile: "tls_cert_file", KeyFile: "tls_key_file"}
 
-// Given tells whether a client has any of the settings but a password.
+// Given reports whether a client has any of the settings but a password.
 func Given(settings connector.Settings, names Names) bool {
 	for _, name := range []string{
 		names.AuthoritiesFile, names.Authorities, names.CertificateFile, names.Certificate, names.KeyFile, names.Key,
@@ -32,7 +32,7 @@ func Given(settings connector.Settings, names Names) bool {
 	return false
 }
 
-// part gives the value of a setting; blank means absent.
+// part returns the value of a setting; blank means absent.
 func part(settings connector.Settings, name string) string {
 	if name == "" {
 		return ""
@@ -64,7 +64,7 @@ func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 	return config, nil
 }
 
-// certificate gives the own certificate; nil when there is none.
+// certificate returns the own certificate; nil when there is none.
 func certificate(settings connector.Settings, names Names) (*tls.Certificate, error) {
 	chain, chainFrom, err := text(settings, names.CertificateFile, names.Certificate)
 	if err != nil {

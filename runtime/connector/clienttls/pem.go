@@ -16,7 +16,7 @@ import (
 // maximumFile bounds the bytes of one PEM file.
 const maximumFile = 1 << 20
 
-// text gives a part of a configuration from its file or as it is written, with the setting that it
+// text returns a part of a configuration from its file or as it is written, with the setting that it
 // comes from; both are empty when neither is given.
 func text(settings connector.Settings, fileName, textName string) (content []byte, from string, err error) {
 	file, written := part(settings, fileName), part(settings, textName)
@@ -40,7 +40,7 @@ var (
 	errTooLarge  = errors.New("it is too large for certificates and keys")
 )
 
-// read gives the content of a file. What is not regular is not opened: a pipe would block.
+// read returns the content of a file. What is not regular is not opened: a pipe would block.
 func read(path string) ([]byte, error) {
 	info, err := os.Stat(path)
 	if err != nil {
@@ -61,7 +61,7 @@ func read(path string) ([]byte, error) {
 	return content, err
 }
 
-// withoutPath gives an error without the name of the file: settings may be secret.
+// withoutPath returns an error without the name of the file: settings may be secret.
 func withoutPath(err error) error {
 	var named *fs.PathError
 	if errors.As(err, &named) {
@@ -73,7 +73,7 @@ func withoutPath(err error) error {
 // encryptedKey is the PEM type of an encrypted PKCS 8 key.
 const encryptedKey = "ENCRYPTED PRIVATE KEY"
 
-// decrypt gives a key that needs no password any more; one that never needed it is given as it is.
+// decrypt returns a key that needs no password any more; one that never needed it is given as it is.
 func decrypt(settings connector.Settings, passwordName, from string, key []byte) ([]byte, error) {
 	block, _ := pem.Decode(key)
 	switch {

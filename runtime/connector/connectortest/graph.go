@@ -22,7 +22,7 @@ type Graph struct {
 	// Acknowledged makes Admit give attempts.
 	Acknowledged bool
 
-	mutex    sync.Mutex
+	mu       sync.Mutex
 	records  []string
 	headers  [][]connector.Header
 	groups   []int
@@ -39,10 +39,10 @@ type Graph struct {
 
 // Admit records a group.
 func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
-	g.mutex.Lock()
+	g.mu.Lock()
 	gate := g.gate
 	g.attempts++
-	g.mutex.Unlock()
+	g.mu.Unlock()
 	if gate != nil {
 		select {
 		case <-gate:
@@ -50,8 +50,8 @@ func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 			return nil, context.Cause(ctx)
 		}
 	}
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	if g.held != nil {
 		g.refusals++
 		return nil, g.held
@@ -86,8 +86,8 @@ func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 
 // Unready keeps the reported state.
 func (g *Graph) Unready(err error, backoff time.Duration) {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.unready = err
 	if err != nil {
 		g.backoffs = append(g.backoffs, backoff)
@@ -96,70 +96,70 @@ func (g *Graph) Unready(err error, backoff time.Duration) {
 
 // Records lists what was admitted, in order and with repetitions.
 func (g *Graph) Records() []string {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return append([]string(nil), g.records...)
 }
 
 // Headers returns the headers of the admitted records; none when the source passes none.
 func (g *Graph) Headers() [][]connector.Header {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return slices.Clone(g.headers)
 }
 
 // Refusals returns the number of groups that met a hold.
 func (g *Graph) Refusals() int {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return g.refusals
 }
 
 // Groups lists the sizes of the admitted groups.
 func (g *Graph) Groups() []int {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return append([]int(nil), g.groups...)
 }
 
 // Attempts is the number of calls of Admit, held ones included.
 func (g *Graph) Attempts() int {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return g.attempts
 }
 
 // MostInFlight is the largest number of records that were admitted and not settled.
 func (g *Graph) MostInFlight() int {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return g.most
 }
 
-// State gives the last error given to Unready.
+// State returns the last error given to Unready.
 func (g *Graph) State() error {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return g.unready
 }
 
 // Backoffs lists the delays given to Unready with an error.
 func (g *Graph) Backoffs() []time.Duration {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return append([]time.Duration(nil), g.backoffs...)
 }
 
 // Hold starts a hold.
 func (g *Graph) Hold() (release func()) {
 	released := make(chan struct{})
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.held = &connector.Held{Released: released}
 	return func() {
-		g.mutex.Lock()
+		g.mu.Lock()
 		g.held = nil
-		g.mutex.Unlock()
+		g.mu.Unlock()
 		close(released)
 	}
 }
@@ -167,13 +167,13 @@ func (g *Graph) Hold() (release func()) {
 // Block makes Admit wait.
 func (g *Graph) Block() (release func()) {
 	gate := make(chan struct{})
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.gate = gate
 	return func() {
-		g.mutex.Lock()
+		g.mu.Lock()
 		g.gate = nil
-		g.mutex.Unlock()
+		g.mu.Unlock()
 		close(gate)
 	}
 }
@@ -208,8 +208,8 @@ func (a *attempt) Wait(ctx context.Context, timeout time.Duration) (bool, error)
 }
 
 func (a *attempt) finish() {
-	a.graph.mutex.Lock()
-	defer a.graph.mutex.Unlock()
+	a.graph.mu.Lock()
+	defer a.graph.mu.Unlock()
 	if !a.done {
 		a.done = true
 		a.graph.inFlight -= len(a.settled)

@@ -4,29 +4,29 @@ import "sync"
 
 // Holdings tells a test what the client libraries of connectors hold. Its Watch is a connector.Holding.
 type Holdings struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	watched map[*func() int64]struct{}
 }
 
 // Watch adds a client library until stop is called.
 func (h *Holdings) Watch(read func() int64) (stop func()) {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	if h.watched == nil {
 		h.watched = map[*func() int64]struct{}{}
 	}
 	h.watched[&read] = struct{}{}
 	return func() {
-		h.lock.Lock()
-		defer h.lock.Unlock()
+		h.mu.Lock()
+		defer h.mu.Unlock()
 		delete(h.watched, &read)
 	}
 }
 
 // Bytes is what all of them hold now.
 func (h *Holdings) Bytes() (sum int64) {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	for read := range h.watched {
 		sum += (*read)()
 	}
@@ -35,7 +35,7 @@ func (h *Holdings) Bytes() (sum int64) {
 
 // Watched is the number of client libraries that are watched.
 func (h *Holdings) Watched() int {
-	h.lock.Lock()
-	defer h.lock.Unlock()
+	h.mu.Lock()
+	defer h.mu.Unlock()
 	return len(h.watched)
 }

@@ -57,7 +57,7 @@ func (c *Certificates) Prepare(domain string, wanted []revision.Certificate, loa
 	return func() { c.replace(domain, next) }, nil
 }
 
-// loaded gives a certificate that the domain presents; nil for none.
+// loaded returns a certificate that the domain presents; nil for none.
 func (c *Certificates) loaded(domain string, content revision.ResourceVersion) *tls.Certificate {
 	c.change.Lock()
 	defer c.change.Unlock()

@@ -81,7 +81,7 @@ func (s *secureSite) present(domain string, wanted ...revision.Certificate) {
 	install()
 }
 
-// seen makes a handshake and gives what was presented.
+// seen makes a handshake and returns what was presented.
 func (s *secureSite) seen(name string, change func(*tls.Config)) (*tls.ConnectionState, error) {
 	config := &tls.Config{RootCAs: s.roots, ServerName: name}
 	if change != nil {
@@ -208,7 +208,7 @@ func (s *secureSite) bindSecure(admission connector.Admission, host string) (sto
 	}
 }
 
-// post sends a record over a protocol and gives the status.
+// post sends a record over a protocol and returns the status.
 func (s *secureSite) post(url, host string, http2 bool, body string) int {
 	s.t.Helper()
 	return s.send(url, host, http2, strings.NewReader(body))

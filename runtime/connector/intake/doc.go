@@ -1,5 +1,4 @@
-// Package intake receives records over HTTP: the ENDPOINT connector (runtime semantics, section
-// 13).
+// Package intake receives records over HTTP: the ENDPOINT connector.
 //
 // It owns the routing table of all domains (Table), the certificates of their virtual hosts with TLS
 // (Certificates), the sources that bind to the table (Source) and the request handling (Server). Table

@@ -32,7 +32,7 @@ const patience = 10 * time.Second
 
 // graph is an Admission that keeps what it got.
 type graph struct {
-	mutex   sync.Mutex
+	mu      sync.Mutex
 	records []string
 	pieces  int
 	largest int
@@ -43,9 +43,9 @@ type graph struct {
 }
 
 func (g *graph) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
-	g.mutex.Lock()
+	g.mu.Lock()
 	block := g.block
-	g.mutex.Unlock()
+	g.mu.Unlock()
 	if block != nil {
 		g.entered <- struct{}{}
 		select {
@@ -54,8 +54,8 @@ func (g *graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 			return nil, ctx.Err()
 		}
 	}
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	if g.held != nil {
 		held := g.held
 		if g.entered != nil {
@@ -87,20 +87,20 @@ func (g *graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 func (g *graph) Unready(error, time.Duration) {}
 
 func (g *graph) got() []string {
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	return append([]string(nil), g.records...)
 }
 
 func (g *graph) hold() (release func()) {
 	released := make(chan struct{})
-	g.mutex.Lock()
-	defer g.mutex.Unlock()
+	g.mu.Lock()
+	defer g.mu.Unlock()
 	g.held = &connector.Held{Released: released}
 	return func() {
-		g.mutex.Lock()
+		g.mu.Lock()
 		g.held = nil
-		g.mutex.Unlock()
+		g.mu.Unlock()
 		close(released)
 	}
 }
@@ -447,7 +447,7 @@ func FuzzLines(f *testing.F) {
 		source := &Source{admission: g, stopping: context.Background(), aborted: context.Background()}
 		in := &request{
 			server: server, ctx: context.Background(), body: &dribble{bytes.NewReader(body), piece}, length: -1,
-			writer: http.NewResponseController(nil), sources: []seat{{Source: source}},
+			writer: http.NewResponseController(nil), sources: []slot{{Source: source}},
 		}
 		require.NoError(t, in.lines())
 		var want []string

@@ -93,7 +93,7 @@ func (s *Source) watch() (stop func()) {
 	}
 }
 
-// unexposed gives families that nobody scrapes.
+// unexposed returns families that nobody scrapes.
 func unexposed() *metric.Families {
 	// Without a registry nothing can collide.
 	families, _ := metric.New(nil)

@@ -35,7 +35,7 @@ type request struct {
 	writer   *http.ResponseController
 	cancel   context.CancelFunc
 	ending   sync.Mutex // keeps an abort from the connection once the request has ended
-	sources  []seat
+	sources  []slot
 	length   int64 // announced by the client; -1 when unknown
 	arrived  int64
 	charged  int64 // memory of the body that is accounted
@@ -70,7 +70,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 	ctx, cancel := context.WithCancel(r.Context())
 	in := &request{
 		server: s, ctx: ctx, cancel: cancel, body: r.Body, from: r, writer: http.NewResponseController(w),
-		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]seat, 0, len(candidates)),
+		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]slot, 0, len(candidates)),
 	}
 	defer in.end()
 	if !in.sit(candidates) {
@@ -143,7 +143,7 @@ func (r *request) retryAfter() time.Duration {
 	return max(time.Duration(longest), time.Second)
 }
 
-// headers gives the headers of a request with lower-case names.
+// headers returns the headers of a request with lower-case names.
 func headers(r *http.Request) []connector.Header {
 	list := header.Text(make([]connector.Header, 0, len(r.Header)+1), "host", r.Host)
 	for _, name := range slices.Sorted(maps.Keys(r.Header)) {
@@ -160,7 +160,7 @@ func isLines(contentType string) bool {
 	return strings.EqualFold(strings.TrimSpace(media), "application/x-ndjson")
 }
 
-// offer gives a part of the body to one source, with the headers that it reads. mayReject allows a
+// offer returns a part of the body to one source, with the headers that it reads. mayReject allows a
 // hold to turn it away.
 func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) error {
 	if r.sources[i].headers {
@@ -172,7 +172,7 @@ func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) erro
 	return r.bring(i, payloads, mayReject)
 }
 
-// admit gives a part of the body to every source.
+// admit passes a part of the body to every source.
 func (r *request) admit(payloads connector.Payloads) error {
 	payloads.Arrived = r.arrived
 	for i, moved := 0, false; i < len(r.sources); {
@@ -263,7 +263,7 @@ func (r *request) lines() error {
 	}
 }
 
-// oversized tells whether the buffer holds a line above the limit: complete ones before the cut,
+// oversized reports whether the buffer holds a line above the limit: complete ones before the cut,
 // an open one behind it.
 func (r *request) oversized(buffer []byte, cut int) bool {
 	limit := r.server.options.MaximumRecord
@@ -307,7 +307,7 @@ func (r *request) read(buffer *[]byte) (end bool, err error) {
 	case errors.Is(err, io.EOF):
 		_ = r.writer.SetReadDeadline(time.Time{})
 		return true, nil
-	case err != nil && slices.ContainsFunc(r.sources, func(s seat) bool { return s.aborted.Err() != nil }):
+	case err != nil && slices.ContainsFunc(r.sources, func(s slot) bool { return s.aborted.Err() != nil }):
 		return false, errStopped
 	case err != nil:
 		return false, errors.Join(errUnreadable, err)

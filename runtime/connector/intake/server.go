@@ -33,7 +33,7 @@ type Options struct {
 	MaximumHeader int
 	// Metrics count requests and connections; nil exposes nothing.
 	Metrics *metric.Families
-	// Budget is told the memory of bodies; those that it has no room for are refused. Nil has room.
+	// Budget counts the memory of bodies; those that it has no room for are refused. Nil has room.
 	Budget *budget.Budget
 	// Logger gets refused admissions; default slog.Default().
 	Logger *slog.Logger

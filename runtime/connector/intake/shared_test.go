@@ -41,7 +41,7 @@ func runInMode(t *testing.T, table *Table, ingestor string, admission connector.
 	return func() { cancel(); require.NoError(t, <-done) }
 }
 
-// begin lets a request get as far as it can, and gives its status when it is answered.
+// begin lets a request get as far as it can, and returns its status when it is answered.
 func begin(table *Table, body io.Reader) <-chan int {
 	status := make(chan int, 1)
 	go func() {

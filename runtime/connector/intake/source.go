@@ -36,7 +36,7 @@ type Source struct {
 	held     atomic.Pointer[connector.Held]
 	buffered atomic.Int64 // bytes that wait for the end of a hold
 
-	gate   sync.Mutex
+	mu     sync.Mutex
 	closed bool
 	active sync.WaitGroup
 }
@@ -75,9 +75,9 @@ func (s *Source) Run(ctx context.Context, admission connector.Admission) error {
 	close(s.ready)
 	<-ctx.Done()
 	s.table.withdraw(s)
-	s.gate.Lock()
+	s.mu.Lock()
 	s.closed = true
-	s.gate.Unlock()
+	s.mu.Unlock()
 	timer := time.AfterFunc(drainTimeout, abort)
 	defer timer.Stop()
 	s.active.Wait()
@@ -99,8 +99,8 @@ func (s *Source) enter(ctx context.Context) bool {
 
 // join makes the stop of the source wait for a request. It is false when the source has stopped.
 func (s *Source) join() bool {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.closed {
 		return false
 	}
@@ -116,7 +116,7 @@ var errRejected = errors.New("the endpoint is held")
 // errStopped tells that the source stopped before the records were admitted.
 var errStopped = errors.New("the endpoint is stopped")
 
-// turnsAway tells whether the source is known to refuse requests at present.
+// turnsAway reports whether the source is known to refuse requests at present.
 func (s *Source) turnsAway() bool {
 	return s.quiesce.Mode == revision.QuiesceModeReject && !s.held.Load().Over()
 }

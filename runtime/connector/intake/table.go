@@ -114,7 +114,7 @@ func (t *Table) update(name string, change func(*domain)) {
 	t.changed = make(chan struct{})
 }
 
-// successor waits for the source that takes the place of a stopped one. It gives nil when the domain
+// successor waits for the source that takes the place of a stopped one. It returns nil when the domain
 // declares the endpoint for its ingestor no longer, or when the context ends.
 func (t *Table) successor(ctx context.Context, stopped *Source) *Source {
 	for {
@@ -133,7 +133,7 @@ func (t *Table) successor(ctx context.Context, stopped *Source) *Source {
 	}
 }
 
-// successor finds the source that replaced a stopped one, and tells whether there is to be one.
+// successor finds the source that replaced a stopped one, and reports whether there is to be one.
 func (d *domain) successor(stopped *Source) (next *Source, expected bool) {
 	if d == nil {
 		return nil, false
@@ -173,7 +173,7 @@ func (d *domain) add(to map[target]*entry) {
 	}
 }
 
-// find gives the entry of a request; host is the Host header, secure tells which listener took it.
+// find returns the entry of a request; host is the Host header, secure tells which listener took it.
 func (t *Table) find(host, path string, secure bool) *entry {
 	return (*t.current.Load())[target{bareHost(host), path, secure}]
 }

@@ -97,7 +97,7 @@ func produce(t *testing.T, foreign *kgo.Client, partition int32, records ...stri
 	}
 }
 
-// committed gives the stored position of a partition, -1 without one.
+// committed returns the stored position of a partition, -1 without one.
 func committed(t *testing.T, foreign *kgo.Client, partition int32) int64 {
 	offsets, err := kadm.NewClient(foreign).FetchOffsets(context.Background(), "g")
 	if errors.Is(err, kerr.GroupIDNotFound) {
@@ -184,14 +184,14 @@ func TestNoAckNeverWaits(t *testing.T) {
 func TestRebalanceLosesNothing(t *testing.T) {
 	cluster := broker(t, topic(4))
 	foreign := admin(t, address(cluster))
-	var mutex sync.Mutex
+	var mu sync.Mutex
 	settled := map[string]bool{}
 	outcome := func(record string, before int) (<-chan struct{}, error) {
 		if before == 0 && len(record)%2 == 0 {
 			return nil, connectortest.ErrFailed
 		}
-		mutex.Lock()
-		defer mutex.Unlock()
+		mu.Lock()
+		defer mu.Unlock()
 		settled[record] = true
 		return nil, nil
 	}
@@ -222,8 +222,8 @@ func TestRebalanceLosesNothing(t *testing.T) {
 		}
 		return true
 	})
-	mutex.Lock()
-	defer mutex.Unlock()
+	mu.Lock()
+	defer mu.Unlock()
 	for _, record := range want {
 		require.True(t, settled[record], record)
 	}

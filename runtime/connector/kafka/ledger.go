@@ -31,16 +31,16 @@ func (g groupProgress) mark(records []*kgo.Record) { g.client.MarkCommitRecords(
 // ledger holds the offsets of a source whose domain owns them. Its consumers share it. The lock is never held
 // over a write: what they finish during one is saved together by the next.
 type ledger struct {
-	keeper  connector.OffsetKeeper
+	keeper  connector.OffsetStore
 	writing chan struct{} // has an element during a write
 	saved   uint64        // the marks that are durable; it belongs to the writer
 
-	lock    sync.Mutex
+	mu      sync.Mutex
 	offsets *checkpoint.Offsets // never changed, only replaced
 	marks   uint64              // counts the advances of the offsets
 }
 
-func newLedger(keeper connector.OffsetKeeper) (*ledger, error) {
+func newLedger(keeper connector.OffsetStore) (*ledger, error) {
 	offsets, err := keeper.Load()
 	return &ledger{keeper: keeper, writing: make(chan struct{}, 1), offsets: offsets}, err
 }
@@ -52,8 +52,8 @@ func (l *ledger) commit(ctx context.Context, records []*kgo.Record) error {
 }
 
 func (l *ledger) mark(records []*kgo.Record) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	l.offsets = advance(l.offsets, records)
 	l.marks++
 }
@@ -91,14 +91,14 @@ func (l *ledger) adopt(ctx context.Context, next *checkpoint.Offsets, busy []int
 		if err := l.keeper.Save(follow(l.current(), next, busy)); err != nil {
 			return err
 		}
-		l.lock.Lock()
-		defer l.lock.Unlock()
+		l.mu.Lock()
+		defer l.mu.Unlock()
 		l.offsets = follow(l.offsets, next, busy)
 		return nil
 	})
 }
 
-// follow gives the next offsets with the present positions of busy partitions. The epoch counts another
+// follow returns the next offsets with the present positions of busy partitions. The epoch counts another
 // division of the partitions.
 func follow(present, next *checkpoint.Offsets, busy []int32) *checkpoint.Offsets {
 	next = next.Clone()
@@ -121,19 +121,19 @@ func follow(present, next *checkpoint.Offsets, busy []int32) *checkpoint.Offsets
 
 func samePartition(a, b checkpoint.PartitionOffset) bool { return a.Partition == b.Partition }
 
-// current gives the offsets; nil before the first were saved.
+// current returns the offsets; nil before the first were saved.
 func (l *ledger) current() *checkpoint.Offsets {
 	offsets, _ := l.state()
 	return offsets
 }
 
 func (l *ledger) state() (offsets *checkpoint.Offsets, marks uint64) {
-	l.lock.Lock()
-	defer l.lock.Unlock()
+	l.mu.Lock()
+	defer l.mu.Unlock()
 	return l.offsets, l.marks
 }
 
-// advance gives the offsets behind records.
+// advance returns the offsets behind records.
 func advance(offsets *checkpoint.Offsets, records []*kgo.Record) *checkpoint.Offsets {
 	next := *offsets
 	next.Partitions = slices.Clone(offsets.Partitions)

@@ -19,7 +19,7 @@ type taken struct {
 	tenure uint64
 }
 
-// member is one member of the consumer group, or a consumer that is told its partitions. It belongs to
+// member is one member of the consumer group, or a consumer with assigned partitions. It belongs to
 // one goroutine; the rebalance callbacks of the client only touch tenures.
 type member struct {
 	source    *source
@@ -36,7 +36,7 @@ type member struct {
 
 	// tenures numbers the ownership of the partitions, 0 for one that is not owned. The lock is
 	// held over a commit: a partition is not given up in the middle of one.
-	mutex   sync.Mutex
+	mu      sync.Mutex
 	tenures map[int32]uint64
 	tenure  uint64
 }
@@ -46,8 +46,8 @@ func newMember(s *source) *member {
 }
 
 func (m *member) assigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
-	m.mutex.Lock()
-	defer m.mutex.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	for _, partition := range partitions[m.source.plan.Topic] {
 		m.tenure++
 		m.tenures[partition] = m.tenure
@@ -55,8 +55,8 @@ func (m *member) assigned(_ context.Context, _ *kgo.Client, partitions map[strin
 }
 
 func (m *member) revoked(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
-	m.mutex.Lock()
-	defer m.mutex.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	for _, partition := range partitions[m.source.plan.Topic] {
 		delete(m.tenures, partition)
 	}
@@ -122,8 +122,8 @@ func (m *member) poll(ctx context.Context, records int) error {
 			m.fail(missing(err, topic), retryDelay(1))
 		}
 	})
-	m.mutex.Lock()
-	defer m.mutex.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	size := int64(0)
 	fetches.EachRecord(func(record *kgo.Record) {
 		m.group = append(m.group, taken{record, m.tenures[record.Partition]})
@@ -142,7 +142,7 @@ func bytesOf(record *kgo.Record) int64 {
 	return int64(size)
 }
 
-// holds gives the bytes that were fetched and are not done with.
+// holds returns the bytes that were fetched and are not settled.
 func (m *member) holds() int64 { return m.client.BufferedFetchBytes() + m.held.Load() }
 
 // fail reports why the member does not get on.
@@ -178,7 +178,7 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 	return connector.AdmitAcknowledged(ctx, m.source.admission, payloads, time.Duration(m.source.delivery.AckTimeout))
 }
 
-// headers gives the headers of a record whose values are text.
+// headers returns the headers of a record whose values are text.
 func headers(record *kgo.Record) []connector.Header {
 	list := make([]connector.Header, 0, len(record.Headers))
 	for _, field := range record.Headers {
@@ -199,8 +199,8 @@ func (m *member) handOver(ctx context.Context) error {
 		}
 	}
 	m.succeed()
-	m.mutex.Lock()
-	defer m.mutex.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	m.progress.mark(records(m.owned(m.group)))
 	return nil
 }
@@ -209,9 +209,9 @@ func (m *member) handOver(ctx context.Context) error {
 // committed or belongs to another member.
 func (m *member) deliver(ctx context.Context) error {
 	for left := m.group; ; {
-		m.mutex.Lock()
+		m.mu.Lock()
 		left = m.owned(left)
-		m.mutex.Unlock()
+		m.mu.Unlock()
 		if len(left) == 0 {
 			return nil
 		}
@@ -243,7 +243,7 @@ func (m *member) pause(ctx context.Context, cause error) error {
 	return nil
 }
 
-// attempt tries a group once and commits what succeeded. It gives the records that must be tried
+// attempt tries a group once and commits what succeeded. It returns the records that must be tried
 // again, with the first reason.
 func (m *member) attempt(ctx context.Context, group []taken) (failed []taken, err error) {
 	attempt, err := m.admit(ctx, group)
@@ -290,10 +290,10 @@ func split(group []taken, outcome func(record int) error) (succeeded, failed []t
 	return succeeded, failed, cause
 }
 
-// commit stores the positions behind records of partitions that are still owned, and gives those records.
+// commit stores the positions behind records of partitions that are still owned, and returns those records.
 func (m *member) commit(ctx context.Context, group []taken) ([]taken, error) {
-	m.mutex.Lock()
-	defer m.mutex.Unlock()
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	group = m.owned(group)
 	if len(group) == 0 {
 		return nil, nil

@@ -124,7 +124,7 @@ func (o *owned) partitionsOf(i int) []int32 {
 	return o.consumers[i].partitions
 }
 
-// sameLog tells whether the offsets lie in the topic with this ID.
+// sameLog reports whether the offsets lie in the topic with this ID.
 func (o *owned) sameLog(id kadm.TopicID) bool {
 	offsets := o.ledger.current()
 	return offsets != nil && offsets.Topic == o.plan.Topic && string(offsets.TopicID) == string(id[:])
@@ -167,7 +167,7 @@ func (o *owned) version() uint64 {
 	return o.origin.Version
 }
 
-// remembered gives the saved positions that count. In another log of the same name everything is new.
+// remembered returns the saved positions that count. In another log of the same name everything is new.
 func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
 	offsets, positions := o.ledger.current(), map[int32]int64{}
 	if offsets == nil || offsets.Topic != o.plan.Topic || offsets.Origin != o.version() {
@@ -182,7 +182,7 @@ func (o *owned) remembered(id kadm.TopicID) map[int32]int64 {
 	return positions
 }
 
-// initial gives the positions of partitions without saved ones: the time of the domain where that is
+// initial returns the positions of partitions without saved ones: the time of the domain where that is
 // paced, what START AT says where nothing was saved since, and otherwise what the client is set to.
 func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[int32]int64, error) {
 	offsets := o.ledger.current()
@@ -205,14 +205,14 @@ func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[
 	}
 }
 
-// after gives the first offsets of records that are not older than an instant.
+// after returns the first offsets of records that are not older than an instant.
 func (o *owned) after(ctx context.Context, instant int64) (map[int32]int64, error) {
 	// Kafka counts in milliseconds, and numbers below zero are no times.
 	milliseconds := max(0, (instant-1)/int64(time.Millisecond)+1)
 	return o.listed(o.admin.ListOffsetsAfterMilli(ctx, milliseconds, o.plan.Topic))
 }
 
-// listed gives the offset of every partition, or what is wrong with one.
+// listed returns the offset of every partition, or what is wrong with one.
 func (o *owned) listed(listed kadm.ListedOffsets, err error) (map[int32]int64, error) {
 	if err == nil {
 		err = listed.Error()

@@ -23,21 +23,21 @@ import (
 
 // saved is what outlives the sources of a test.
 type saved struct {
-	lock    sync.Mutex
+	mu      sync.Mutex
 	offsets *checkpoint.Offsets
 	saves   int
 	broken  error
 }
 
 func (s *saved) Load() (*checkpoint.Offsets, error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return s.offsets, nil
 }
 
 func (s *saved) Save(offsets *checkpoint.Offsets) error {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.broken != nil {
 		return s.broken
 	}
@@ -46,15 +46,15 @@ func (s *saved) Save(offsets *checkpoint.Offsets) error {
 }
 
 func (s *saved) fail(err error) {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	s.broken = err
 }
 
-// at gives the saved position of a partition, -1 without one.
+// at returns the saved position of a partition, -1 without one.
 func (s *saved) at(partition int32) int64 {
-	s.lock.Lock()
-	defer s.lock.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.offsets == nil {
 		return -1
 	}
@@ -174,10 +174,10 @@ func TestOwnedOffsetsInParallel(t *testing.T) {
 	o := owningOf(address(cluster))
 	o.delivery, o.instances = acknowledged(revision.AckModeParallel, 8), 2
 	random := rand.New(rand.NewPCG(1, 2))
-	var lock sync.Mutex
+	var mu sync.Mutex
 	graph := &connectortest.Graph{Outcome: func(_ string, before int) (<-chan struct{}, error) {
-		lock.Lock()
-		defer lock.Unlock()
+		mu.Lock()
+		defer mu.Unlock()
 		if before == 0 && random.IntN(5) == 0 {
 			return nil, connectortest.ErrFailed
 		}

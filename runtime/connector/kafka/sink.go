@@ -33,7 +33,7 @@ type sink struct {
 	losses   atomic.Uint64
 	logged   atomic.Int64 // Unix nanoseconds of the last log line about losses
 
-	gate     sync.Mutex // Publish and Close exclude each other
+	mu       sync.Mutex // Publish and Close exclude each other
 	producer *kgo.Client
 	holding  connector.Holding
 	released func() // tells that nobody holds anything for the producer any more
@@ -80,8 +80,8 @@ func (s *sink) end() {
 
 // Publish produces the messages.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.producer == nil {
 		if err := s.open(); err != nil {
 			connector.Fill(outcomes, err)
@@ -200,8 +200,8 @@ func (s *sink) outcome(err error) error {
 
 // Close drains the local queue within the context and disconnects.
 func (s *sink) Close(ctx context.Context) error {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.producer == nil {
 		return nil
 	}

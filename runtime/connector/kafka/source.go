@@ -32,7 +32,7 @@ type source struct {
 	holding  connector.Holding
 
 	// These belong to sources whose domain owns the offsets.
-	offsets    connector.OffsetKeeper
+	offsets    connector.OffsetStore
 	origin     *revision.SourceOrigin
 	clock      clock.Clock
 	reset      reset
@@ -75,7 +75,7 @@ func (s *source) clientOptions(watch *watch) []kgo.Opt {
 	return append(options, s.options...)
 }
 
-// ownedOptions are the options of a consumer that is told where to read.
+// ownedOptions are the options of a consumer with assigned offsets.
 func (s *source) ownedOptions(watch *watch, at map[int32]kgo.Offset) []kgo.Opt {
 	return append(s.clientOptions(watch), kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{s.plan.Topic: at}))
 }

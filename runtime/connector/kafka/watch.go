@@ -43,8 +43,8 @@ func System(options ...kgo.Opt) connector.System {
 type watch struct {
 	changed func(err error)
 
-	mutex sync.Mutex
-	last  error
+	mu   sync.Mutex
+	last error
 }
 
 // OnBrokerConnect reports the outcome of a connection attempt.
@@ -52,10 +52,10 @@ func (w *watch) OnBrokerConnect(_ kgo.BrokerMetadata, _ time.Duration, _ net.Con
 	if errors.Is(err, context.Canceled) {
 		return
 	}
-	w.mutex.Lock()
+	w.mu.Lock()
 	before := w.last
 	w.last = err
-	w.mutex.Unlock()
+	w.mu.Unlock()
 	if w.changed != nil && (err != nil || before != nil) {
 		w.changed(err)
 	}
@@ -63,8 +63,8 @@ func (w *watch) OnBrokerConnect(_ kgo.BrokerMetadata, _ time.Duration, _ net.Con
 
 // cause prefers the reason why nobody is connected over a bare timeout.
 func (w *watch) cause(err error) error {
-	w.mutex.Lock()
-	defer w.mutex.Unlock()
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	if w.last != nil && errors.Is(err, context.DeadlineExceeded) {
 		return w.last
 	}
@@ -80,7 +80,7 @@ func retryDelay(fails int) time.Duration {
 	return backoff.Next()
 }
 
-// checkTopic tells whether a topic exists.
+// checkTopic reports whether a topic exists.
 func checkTopic(ctx context.Context, client *kgo.Client, topic string) error {
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()

@@ -1,4 +1,4 @@
-// Package nats is the NATS connector (runtime semantics, sections 7.3 and 9.2).
+// Package nats is the NATS connector.
 //
 // A source subscribes to one subject in a queue group with the declared number of subscriptions
 // and admits what is there in groups. Core NATS has no flow control: what overruns the bounded

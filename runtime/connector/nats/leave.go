@@ -76,7 +76,7 @@ func (s *source) pending(subscription *nats.Subscription) (messages []*nats.Msg)
 	return messages
 }
 
-// bequest gives messages in memory of their own, with the headers that a successor may read.
+// bequest returns messages in memory of their own, with the headers that a successor may read.
 func bequest(messages []*nats.Msg) connector.Payloads {
 	group := connector.Payloads{Arrived: time.Now().UnixNano()}
 	for _, message := range messages {

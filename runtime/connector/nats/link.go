@@ -70,7 +70,7 @@ func (l *link) connect(ctx context.Context, d *dialer) (err error) {
 }
 
 // pause is the delay before the next try to connect. A server that is reached and refuses, as one whose
-// certificate is not trusted, is told here and nowhere else.
+// certificate is not trusted, is reported here and nowhere else.
 func (l *link) pause(attempts int) time.Duration {
 	s := l.owner.Load()
 	delay := s.dialer.delay(attempts)
@@ -82,7 +82,7 @@ func (l *link) pause(attempts int) time.Duration {
 	return delay
 }
 
-// subscription gives that of the numbered instance. Instances ask in their order.
+// subscription returns that of the numbered instance. Instances ask in their order.
 func (l *link) subscription(n int) (*nats.Subscription, error) {
 	if n < len(l.subscriptions) {
 		return l.subscriptions[n], nil
@@ -119,7 +119,7 @@ func (l *link) shrink(count int) {
 	l.subscriptions = slices.Delete(l.subscriptions, count, len(l.subscriptions))
 }
 
-// sound tells whether the link receives. A successor makes another one afresh, which may cure it.
+// sound reports whether the link receives. A successor makes another one afresh, which may cure it.
 func (l *link) sound() bool {
 	if !l.IsConnected() {
 		return false
@@ -128,7 +128,7 @@ func (l *link) sound() bool {
 	return err == nil || errors.Is(err, nats.ErrSlowConsumer)
 }
 
-// holds gives the bytes that wait in the client library for the given subscriptions.
+// holds returns the bytes that wait in the client library for the given subscriptions.
 func holds(subscriptions []*nats.Subscription) (bytes int64) {
 	for _, subscription := range subscriptions {
 		if _, pending, err := subscription.Pending(); err == nil {

@@ -28,7 +28,7 @@ type sink struct {
 	delivery revision.Delivery
 	window   connector.Window
 
-	gate sync.Mutex // Publish and Close exclude each other
+	mu   sync.Mutex // Publish and Close exclude each other
 	conn *connection
 	js   jetstream.JetStream
 }
@@ -52,8 +52,8 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 
 // Publish sends the messages; a closed sink connects again.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	defer func() {
 		if ctx.Err() != nil {
 			s.disconnect(ctx) // the connection may be cut
@@ -141,7 +141,7 @@ func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Messag
 	s.window.Futures(outcomes, send, func(record int) error { return s.await(ctx, futures[record]) })
 }
 
-// await gives the outcome of one message.
+// await returns the outcome of one message.
 func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture) error {
 	select {
 	case <-future.Ok():
@@ -200,8 +200,8 @@ func headerFault(header connector.Header) string {
 
 // Close flushes within the context and disconnects.
 func (s *sink) Close(ctx context.Context) error {
-	s.gate.Lock()
-	defer s.gate.Unlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.conn == nil {
 		return nil
 	}

@@ -163,7 +163,7 @@ func (i *instance) run(ctx context.Context) error {
 	}
 }
 
-// holds gives the bytes that arrived and are not admitted.
+// holds returns the bytes that arrived and are not admitted.
 func (i *instance) holds() int64 {
 	_, pending, err := i.subscription.Pending()
 	if err != nil {
@@ -236,7 +236,7 @@ func (i *instance) Dropped(total uint64) {
 	i.source.Report(&failure.HoldOverflow{Ingestor: i.source.ingestor, Dropped: total}, 0)
 }
 
-// payloads gives messages as they are admitted, in memory that is used again.
+// payloads returns messages as they are admitted, in memory that is used again.
 func (i *instance) payloads(messages []*nats.Msg) connector.Payloads {
 	i.records, i.headers = i.records[:0], i.headers[:0]
 	for _, message := range messages {
@@ -248,7 +248,7 @@ func (i *instance) payloads(messages []*nats.Msg) connector.Payloads {
 	return connector.Payloads{Records: i.records, Headers: i.headers, Arrived: i.arrived}
 }
 
-// headers gives the headers of a message; the values of one name are in order.
+// headers returns the headers of a message; the values of one name are in order.
 func headers(message *nats.Msg) []connector.Header {
 	list := make([]connector.Header, 0, len(message.Header))
 	for _, name := range slices.Sorted(maps.Keys(message.Header)) {

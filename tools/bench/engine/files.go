@@ -102,7 +102,7 @@ func (a *allocations) print() {
 	}
 }
 
-// between gives the allocations and the records that were counted.
+// between returns the allocations and the records that were counted.
 func (a *allocations) between() (objects uint64, records int) {
 	return a.last.objects - a.first.objects, a.last.records - a.first.records
 }

@@ -124,7 +124,7 @@ func (o *options) connectors(table *intake.Table) connector.Registry {
 	return systems
 }
 
-// plan gives the revision that a server with one node would run.
+// plan returns the revision that a server with one node would run.
 func plan(path string) (*revision.ExecutionRevision, error) {
 	text, err := os.ReadFile(path)
 	if err != nil {

@@ -39,7 +39,7 @@ type facts struct {
 	amount  float64
 }
 
-// dataset gives the input of a number of records; it is made when it is not there.
+// dataset returns the input of a number of records; it is made when it is not there.
 func (b *bench) dataset(records int, repeats bool) *dataset {
 	path := filepath.Join(b.dir, fmt.Sprintf("in-%d-%t.ndjson", records, repeats))
 	if _, err := os.Stat(path); err != nil {
@@ -139,7 +139,7 @@ func load(path string, records int, repeats bool) *dataset {
 
 func (d *dataset) close() { check(syscall.Munmap(d.data)) }
 
-// lines gives the records from i up to j, each with its newline.
+// lines returns the records from i up to j, each with its newline.
 func (d *dataset) lines(i, j int) []byte {
 	from := 0
 	if i > 0 {
@@ -148,7 +148,7 @@ func (d *dataset) lines(i, j int) []byte {
 	return d.data[from:d.ends[j-1]]
 }
 
-// record gives a record without its newline.
+// record returns a record without its newline.
 func (d *dataset) record(i int) []byte {
 	line := d.lines(i, i+1)
 	return line[:len(line)-1]

@@ -19,7 +19,7 @@ import (
 // connections is the number of HTTP connections, each waiting for its answer.
 const connections = 64
 
-// post sends the records in bodies of perPost lines and gives the number of refused ones.
+// post sends the records in bodies of perPost lines and returns the number of refused ones.
 func post(d *dataset, address string, perPost int) int64 {
 	var next, refused atomic.Int64
 	posts := (d.facts.records + perPost - 1) / perPost

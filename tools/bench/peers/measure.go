@@ -141,7 +141,7 @@ func (b *bench) run(r *row, d *dataset, p *product) result {
 	return summarise(r, d, p, from, end, want, want-out.count.Load(), peak)
 }
 
-// feed starts the load, once the product takes it, and gives the start of the measurement.
+// feed starts the load, once the product takes it, and returns the start of the measurement.
 func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64, from usage) usage {
 	switch r.in {
 	case byHTTP:
@@ -175,7 +175,7 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 	return from
 }
 
-// await waits for the last result and gives the usage at that time, and the peak of the memory.
+// await waits for the last result and returns the usage at that time, and the peak of the memory.
 func await(process, broker *child, out *sink, want int64) (end usage, peak int64) {
 	last, at := int64(-1), time.Now()
 	for {

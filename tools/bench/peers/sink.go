@@ -68,7 +68,7 @@ func follow(path string, each func(*sink, []byte)) *sink {
 	return s
 }
 
-// take counts the complete lines of a chunk and gives the rest.
+// take counts the complete lines of a chunk and returns the rest.
 func (s *sink) take(chunk []byte, each func(*sink, []byte)) (rest []byte) {
 	end := bytes.LastIndexByte(chunk, '\n') + 1
 	lines := chunk[:end]

@@ -44,7 +44,7 @@ func TestReleasedStores(t *testing.T) {
 	}
 }
 
-// build gives a directory with the programs, as they are shipped.
+// build returns a directory with the programs, as they are shipped.
 func build(t *testing.T) string {
 	if *given != "" {
 		return *given

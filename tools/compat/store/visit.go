@@ -46,7 +46,7 @@ func (v *visit) say(format string, arguments ...any) {
 // chapter begins a part of the text.
 func (v *visit) chapter(title string) { v.say("\n# %s", title) }
 
-// ask runs the client and gives the lines that it prints. A failure that it reports is part of them.
+// ask runs the client and returns the lines that it prints. A failure that it reports is part of them.
 func (v *visit) ask(arguments ...string) []string {
 	if v.err != nil {
 		return nil
@@ -141,7 +141,7 @@ func (v *visit) subscriptions() int {
 	return open
 }
 
-// log gives the lines that the server wrote so far.
+// log returns the lines that the server wrote so far.
 func (v *visit) log() []string {
 	text, err := os.ReadFile(filepath.Join(v.home, "server.log"))
 	if err != nil {

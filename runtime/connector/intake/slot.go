@@ -10,9 +10,9 @@ import (
 	"nervix/runtime/connector"
 )
 
-// seat is the slot that a request has at a source. The stop of a source waits for requests that attend to it.
+// slot is the slot that a request has at a source. The stop of a source waits for requests that attend to it.
 // A request that waits for a hold or a successor attends to none: it would delay the change that it waits for.
-type seat struct {
+type slot struct {
 	*Source
 	unwatch func() bool // ends the watch over the drain of the source; nil unless the request attends
 }
@@ -37,13 +37,13 @@ func (r *request) standAside() {
 	}
 }
 
-// sit takes a seat at every source. It is false when one has stopped or the client went away.
+// sit takes a slot at every source. It is false when one has stopped or the client went away.
 func (r *request) sit(sources []*Source) bool {
 	for _, source := range sources {
 		if !source.enter(r.ctx) {
 			return false
 		}
-		r.sources = append(r.sources, seat{Source: source})
+		r.sources = append(r.sources, slot{Source: source})
 	}
 	for i := range r.sources {
 		if !r.attend(i) {
@@ -63,7 +63,7 @@ func (r *request) abort() {
 	}
 }
 
-// end gives the seats back.
+// end gives the slots back.
 func (r *request) end() {
 	r.ending.Lock()
 	r.cancel()
@@ -75,7 +75,7 @@ func (r *request) end() {
 }
 
 // move leaves a source that stopped while it kept the request for the one that takes its place. BUFFER asks
-// for that, and so does an admitted part: a sender that is refused would bring it again. The seat at a dropped
+// for that, and so does an admitted part: a sender that is refused would bring it again. The slot at a dropped
 // ingestor is removed. move is false when the request cannot reach all ingestors of its endpoint any more.
 func (r *request) move(i int, err error) bool {
 	stopped := r.sources[i].Source
@@ -90,7 +90,7 @@ func (r *request) move(i int, err error) bool {
 		next := r.server.table.successor(ctx, stopped)
 		if next == nil {
 			r.sources = slices.Delete(r.sources, i, i+1)
-			return r.seatedAtAll()
+			return r.allSlotsTaken()
 		}
 		if next.enter(ctx) {
 			r.sources[i].Source = next
@@ -100,11 +100,11 @@ func (r *request) move(i int, err error) bool {
 	}
 }
 
-// seatedAtAll tells whether the endpoint is open and the request has a seat at each of its ingestors.
-func (r *request) seatedAtAll() bool {
+// allSlotsTaken reports whether the endpoint is open and the request has a slot at each of its ingestors.
+func (r *request) allSlotsTaken() bool {
 	found := r.server.table.await(r.ctx, r.from.Host, r.from.URL.EscapedPath(), r.from.TLS != nil)
 	return found != nil && !found.missing && !slices.ContainsFunc(found.sources, func(open *Source) bool {
-		return !slices.ContainsFunc(r.sources, func(s seat) bool { return s.ingestor == open.ingestor })
+		return !slices.ContainsFunc(r.sources, func(s slot) bool { return s.ingestor == open.ingestor })
 	})
 }
 

@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// Part is a piece of state that a Keeper writes. It belongs to one keeper at a time.
+// Part is a piece of state that a Checkpointer writes. It belongs to one checkpointer at a time.
 type Part interface {
-	// Capture gives what changed since the previous call; with whole everything that there is. It
+	// Capture returns what changed since the previous call; with whole everything that there is. It
 	// holds rows up as briefly as it can.
 	Capture(ctx context.Context, whole bool) (Changes, error)
 	// Urgent delivers when a change must not wait for the interval; nil never does.
 	Urgent() <-chan struct{}
-	// Kept tells that a keeper has begun, and Released that it has stopped.
+	// Kept tells that a checkpointer has begun, and Released that it has stopped.
 	Kept()
 	Released()
 }
@@ -26,15 +26,15 @@ type Changes struct {
 	Tables func() (rows, departed Table, err error)
 	// Live is the number of rows of the complete state.
 	Live int
-	// Settled is told whether the changes are durable; nil is told nothing.
+	// Settled is called with the outcome of the write; it may be nil.
 	Settled func(err error)
 }
 
-// empty tells whether nothing changed.
+// empty reports whether nothing changed.
 func (c *Changes) empty() bool { return len(c.Gone) == 0 && c.Tables == nil && c.Settled == nil }
 
-// Keeping is what a keeper works with.
-type Keeping struct {
+// Config is what a checkpointer works with.
+type Config struct {
 	Place   Place
 	Meaning Meaning
 	Part    Part
@@ -49,11 +49,11 @@ type Keeping struct {
 // complete state is written anew.
 const slack = 1 << 12
 
-// Keeper makes the changes of one part durable, on a goroutine of its own. After a failed write the
+// Checkpointer makes the changes of one part durable, on a goroutine of its own. After a failed write the
 // next one is complete.
-type Keeper struct {
+type Checkpointer struct {
 	store *Store
-	Keeping
+	Config
 	cancel context.CancelFunc
 	ended  chan struct{}
 
@@ -64,15 +64,15 @@ type Keeper struct {
 }
 
 // Keep starts to keep a part. Its first write replaces what the place holds.
-func (s *Store) Keep(keeping Keeping) *Keeper {
+func (s *Store) Keep(keeping Config) *Checkpointer {
 	ctx, cancel := context.WithCancel(context.Background())
-	k := &Keeper{store: s, Keeping: keeping, cancel: cancel, ended: make(chan struct{}), whole: true}
+	k := &Checkpointer{store: s, Config: keeping, cancel: cancel, ended: make(chan struct{}), whole: true}
 	keeping.Part.Kept()
 	go k.run(ctx)
 	return k
 }
 
-func (k *Keeper) run(ctx context.Context) {
+func (k *Checkpointer) run(ctx context.Context) {
 	defer close(k.ended)
 	ticker := time.NewTicker(k.Interval)
 	defer ticker.Stop()
@@ -88,12 +88,12 @@ func (k *Keeper) run(ctx context.Context) {
 }
 
 // Save makes everything up to now durable.
-func (k *Keeper) Save(ctx context.Context) error {
+func (k *Checkpointer) Save(ctx context.Context) error {
 	k.saving.Lock()
 	defer k.saving.Unlock()
 	changes, err := k.Part.Capture(ctx, k.whole)
 	if err != nil {
-		k.whole = true // nobody knows whether the part has given up its changes
+		k.whole = true // the part may have handed over its changes
 		return err
 	}
 	if changes.empty() && !k.whole {
@@ -111,7 +111,7 @@ func (k *Keeper) Save(ctx context.Context) error {
 }
 
 // write stores captured changes and decides whether the next ones must be complete.
-func (k *Keeper) write(changes *Changes) (bytes int, err error) {
+func (k *Checkpointer) write(changes *Changes) (bytes int, err error) {
 	whole := k.whole
 	k.whole = true // until it has gone well
 	section := Section{Gone: changes.Gone}
@@ -142,8 +142,8 @@ func (k *Keeper) write(changes *Changes) (bytes int, err error) {
 // sectionLimit bounds the sections of a place, which a load reads one by one.
 const sectionLimit = 1 << 10
 
-// Stop ends the keeper after it made everything up to now durable, as far as the context allows.
-func (k *Keeper) Stop(ctx context.Context) error {
+// Stop ends the checkpointer after it made everything up to now durable, as far as the context allows.
+func (k *Checkpointer) Stop(ctx context.Context) error {
 	k.cancel()
 	<-k.ended
 	err := k.Save(ctx)
