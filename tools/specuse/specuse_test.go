@@ -21,8 +21,28 @@ var product = []string{"cmd", "controlplane", "grammar", "runtime"}
 type uses struct {
 	// read are the names selected from settings, measured those selected from metrics.
 	read, measured map[string]bool
-	// failures are the failures that are made, or decided on by their code.
+	// failures are the failures that are made. Comparing a code raises nothing.
 	failures map[string]bool
+	// machines are the machines of which an event is named.
+	machines map[string]bool
+}
+
+// unused lists what the spec declares and no code uses, with the reason. An entry must go once it is used.
+var unused = map[string]string{
+	"failure LeadershipLost":  "clients know it already; only a cluster of several nodes can raise it",
+	"failure ViewUnconfirmed": "clients know it already; only a cluster of several nodes can raise it",
+	"machine Branch":          "it only documents what branch.Registry does",
+	"machine Connection":      "it only documents what node.Readiness reports",
+}
+
+func requireUse(t *testing.T, name string, used bool) {
+	t.Helper()
+	switch reason := unused[name]; {
+	case used && reason != "":
+		t.Errorf("the %s is used now: remove it from unused", name)
+	case !used && reason == "":
+		t.Errorf("nothing raises or runs the %s", name)
+	}
 }
 
 func TestEverySettingIsRead(t *testing.T) {
@@ -56,8 +76,20 @@ func TestEveryFailureIsRaised(t *testing.T) {
 	require.NotEmpty(t, areas)
 	for _, area := range areas {
 		for _, name := range structs(t, area) {
-			if !used.failures[name] {
-				t.Errorf("nothing raises the failure %s", name)
+			requireUse(t, "failure "+name, used.failures[name])
+		}
+	}
+}
+
+func TestEveryMachineRuns(t *testing.T) {
+	used := collect(t)
+	files, err := filepath.Glob(filepath.Join(root, "generated", "machine", "*.go"))
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		for _, spec := range types(t, file) {
+			if name, isMachine := strings.CutSuffix(spec.Name.Name, "Event"); isMachine {
+				requireUse(t, "machine "+name, used.machines[name])
 			}
 		}
 	}
@@ -66,7 +98,7 @@ func TestEveryFailureIsRaised(t *testing.T) {
 // collect reads all handwritten code but its tests.
 func collect(t *testing.T) uses {
 	t.Helper()
-	used := uses{read: map[string]bool{}, measured: map[string]bool{}, failures: map[string]bool{}}
+	used := uses{read: map[string]bool{}, measured: map[string]bool{}, failures: map[string]bool{}, machines: map[string]bool{}}
 	for _, tree := range product {
 		err := filepath.WalkDir(filepath.Join(root, tree), func(path string, entry fs.DirEntry, err error) error {
 			if err == nil && !entry.IsDir() && strings.HasSuffix(path, ".go") && !strings.HasSuffix(path, "_test.go") {
@@ -98,8 +130,8 @@ func (u *uses) add(file *ast.File) {
 			// A part may be handed both without naming their package.
 			u.read[name] = u.read[name] || settings || strings.HasSuffix(of, "settings")
 			u.measured[name] = u.measured[name] || metrics || strings.HasSuffix(of, "metrics")
-			if code, decides := selected(found, "failure"); decides && strings.HasPrefix(code, "Code") {
-				u.failures[strings.TrimPrefix(code, "Code")] = true
+			if machine, _, isEvent := strings.Cut(name, "Event"); isEvent && of == "machine" {
+				u.machines[machine] = true
 			}
 		}
 		return true
