@@ -98,7 +98,9 @@ func (c *Client) Execute(ctx context.Context, text string) (*Result, error) {
 // result; see Result.Err. Every try names the domain that was selected at the call.
 //
 // When another session has taken the transaction over, the result reports it, nothing is appended,
-// and the client leaves the transaction (CP-052).
+// and the client leaves the transaction (CP-052). Only that one call hears of it, so await each result
+// in a transaction before sending the next statement. A client that reconnects before it has heard
+// attaches again, and the other session is the displaced one.
 func (c *Client) Run(ctx context.Context, command Command) (*Result, error) {
 	repeat := command.Reference != ""
 	if !repeat {
