@@ -172,7 +172,7 @@ func (d *Domain) prepare(ctx context.Context, env *node.Environment, chosen func
 			continue
 		}
 		if err := revision.VisitPlan[error](planned.Plan, preparation{ctx, env, planned, made}); err != nil {
-			made.closeSinks(ctx)
+			made.closeSinks(ctx, forced{})
 			return nodes{}, err
 		}
 	}
@@ -356,8 +356,9 @@ func (d *Domain) evicted(gone []branch.Eviction) {
 
 // stop closes the intake, drains and ends every task. It returns the number of source groups that
 // were still open; their records have been acknowledged negatively. Subscribers get what is
-// drained, unless they stall. A rebuild keeps the retained rows that no source delivers again.
-func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) int {
+// drained, unless they stall. A rebuild keeps the retained rows that no source delivers again,
+// and such rows of forced emitters.
+func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, force forced) int {
 	drain, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	stopping, stopped := context.WithCancel(drain)
@@ -367,15 +368,15 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
 	}
+	for identity, emitter := range d.emitters {
+		emitter.Divert(rebuilt && force.has(identity))
+	}
 	// Sources and generators may stand behind rows that wait for state, and are waited for before the drain.
 	during(d.snapshot.Load().Tasks, (*node.Task).MakeRoom)
 	d.closeIntakes(false)
 	// A pause that is engaged would hold what is drained.
 	for _, r := range d.snapshot.Load().Relays {
 		r.Gate().Open()
-	}
-	for _, emitter := range d.emitters {
-		emitter.Divert(false)
 	}
 	_, _ = hold(drain, d.snapshot.Load().Tasks) // a generator that cannot be held ends with its task
 	d.drain(drain, d.snapshot.Load().Tasks)
@@ -402,7 +403,7 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error) 
 	}
 	d.checkpointers.stop(drain)
 	d.kept.keep(d)
-	d.closeSinks(drain)
+	d.closeSinks(drain, force)
 	d.tracker.Abandon(ack.ErrStopped)
 	forgetDomain(d.config, d.revision.Domain)
 	return abandoned
@@ -422,10 +423,10 @@ func (d *Domain) closeIntakes(drained bool) {
 	wait.Wait()
 }
 
-func (n nodes) closeSinks(ctx context.Context) {
+func (n nodes) closeSinks(ctx context.Context, force forced) {
 	var wait sync.WaitGroup
 	for _, emitter := range n.emitters {
-		wait.Go(func() { _ = emitter.CloseSink(ctx) })
+		wait.Go(func() { force.closeSink(ctx, emitter) })
 	}
 	wait.Wait()
 }

@@ -13,7 +13,7 @@ import (
 // forcedClose bounds the wait for the sink of a forced emitter to close. Its broker may never answer.
 const forcedClose = time.Second
 
-// forced names the emitters that a swap replaces without draining them.
+// forced names the emitters that a change replaces without draining them.
 type forced struct {
 	emitters []string
 	record   func(pause.Handover)

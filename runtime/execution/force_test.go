@@ -159,3 +159,49 @@ func TestForceIsRefusedInADomainPause(t *testing.T) {
 	require.ErrorIs(t, err, failure.CodeForceWithDomainPause)
 	require.Equal(t, pause.Failed, b.host.Status(forcing).State)
 }
+
+// A swap that fails becomes a rebuild, which may fail too. The rows wait for the emitter that runs next.
+func TestForcedRowsOutliveAFailedSwap(t *testing.T) {
+	for _, mode := range []revision.AckMode{revision.AckModeNoAck, revision.AckModeParallel} {
+		for failures := 1; failures <= 2; failures++ {
+			inBubble(t, func(t *testing.T, b *bench) {
+				r, next := b.tenantsOnly(), b.passing("pass")
+				r.Nodes[0].Plan.(*revision.Ingestor).Delivery.Mode = mode
+				b.opens(mute{})
+				b.run(r)
+				attempts := b.jam()
+				require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+				b.sink.fail(nil)
+				opened, began := 0, time.Now()
+				b.host.config.Connectors["NATS"] = connector.System{OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) {
+					if opened++; opened <= failures {
+						return nil, errBroken
+					}
+					return b.sink, nil
+				}}
+				outcome, err := b.apply(next, &revision.EntitySwap{Changed: []revision.Identity{next.Nodes[1].Identity}, GateRelays: []string{"out"}})
+				took := time.Since(began)
+				require.True(t, outcome.Rebuilt)
+				require.Equal(t, failures == 2, err != nil)
+				require.NoError(t, b.host.Release(t.Context(), forcing))
+				if err != nil {
+					time.Sleep(time.Hour)
+					b.run(next)
+				}
+				rest()
+				var want []string
+				for i, attempt := range attempts {
+					if mode == revision.AckModeNoAck {
+						want = append(want, fmt.Sprintf(`{"tenant":"a","amount":%d}`, i))
+						continue
+					}
+					settled(t, attempt)
+					require.Error(t, attempt.Err(0), "the source delivers it again")
+				}
+				require.Equal(t, want, b.await("nothing more", count(0)))
+				require.Zero(t, b.lost("stopped"))
+				require.Less(t, took, 2*forcedClose, "nothing waits for the dead sink")
+			})
+		}
+	}
+}

@@ -78,6 +78,7 @@ type slot struct {
 	turn    chan struct{} // holds a value while a change runs
 	current *Domain       // nil until the first revision is applied
 	kept    *keptState
+	force   forced // of the revision that is being applied
 }
 
 // NewHost makes a host without domains.
@@ -175,6 +176,8 @@ type Outcome struct {
 func (h *Host) Prepare(ctx context.Context, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
 	var outcome Outcome
 	err := h.change(ctx, desired.Domain, func(ctx context.Context, s *slot) (err error) {
+		s.force.emitters, s.force.record = h.pauses.Forced(s.domain)
+		defer func() { s.force = forced{} }()
 		outcome, err = h.prepare(ctx, s, desired, delta)
 		return err
 	})
@@ -221,8 +224,7 @@ func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRe
 			return current.dynamic(desired, nodes)
 		})
 	case *revision.EntitySwap:
-		emitters, record := h.pauses.Forced(s.domain)
-		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change, forced{emitters, record}) })
+		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change, s.force) })
 	case *revision.Teardown:
 		return h.teardown(ctx, s), nil
 	}
@@ -277,7 +279,7 @@ func (h *Host) end(ctx context.Context, s *slot, withdraw bool) Outcome {
 		reason = ErrDomainStopped
 		h.config.Endpoints.Replace(s.current.revision.Domain, nil)
 	}
-	abandoned := s.current.stop(ctx, h.config.DrainTimeout, reason)
+	abandoned := s.current.stop(ctx, h.config.DrainTimeout, reason, s.force)
 	h.publish(s, nil)
 	return Outcome{Abandoned: abandoned}
 }

@@ -107,7 +107,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 		err = d.retire(ctx, leaving, made, force)
 	}
 	if err != nil {
-		made.closeSinks(drain)
+		made.closeSinks(drain, force)
 		return err
 	}
 	for _, purged := range change.Purges {

@@ -93,7 +93,10 @@ type unpairedRows struct {
 
 func (u *unpairedRows) size() (int, int64) { return u.rows, u.bytes }
 
-func (u *unpairedRows) passTo(t *Task) int {
+func (u *unpairedRows) passTo(from, t *Task) int {
+	if !t.sameInputs(from) {
+		return 0
+	}
 	c, same := transformOf[*correlator](t)
 	if !same || c.plan.Right != u.plan.Right || !c.plan.Where.Equal(&u.plan.Where) {
 		return 0

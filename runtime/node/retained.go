@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/columnar"
 )
 
-// Retained are the rows that waited in a node for state or for a partner when its domain was rebuilt, and that no
+// Retained are the rows that waited in a node for state, a partner or a sink when its domain was rebuilt, and that no
 // source delivers again. They carry no acknowledgements: those end with their execution.
 type Retained struct {
 	from    *Task
@@ -20,12 +20,12 @@ type Retained struct {
 	bytes   int64
 }
 
-// waitingRows are retained rows in the form that one kind of processor keeps them in.
+// waitingRows are retained rows in the form that one kind of node keeps them in.
 type waitingRows interface {
 	size() (rows int, bytes int64)
-	// passTo moves the rows to a task with equal inputs, unless they would mean something else to it.
+	// passTo moves the rows of a task to its successor, unless they would mean something else to it.
 	// It returns the number of rows moved.
-	passTo(t *Task) int
+	passTo(from, t *Task) int
 }
 
 // TakeRetained takes the rows out of a task between Halt and Stop; nil when there are none. Rows that a source
@@ -83,9 +83,9 @@ func (r *Retained) Bytes() int64 { return r.bytes }
 // as lost, which are all when the task is nil.
 func (r *Retained) PassTo(t *Task) {
 	if t != nil && t.env.Revision.StartVersion == r.from.env.Revision.StartVersion {
-		r.passParked(t)
-		if r.waiting != nil && slices.EqualFunc(r.from.inputShapes(), t.inputShapes(), inputShape.equal) {
-			r.rows -= r.waiting.passTo(t)
+		r.rows -= passBatches(r.parked, r.from, t, func(each inherited) { t.inherited = append(t.inherited, each) })
+		if r.waiting != nil {
+			r.rows -= r.waiting.passTo(r.from, t)
 		}
 	}
 	r.from.lost = 0 // Stop has reported these
@@ -93,15 +93,21 @@ func (r *Retained) PassTo(t *Task) {
 	r.from.reportLoss(ack.ErrStopped)
 }
 
-func (r *Retained) passParked(t *Task) {
-	before, after := r.from.inputShapes(), t.inputShapes()
-	for _, p := range r.parked {
+// passBatches adds the batches of the inputs that a successor has too, and returns the number of their rows.
+func passBatches(list []inherited, from, t *Task, add func(inherited)) (rows int) {
+	before, after := from.inputShapes(), t.inputShapes()
+	for _, p := range list {
 		if input := slices.IndexFunc(after, before[p.input].equal); input >= 0 {
-			t.inherited = append(t.inherited, inherited{input, p.batch})
-			t.pending.Add(int64(p.batch.Rows))
-			r.rows -= p.batch.Rows
+			add(inherited{input, p.batch})
+			rows += p.batch.Rows
 		}
 	}
+	t.pending.Add(int64(rows))
+	return rows
+}
+
+func (t *Task) sameInputs(other *Task) bool {
+	return slices.EqualFunc(t.inputShapes(), other.inputShapes(), inputShape.equal)
 }
 
 // inputShape is what the rows of an input mean, in any execution of a domain.
