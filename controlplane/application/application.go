@@ -72,7 +72,7 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	if err != nil {
 		return false, err
 	}
-	outcome, err := a.host.Prepare(ctx, desired, delta)
+	outcome, err := a.host.Prepare(ctx, desired, delta, view.Forced(committed)...)
 	if outcome.Rebuilt {
 		a.log.Warn("a change was widened to a rebuild of the domain", "domain", name, "cause", outcome.Cause)
 	}

@@ -50,6 +50,7 @@ type cluster struct {
 	reads   int
 	// broken counts the sinks that cannot be opened from now on.
 	broken atomic.Int64
+	opens  connector.Sink
 }
 
 func open(t *testing.T, fs vfs.FS) *cluster {
@@ -57,7 +58,7 @@ func open(t *testing.T, fs vfs.FS) *cluster {
 	require.NoError(t, err)
 	families, err := metric.New(prometheus.NewRegistry())
 	require.NoError(t, err)
-	c := &cluster{t: t, fs: fs, machine: machine}
+	c := &cluster{t: t, fs: fs, machine: machine, opens: dropping{}}
 	host := execution.NewHost(execution.Config{
 		Node: "n", Connectors: connector.Registry{"NATS": {OpenSink: c.sink}}, Endpoints: none{}, Reporter: none{}, Metrics: families, DrainTimeout: 5 * time.Second,
 	})
@@ -92,7 +93,7 @@ func (c *cluster) sink(context.Context, connector.SinkConfig) (connector.Sink, e
 	if c.broken.Add(-1) >= 0 {
 		return nil, errBroken
 	}
-	return dropping{}, nil
+	return c.opens, nil
 }
 
 var errBroken = errors.New("broken")

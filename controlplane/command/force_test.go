@@ -23,6 +23,16 @@ CREATE EMITTER out FROM r TO NATS old SUBJECT x MODE NO_ACK RETRY POLICY BACKOFF
 		results, err := n.service.Batch(t.Context(), r, items)
 		return results[len(results)-1].Lines, err
 	}
+	var forced []string // what each installation finds in the state
+	n.runtime.set(func(f *fakeRuntime) {
+		f.hook = func(call string) {
+			if d, err := n.service.View().Domain("d"); err == nil && call != "activate d" && call != "resume d" {
+				for _, name := range n.service.View().Forced(d) {
+					forced = append(forced, call+" "+name)
+				}
+			}
+		}
+	})
 	handed := pause.Handover{Emitter: "out", Rows: 7}.String()
 
 	lines, err := batch(`ALTER EMITTER out SET CLIENT moved FORCE;`)
@@ -32,6 +42,7 @@ CREATE EMITTER out FROM r TO NATS old SUBJECT x MODE NO_ACK RETRY POLICY BACKOFF
 	lines, err = batch(`BEGIN;`, `ALTER EMITTER out SET CLIENT old FORCE;`, `CREATE RESOURCE later;`, `COMMIT;`)
 	require.NoError(t, err)
 	require.Equal(t, []string{"transaction committed: 2 commands", "quiesce level: ENTITY_PAUSE", handed}, lines)
+	require.Equal(t, []string{"prepare d out", "prepare d out"}, forced)
 
 	n.runtime.take()
 	_, err = batch(`BEGIN;`, `ALTER EMITTER out SET CLIENT moved FORCE;`, `ALTER WIRE JSON SCHEMA fw MODE STRICT;`, `COMMIT;`)

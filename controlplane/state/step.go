@@ -26,6 +26,29 @@ func (v *View) NextStep(e *record.Execution) (next *record.Step) {
 	return next
 }
 
+// Forced returns the emitters of a domain that are forced by steps which are recorded and not finished.
+func (v *View) Forced(d *Domain) (emitters []string) {
+	add := func(s *record.Step) {
+		c, changes := s.Effect.(*record.ModelChange)
+		if state := machine.StepState(s.State); changes && c.Domain == d.Record.Name && state != machine.StepStateUnattempted && !state.Terminal() {
+			for _, key := range s.Impact.Forced {
+				emitters = append(emitters, key.Name)
+			}
+		}
+	}
+	if t, commits := v.transactions.Get(d.Record.Fence); commits {
+		if s, ok := v.steps.Get(childKey(t.ID, t.Applied+1)); ok {
+			add(s)
+		}
+	}
+	// The plans of ordinary commands sort behind those of transactions.
+	v.steps.Ascend(commandPlan, func(_ string, s *record.Step) bool {
+		add(s)
+		return true
+	})
+	return emitters
+}
+
 // freezeCommand stores the one step of an ordinary command. What earlier attempts paused stays in its history.
 func (w *work) freezeCommand(c *record.Freeze) (Answer, error) {
 	e, err := w.unfinished(c.Reference)

@@ -28,9 +28,9 @@ func (b *bench) unique(flush *revision.Flush) *revision.ExecutionRevision {
 }
 
 // apply prepares a revision that follows the digest {1}.
-func (b *bench) apply(r *revision.ExecutionRevision, change revision.Change) (Outcome, error) {
+func (b *bench) apply(r *revision.ExecutionRevision, change revision.Change, force ...string) (Outcome, error) {
 	r.SourceDigest = []byte{2}
-	return b.host.Prepare(b.t.Context(), r, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, DesiredDigest: []byte{2}, Change: change})
+	return b.host.Prepare(b.t.Context(), r, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, DesiredDigest: []byte{2}, Change: change}, force...)
 }
 
 // A running domain keeps its revision and owns one task for every node but relays (EP-047).

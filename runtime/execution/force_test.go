@@ -54,7 +54,7 @@ func (b *bench) replaceSink() pause.Handover {
 	b.sink = &store{changed: make(chan struct{})}
 	b.opens(b.sink)
 	next, began := b.passing("pass"), time.Now()
-	outcome, err := b.apply(next, &revision.EntitySwap{Changed: []revision.Identity{next.Nodes[1].Identity}, GateRelays: []string{"out"}})
+	outcome, err := b.apply(next, &revision.EntitySwap{Changed: []revision.Identity{next.Nodes[1].Identity}, GateRelays: []string{"out"}}, "sink")
 	require.NoError(b.t, err)
 	require.Equal(b.t, Outcome{}, outcome)
 	require.LessOrEqual(b.t, time.Since(began), 2*forcedClose)
@@ -179,7 +179,7 @@ func TestForcedRowsOutliveAFailedSwap(t *testing.T) {
 					}
 					return b.sink, nil
 				}}
-				outcome, err := b.apply(next, &revision.EntitySwap{Changed: []revision.Identity{next.Nodes[1].Identity}, GateRelays: []string{"out"}})
+				outcome, err := b.apply(next, &revision.EntitySwap{Changed: []revision.Identity{next.Nodes[1].Identity}, GateRelays: []string{"out"}}, "sink")
 				took := time.Since(began)
 				require.True(t, outcome.Rebuilt)
 				require.Equal(t, failures == 2, err != nil)
@@ -204,4 +204,23 @@ func TestForcedRowsOutliveAFailedSwap(t *testing.T) {
 			})
 		}
 	}
+}
+
+// A coordinator that is interrupted releases its pause, and installs the change later.
+func TestForcedSwapNeedsNoEngagedPause(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		b.opens(mute{})
+		b.run(b.tenantsOnly())
+		attempts := b.jam()
+		require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+		require.NoError(t, b.host.Release(t.Context(), forcing))
+		rest()
+		b.sink.fail(nil)
+		b.opens(b.sink)
+		next := b.passing("pass")
+		outcome, err := b.apply(next, &revision.EntitySwap{Changed: []revision.Identity{next.Nodes[1].Identity}, GateRelays: []string{"out"}}, "sink")
+		require.NoError(t, err)
+		require.Equal(t, Outcome{}, outcome)
+		b.requireJamDelivered(attempts)
+	})
 }

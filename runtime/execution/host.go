@@ -172,11 +172,12 @@ type Outcome struct {
 // Prepare applies a revision without letting its sources deliver. A failure leaves the revision
 // unapplied; the same call may be repeated. A listener that cannot present the certificates of the
 // revision fails it with failure.CertificateInstallation before anything of it is applied, and a
-// revision that is applied is presented already (CC-128).
-func (h *Host) Prepare(ctx context.Context, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
+// revision that is applied is presented already (CC-128). The emitters named by force are replaced without a drain,
+// whether or not their pause is still engaged.
+func (h *Host) Prepare(ctx context.Context, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta, force ...string) (Outcome, error) {
 	var outcome Outcome
 	err := h.change(ctx, desired.Domain, func(ctx context.Context, s *slot) (err error) {
-		s.force.emitters, s.force.record = h.pauses.Forced(s.domain)
+		s.force = forced{force, func(handover pause.Handover) { h.pauses.Record(s.domain, handover) }}
 		defer func() { s.force = forced{} }()
 		outcome, err = h.prepare(ctx, s, desired, delta)
 		return err

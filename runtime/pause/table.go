@@ -163,18 +163,11 @@ func (t *Table) Release(ctx context.Context, id Identity) error {
 	return await(ctx, op.resumed)
 }
 
-// Forced returns the forced emitters of the change that a domain installs next, and a function that
-// records their handovers. They outlast the lease, so that a late installation loses no rows.
-func (t *Table) Forced(domain string) (emitters []string, record func(Handover)) {
+// Record adds a handover to the status of the pause that forced its emitter, also after the lease.
+func (t *Table) Record(domain string, h Handover) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	op := t.latest[domain]
-	if op == nil {
-		return nil, nil
-	}
-	return op.scope.Forced, func(h Handover) {
-		t.mu.Lock()
-		defer t.mu.Unlock()
+	if op := t.latest[domain]; op != nil && slices.Contains(op.scope.Forced, h.Emitter) {
 		op.status.Handovers = append(op.status.Handovers, h)
 	}
 }
