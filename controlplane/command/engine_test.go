@@ -96,3 +96,33 @@ func TestOutdatedTransactionEndsWithAReport(t *testing.T) {
 		require.Equal(t, "ALTER JUNCTION j", report.Operations[0].Summary, name)
 	}
 }
+
+// An interrupted command holds no lock, so its domain may change. Its outdated step must neither pause nor fail it.
+func TestOutdatedStepIsPlannedAgainBeforeItPauses(t *testing.T) {
+	for name, c := range map[string]struct {
+		between, level string
+		calls          []string
+	}{
+		"stopped": {`STOP;`, "DYNAMIC", []string{"prepare d"}},
+		"rewired": {`BEGIN; DROP JUNCTION j; DROP RELAY q; CREATE RELAY z SCHEMA s UNBRANCHED;
+CREATE JUNCTION j FROM r UNBRANCHED TO z INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;`,
+			"ENTITY_PAUSE", []string{"pause d ENTITY_PAUSE", "prepare d", "activate d", "resume d"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := running(t)
+			r := n.request("1", "d", `ALTER JUNCTION j SET DETACHED;`)
+			e, err := n.service.execution(t.Context(), &r)
+			require.NoError(t, err)
+			require.NoError(t, n.service.settle(t.Context(), &record.Admit{Execution: *e}))
+			require.NoError(t, ordinary{n.service}.freeze(t.Context(), e, "d"))
+			for _, text := range split(t, c.between) {
+				n.must("2", "d", text)
+			}
+			n.runtime.take()
+			result, err := n.service.Execute(t.Context(), r)
+			require.NoError(t, err)
+			require.Equal(t, []string{"altered junction 'j' in domain 'd'; quiesce level: " + c.level + "; planned relocations: 0"}, result.Lines)
+			require.Equal(t, c.calls, n.runtime.take())
+		})
+	}
+}

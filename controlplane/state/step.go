@@ -26,6 +26,21 @@ func (v *View) NextStep(e *record.Execution) (next *record.Step) {
 	return next
 }
 
+// Outdated reports whether the step of an ordinary command would pause a domain that has changed since it was
+// frozen. Revisions only grow, so that its effect can never be recorded.
+func Outdated(s *record.Step, d *Domain) bool {
+	if !strings.HasPrefix(s.Transaction, commandPlan) {
+		return false
+	}
+	switch c := s.Effect.(type) {
+	case *record.ModelChange:
+		return c.Base != d.Record.Revision
+	case *record.DomainAlteration:
+		return c.Base != d.Record.Revision
+	}
+	return false
+}
+
 // Forced returns the emitters of a domain that are forced by steps which are recorded and not finished.
 func (v *View) Forced(d *Domain) (emitters []string) {
 	add := func(s *record.Step) {
