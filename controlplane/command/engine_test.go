@@ -104,9 +104,12 @@ func TestOutdatedStepIsPlannedAgainBeforeItPauses(t *testing.T) {
 		calls          []string
 	}{
 		"stopped": {`STOP;`, "DYNAMIC", []string{"prepare d"}},
-		"rewired": {`BEGIN; DROP JUNCTION j; DROP RELAY q; CREATE RELAY z SCHEMA s UNBRANCHED;
+		"rewired": {
+			`BEGIN; DROP JUNCTION j; DROP RELAY q; CREATE RELAY z SCHEMA s UNBRANCHED;
 CREATE JUNCTION j FROM r UNBRANCHED TO z INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;`,
-			"ENTITY_PAUSE", []string{"pause d ENTITY_PAUSE", "prepare d", "activate d", "resume d"}},
+			"ENTITY_PAUSE",
+			[]string{"pause d ENTITY_PAUSE", "prepare d", "activate d", "resume d"},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			n := running(t)

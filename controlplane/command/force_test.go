@@ -44,6 +44,12 @@ CREATE EMITTER out FROM r TO NATS old SUBJECT x MODE NO_ACK RETRY POLICY BACKOFF
 	require.Equal(t, []string{"transaction committed: 2 commands", "quiesce level: ENTITY_PAUSE", handed}, lines)
 	require.Equal(t, []string{"prepare d out", "prepare d out"}, forced)
 
+	// The pause of another node interrupts a forced emitter that stays.
+	lines, err = batch(`BEGIN;`, `ALTER EMITTER out SET CLIENT old FORCE;`,
+		`CREATE RELAY z SCHEMA s UNBRANCHED;`, `CREATE JUNCTION k FROM q UNBRANCHED TO z INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`, `COMMIT;`)
+	require.NoError(t, err)
+	require.Equal(t, []string{"quiesce level: ENTITY_PAUSE", "emitter 'out' handed nothing over; its unconfirmed records may arrive twice"}, lines[1:])
+
 	n.runtime.take()
 	_, err = batch(`BEGIN;`, `ALTER EMITTER out SET CLIENT moved FORCE;`, `ALTER WIRE JSON SCHEMA fw MODE STRICT;`, `COMMIT;`)
 	require.ErrorIs(t, err, failure.CodeForceWithDomainPause)

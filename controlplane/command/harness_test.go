@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"slices"
 	"sync"
 	"testing"
 	"time"
@@ -70,11 +71,15 @@ func (f *fakeRuntime) Engage(ctx context.Context, id pause.Identity, domain stri
 	return err
 }
 
-// Status lets every forced emitter of the latest pause hand over seven rows.
+// Status lets every forced emitter that the latest pause affects hand over seven rows.
 func (f *fakeRuntime) Status(context.Context, pause.Identity) (status pause.Status, _ error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	for _, key := range f.paused[len(f.paused)-1].Forced {
+	change := f.paused[len(f.paused)-1]
+	for _, key := range change.Forced {
+		if !slices.Contains(change.Affected, key) {
+			continue
+		}
 		status.Handovers = append(status.Handovers, pause.Handover{Emitter: key.Name, Rows: 7})
 	}
 	return status, nil

@@ -63,8 +63,8 @@ func (r *stepRun) release(ctx context.Context) {
 func (r *stepRun) handovers(ctx context.Context, widened bool) (lines []string) {
 	if r.pause != nil && len(r.step.Impact.Forced) > 0 && !widened {
 		if status, err := r.service.config.Runtime.Status(ctx, *r.pause); err == nil {
-			for _, h := range status.Handovers {
-				lines = append(lines, h.String())
+			for _, key := range r.step.Impact.Forced {
+				lines = append(lines, handover(status, key.Name))
 			}
 			return lines
 		}
@@ -74,4 +74,14 @@ func (r *stepRun) handovers(ctx context.Context, widened bool) (lines []string) 
 			"and those of NO_ACK sources may be lost", key.Name))
 	}
 	return lines
+}
+
+// handover returns the line of one forced emitter. One that was not replaced sends again what the pause interrupted.
+func handover(status pause.Status, emitter string) string {
+	for _, h := range status.Handovers {
+		if h.Emitter == emitter {
+			return h.String()
+		}
+	}
+	return fmt.Sprintf("emitter '%s' handed nothing over; its unconfirmed records may arrive twice", emitter)
 }
