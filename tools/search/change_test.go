@@ -71,7 +71,7 @@ func (s *server) change() {
 		s.reach("hot change with a broken sink")
 	}
 	time.Sleep(d.upTo(pick(d, 0, 20*time.Millisecond, 300*time.Millisecond)))
-	s.install(d, candidate, bound)
+	s.install(d, candidate, bound, change.Pause(domain).Forced...)
 	s.editor = edited
 	s.say("applied as %v", change.Level)
 	s.reach(change.Level.String())
@@ -126,13 +126,13 @@ func (s *server) stopAndStart() {
 }
 
 // install prepares and activates models, each within a bound.
-func (s *server) install(d dice, models *registry.Graph, bound time.Duration) {
+func (s *server) install(d dice, models *registry.Graph, bound time.Duration, forced ...string) {
 	desired, delta := s.plan(models)
 	if swap, is := delta.Change.(*revision.EntitySwap); is && len(swap.Dynamic) > 0 {
 		s.reach("mixed transaction")
 	}
 	s.within(bound, "Prepare", func() {
-		outcome, err := s.host.Prepare(s.t.Context(), desired, delta)
+		outcome, err := s.host.Prepare(s.t.Context(), desired, delta, forced...)
 		if s.must(err); outcome.Rebuilt {
 			s.fail("restart: the domain was rebuilt: %v", outcome.Cause)
 		}
