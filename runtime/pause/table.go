@@ -110,6 +110,8 @@ func (t *Table) end(leased context.Context, id Identity, op *operation, err erro
 	defer t.mu.Unlock()
 	t.remember(id)
 	switch {
+	case errors.Is(err, failure.ClassTimeout) && !errors.Is(leased.Err(), context.Canceled):
+		op.status.State, op.err = Failed, err // The drain says what was left when the time ran out.
 	case errors.Is(leased.Err(), context.DeadlineExceeded):
 		op.status.State = Expired
 		return // it stays the latest: its change may still be installed
