@@ -132,6 +132,12 @@ type Sink interface {
 	Close(ctx context.Context) error
 }
 
+// LossySink is a Sink whose success may mean no more than a place in a local queue.
+type LossySink interface {
+	// Undelivered returns, after Close, how many of its successes the other side never confirmed.
+	Undelivered() uint64
+}
+
 // SinkConfig is everything a sink is opened with.
 type SinkConfig struct {
 	Domain, Emitter string

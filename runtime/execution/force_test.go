@@ -3,6 +3,7 @@ package execution
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -31,6 +32,8 @@ func (mute) Close(ctx context.Context) error {
 	<-ctx.Done()
 	return ctx.Err()
 }
+
+func (mute) Undelivered() uint64 { return 9 }
 
 func (b *bench) opens(sink connector.Sink) {
 	b.host.config.Connectors["NATS"] = connector.System{
@@ -104,6 +107,7 @@ func TestForcedEmitterHandsItsInputRowsOver(t *testing.T) {
 				h := b.replaceSink()
 				require.GreaterOrEqual(t, h.Rows, c.least, "the rest waits at the gate")
 				require.Equal(t, c.unconfirmed, h.Unconfirmed)
+				require.Equal(t, c.hangs, strings.Contains(h.String(), "9 that its NO_ACK sink"))
 				b.requireJamDelivered(attempts)
 			})
 		})

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
 )
 
 // dynamic applies a revision that changes nothing but hot-applicable values.
@@ -145,8 +146,9 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		if !exists {
 			continue
 		}
+		var handed pause.Handover
 		if force.has(identity) {
-			force.record(d.emitters[identity].HandOver(successors.emitters[identity]))
+			handed = d.emitters[identity].HandOver(successors.emitters[identity])
 		}
 		if next, exists := successors.status(identity); exists {
 			next.task.Inherit(found.task)
@@ -159,6 +161,10 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		d.kept.keepNode(identity, found.task)
 		if emitter := d.emitters[identity]; emitter != nil {
 			force.closeSink(ctx, emitter)
+			handed.Undelivered = emitter.Undelivered()
+		}
+		if force.has(identity) {
+			force.record(handed)
 		}
 		delete(d.ingestors, identity)
 		delete(d.processors, identity)

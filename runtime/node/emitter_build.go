@@ -7,6 +7,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
+	"nervix/runtime/connector"
 	"nervix/runtime/flush"
 	"nervix/runtime/program"
 )
@@ -85,3 +86,11 @@ func (e *Emitter) AdoptFlush(plan *revision.Emitter) {
 
 // CloseSink releases the connection after the task has stopped.
 func (e *Emitter) CloseSink(ctx context.Context) error { return e.work.sink.Close(ctx) }
+
+// Undelivered returns how many records the closed sink had accepted without delivering them.
+func (e *Emitter) Undelivered() uint64 {
+	if lossy, is := e.work.sink.(connector.LossySink); is {
+		return lossy.Undelivered()
+	}
+	return 0
+}

@@ -88,6 +88,8 @@ type Handover struct {
 	From, To time.Time
 	// Dropped rows came from a relay that the successor does not read. They were acknowledged negatively.
 	Dropped int
+	// Undelivered records counted as published in a NO_ACK sink, but its broker never confirmed them.
+	Undelivered uint64
 }
 
 // String returns the line for the answer of the command.
@@ -101,6 +103,9 @@ func (h Handover) String() string {
 	}
 	if h.Dropped > 0 {
 		text += fmt.Sprintf("; %d of relays that it no longer reads were dropped", h.Dropped)
+	}
+	if h.Undelivered > 0 {
+		text += fmt.Sprintf("; %d that its NO_ACK sink had accepted were never confirmed and may be lost", h.Undelivered)
 	}
 	return text
 }

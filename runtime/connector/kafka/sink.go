@@ -32,6 +32,9 @@ type sink struct {
 	watch    *watch
 	losses   atomic.Uint64
 	logged   atomic.Int64 // Unix nanoseconds of the last log line about losses
+	// accepted counts the records that entered the local queue without acknowledgement, delivered those that arrived.
+	accepted  uint64
+	delivered atomic.Uint64
 
 	mu       sync.Mutex // Publish and Close exclude each other
 	producer *kgo.Client
@@ -135,6 +138,7 @@ func (s *sink) handOver(ctx context.Context, records []kgo.Record, outcomes []er
 		default:
 			s.producer.TryProduce(background, &records[i], s.lost)
 			outcomes[i] = nil
+			s.accepted++
 		}
 	}
 }
@@ -154,6 +158,7 @@ func footprint(record *kgo.Record) int {
 // lost logs records that failed after their acceptance, at most once a second.
 func (s *sink) lost(_ *kgo.Record, err error) {
 	if err == nil {
+		s.delivered.Add(1)
 		return
 	}
 	total, now := s.losses.Add(1), time.Now().UnixNano()
@@ -208,7 +213,11 @@ func (s *sink) Close(ctx context.Context) error {
 	err := s.producer.Flush(ctx)
 	s.end()
 	if err != nil {
+		slog.Warn("a Kafka sink closed with undelivered records", slog.String("emitter", s.emitter), slog.Uint64("total", s.Undelivered()))
 		return s.unavailable(err)
 	}
 	return nil
 }
+
+// Undelivered implements connector.LossySink.
+func (s *sink) Undelivered() uint64 { return s.accepted - s.delivered.Load() }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/generated/failure"
@@ -66,4 +67,17 @@ func TestSinkNamesAMissingTopic(t *testing.T) {
 	_, err := kadm.NewClient(foreign).CreateTopic(context.Background(), 1, 1, nil, "t")
 	require.NoError(t, err)
 	eventually(t, func() bool { return send(sink, messages("a"))[0] == nil })
+}
+
+func TestSinkCountsWhatItAcceptedAndNeverDelivered(t *testing.T) {
+	cluster := broker(t, kfake.SeedTopics(1, "t"))
+	opened := openSinkTo(t, address(cluster), revision.Delivery{Mode: revision.AckModeNoAck})
+	require.Equal(t, []error{nil}, send(opened, messages("arrives")))
+	require.NoError(t, opened.(*sink).producer.Flush(t.Context()))
+	cluster.Close()
+	require.Equal(t, []error{nil, nil}, send(opened, messages("a", "b")))
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	_ = opened.Close(ended) // It fails unless the client has given the records up already.
+	require.EqualValues(t, 2, opened.(connector.LossySink).Undelivered())
 }
