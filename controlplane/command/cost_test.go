@@ -8,11 +8,12 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// pipeline queues and commits so many statements, relays and junctions in turn.
+// pipeline queues and commits so many statements, relays and junctions in turn. The domain runs, so that
+// the report has every statement reach all that follow it.
 func pipeline(t testing.TB, statements int, measure func(n *node, run func())) {
 	n := start(t, nil)
 	defer n.stop()
-	for _, text := range split(t, `CREATE DOMAIN d; CREATE SCHEMA s (a I64); CREATE RELAY r0 SCHEMA s UNBRANCHED; BEGIN;`) {
+	for _, text := range split(t, `CREATE DOMAIN d; CREATE SCHEMA s (a I64); CREATE RELAY r0 SCHEMA s UNBRANCHED; START; BEGIN;`) {
 		n.must("1", "d", text)
 	}
 	measure(n, func() {

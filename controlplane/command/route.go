@@ -29,7 +29,8 @@ func (r router) noCommand() route {
 	return route{refusal: &failure.NotExecutable{Form: r.e.Statement.Form()}}
 }
 
-func (r router) VisitModel(statement.ModelStatement) route     { return route{origin: ordinary{r.s}} }
+func (r router) VisitModel(statement.ModelStatement) route { return route{origin: ordinary{r.s}} }
+
 func (r router) VisitEffect(statement.EffectStatement) route   { return route{origin: ordinary{r.s}} }
 func (r router) VisitRead(statement.ReadStatement) route       { return r.noCommand() }
 func (r router) VisitReadTx(statement.ReadTxStatement) route   { return r.noCommand() }
@@ -48,13 +49,16 @@ func (r router) VisitClient(statement.ClientStatement) route {
 	return route{decision: r.s.importVersion}
 }
 
-func (r router) VisitBegin(*statement.Begin) route                         { return route{decision: begin} }
-func (r router) VisitCommit(*statement.Commit) route                       { return route{origin: commit{r.s}} }
+func (r router) VisitBegin(*statement.Begin) route { return route{decision: begin} }
+
+func (r router) VisitCommit(*statement.Commit) route { return route{origin: commit{r.s}} }
+
 func (r router) VisitRevert(*statement.Revert) route                       { return route{decision: r.s.revert} }
 func (r router) VisitAttachTransaction(*statement.AttachTransaction) route { return r.noCommand() }
 
 func (r router) VisitCreateDomain(*statement.CreateDomain) route { return route{origin: ordinary{r.s}} }
-func (r router) VisitCreateUser(*statement.CreateUser) route     { return route{decision: r.s.createUser} }
+
+func (r router) VisitCreateUser(*statement.CreateUser) route { return route{decision: r.s.createUser} }
 
 func (r router) VisitCordonNode(m *statement.CordonNode) route {
 	return route{refusal: r.s.nodeUnserved(m, m.Node)}

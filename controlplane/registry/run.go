@@ -9,12 +9,23 @@ import (
 
 // Run is a provisional batch that grows by one statement at a time. Adding one costs what that statement
 // touches, however many came before it. A Run is not safe for concurrent use.
-type Run struct{ b *batch }
+type Run struct {
+	b *batch
+	// bound counts how often a host name or path was ever bound. What was bound once cannot collide.
+	bound map[string]int
+}
 
 // Run begins an empty run.
 func (g *Graph) Run(options Options) Run {
 	options.Provisional = true
-	return Run{g.batch(options)}
+	r := Run{g.batch(options), map[string]int{}}
+	for _, intake := range options.Intakes {
+		r.bound[intake.Path]++
+	}
+	for _, m := range g.models.all() {
+		r.count(m)
+	}
+	return r
 }
 
 // Graph returns what the statements so far lead to.
@@ -24,6 +35,9 @@ func (r Run) Graph() *Graph { return r.b.graph }
 func (r Run) Add(s statement.ModelStatement) (Outcome, []model.Key) {
 	b, removed := r.b, len(r.b.removed)
 	_ = b.apply(s) // It fails for statements of other classes only.
+	for _, key := range b.last {
+		r.count(b.models.get(key))
+	}
 	changed := slices.Concat(b.last, b.removed[removed:])
 	b.graph = b.graph.with(b.models, changed)
 	b.models = b.graph.models.copied()
@@ -48,8 +62,28 @@ func (r Run) Valid() bool {
 			b.prefixes(b.entities[i : i+1])
 		}
 	}
-	if slices.ContainsFunc(b.last, bindsIntake) {
+	if slices.ContainsFunc(b.last, r.mayCollide) {
 		b.collisions()
 	}
 	return len(b.found) == 0
+}
+
+func (r Run) count(m model.Model) {
+	for _, name := range intakeNames(m) {
+		r.bound[name]++
+	}
+}
+
+func (r Run) mayCollide(key model.Key) bool {
+	return slices.ContainsFunc(intakeNames(r.b.models.get(key)), func(name string) bool { return r.bound[name] > 1 })
+}
+
+func intakeNames(m model.Model) []string {
+	switch m := m.(type) {
+	case *model.Vhost:
+		return m.Hosts
+	case *model.Endpoint:
+		return []string{m.Path}
+	}
+	return nil
 }

@@ -169,7 +169,8 @@ func (s *Step) assemble(graph *registry.Graph, reached contributions) record.Top
 	var t record.Topology
 	var relations []registry.Relation
 	for key, by := range nodes {
-		t.Nodes = append(t.Nodes, record.TopologyNode{Key: key, Operations: s.numbers(by)})
+		list, bitmap := s.pack(by)
+		t.Nodes = append(t.Nodes, record.TopologyNode{Key: key, Operations: list, Bitmap: bitmap})
 		for _, relation := range graph.Relations(key) {
 			if len(nodes[relation.From]) > 0 && len(nodes[relation.To]) > 0 {
 				relations = append(relations, relation)
@@ -182,18 +183,10 @@ func (s *Step) assemble(graph *registry.Graph, reached contributions) record.Top
 		t.Nodes[i].Number = uint64(i)
 	}
 	for i, r := range relations {
+		list, bitmap := s.pack(shared(nodes[r.From], nodes[r.To]))
 		t.Edges = append(t.Edges, record.TopologyEdge{
-			Number: uint64(i), Kind: r.Kind, From: r.From, To: r.To, Path: r.Path, Operations: s.numbers(shared(nodes[r.From], nodes[r.To])),
+			Number: uint64(i), Kind: r.Kind, From: r.From, To: r.To, Path: r.Path, Operations: list, Bitmap: bitmap,
 		})
 	}
 	return t
-}
-
-// numbers returns the numbers of operations, in order.
-func (s *Step) numbers(by operations) []uint32 {
-	list := make([]uint32, 0, by.count())
-	for i := range by.all() {
-		list = append(list, s.Operations[i].Number)
-	}
-	return list
 }

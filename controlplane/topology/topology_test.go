@@ -84,10 +84,10 @@ func render(s *topology.Step) string {
 func write(text *strings.Builder, name string, side record.Topology) {
 	fmt.Fprintf(text, "%s:\n", name)
 	for _, n := range side.Nodes {
-		fmt.Fprintf(text, "  %s %v\n", violation.Owner(n.Key), n.Operations)
+		fmt.Fprintf(text, "  %s %v\n", violation.Owner(n.Key), topology.Numbers(n.Operations, n.Bitmap))
 	}
 	for _, e := range side.Edges {
-		fmt.Fprintf(text, "  %s -> %s: %s at %s %v\n", violation.Owner(e.From), violation.Owner(e.To), e.Kind.Text(), e.Path, e.Operations)
+		fmt.Fprintf(text, "  %s -> %s: %s at %s %v\n", violation.Owner(e.From), violation.Owner(e.To), e.Kind.Text(), e.Path, topology.Numbers(e.Operations, e.Bitmap))
 	}
 }
 
@@ -116,7 +116,7 @@ func TestManyOperations(t *testing.T) {
 	for _, side := range []record.Topology{before, after} {
 		reached := map[model.Key][]uint32{}
 		for _, n := range side.Nodes {
-			reached[n.Key] = n.Operations
+			reached[n.Key] = topology.Numbers(n.Operations, n.Bitmap)
 		}
 		require.Len(t, reached, 2*length+2)
 		require.Equal(t, all, reached[model.Key{Kind: model.KindSchema, Name: "s"}])

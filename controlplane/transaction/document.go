@@ -3,6 +3,7 @@ package transaction
 import (
 	"encoding/json"
 
+	"nervix/controlplane/topology"
 	"nervix/generated/model"
 	"nervix/generated/record"
 )
@@ -196,10 +197,10 @@ func engagementsOf(list []*record.Engagement) []engagementDocument {
 func sideOf(t *record.Topology) sideDocument {
 	side := sideDocument{Nodes: make([]nodeDocument, len(t.Nodes)), Edges: make([]edgeDocument, len(t.Edges))}
 	for i, n := range t.Nodes {
-		side.Nodes[i] = nodeDocument{keyOf(n.Key), n.Operations}
+		side.Nodes[i] = nodeDocument{keyOf(n.Key), topology.Numbers(n.Operations, n.Bitmap)}
 	}
 	for i, e := range t.Edges {
-		side.Edges[i] = edgeDocument{keyOf(e.From), keyOf(e.To), e.Kind.Text(), e.Path, e.Operations}
+		side.Edges[i] = edgeDocument{keyOf(e.From), keyOf(e.To), e.Kind.Text(), e.Path, topology.Numbers(e.Operations, e.Bitmap)}
 	}
 	return side
 }

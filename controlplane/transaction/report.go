@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/topology"
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -217,12 +218,12 @@ func (t *text) side(name string, side *record.Topology) {
 	t.line("  "+name, fmt.Sprintf("nodes=%d edges=%d", len(side.Nodes), len(side.Edges)))
 	for i := range side.Nodes {
 		n := &side.Nodes[i]
-		t.line("    node", fmt.Sprintf("%s (operations %s)", keyText(n.Key), numbersText(n.Operations)))
+		t.line("    node", fmt.Sprintf("%s (operations %s)", keyText(n.Key), numbersText(topology.Numbers(n.Operations, n.Bitmap))))
 	}
 	for i := range side.Edges {
 		e := &side.Edges[i]
 		t.line("    edge", fmt.Sprintf("%s -> %s: %s at %s (operations %s)",
-			keyText(e.From), keyText(e.To), e.Kind.Text(), e.Path, numbersText(e.Operations)))
+			keyText(e.From), keyText(e.To), e.Kind.Text(), e.Path, numbersText(topology.Numbers(e.Operations, e.Bitmap))))
 	}
 }
 

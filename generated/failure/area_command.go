@@ -714,9 +714,9 @@ func (f *ProposalTooLarge) Class() Class {
 	return ClassLimit
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *ProposalTooLarge) Hint() string {
-	return ""
+	return "split the change into smaller transactions"
 }
 
 // Fields lists the non-sensitive subject fields.

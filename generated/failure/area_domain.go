@@ -202,9 +202,9 @@ func (f *AlterationInProgress) Class() Class {
 	return ClassBusy
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *AlterationInProgress) Hint() string {
-	return ""
+	return "try again when it has ended; one that cannot drain ends at its timeout"
 }
 
 // Fields lists the non-sensitive subject fields.

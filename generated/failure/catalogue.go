@@ -699,6 +699,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassLimit,
 			Code:    CodeProposalTooLarge,
+			Hint:    "split the change into smaller transactions",
 			Message: "the change needs {Size} bytes in the log, at most {Limit} are accepted",
 			Name:    "ProposalTooLarge",
 			New: func() Failure {
@@ -1221,6 +1222,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassBusy,
 			Code:    CodeAlterationInProgress,
+			Hint:    "try again when it has ended; one that cannot drain ends at its timeout",
 			Message: "domain '{Domain}' already has a model alteration in progress",
 			Name:    "AlterationInProgress",
 			New: func() Failure {

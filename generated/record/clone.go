@@ -291,6 +291,7 @@ func (v *TopologyNode) Clone() *TopologyNode {
 	c.Topology = slices.Clone(v.Topology)
 	c.Key = *v.Key.Clone()
 	c.Operations = slices.Clone(v.Operations)
+	c.Bitmap = slices.Clone(v.Bitmap)
 	return &c
 }
 
@@ -304,6 +305,7 @@ func (v *TopologyEdge) Clone() *TopologyEdge {
 	c.From = *v.From.Clone()
 	c.To = *v.To.Clone()
 	c.Operations = slices.Clone(v.Operations)
+	c.Bitmap = slices.Clone(v.Bitmap)
 	return &c
 }
 

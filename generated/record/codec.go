@@ -397,9 +397,19 @@ func (v *TopologyHeader) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *TopologyNode) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 3)
+	if len(v.Bitmap) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *TopologyNode) Encode() ([]byte, error) {
-	return canonical.Encode("TopologyNode", recordwire.NewRootTopologyNode, v.ToWire)
+	return canonical.Encode("TopologyNode", canonical.Root[recordwire.TopologyNode](v.WireSize()), v.ToWire)
 }
 
 // DecodeTopologyNode reads canonical bytes and refuses any others with a *canonical.Error.
@@ -416,9 +426,19 @@ func (v *TopologyNode) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *TopologyEdge) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 5)
+	if len(v.Bitmap) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *TopologyEdge) Encode() ([]byte, error) {
-	return canonical.Encode("TopologyEdge", recordwire.NewRootTopologyEdge, v.ToWire)
+	return canonical.Encode("TopologyEdge", canonical.Root[recordwire.TopologyEdge](v.WireSize()), v.ToWire)
 }
 
 // DecodeTopologyEdge reads canonical bytes and refuses any others with a *canonical.Error.

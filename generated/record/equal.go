@@ -319,7 +319,8 @@ func (a *TopologyNode) Equal(b *TopologyNode) bool {
 	return bytes.Equal(a.Topology, b.Topology) &&
 		a.Number == b.Number &&
 		a.Key.Equal(&b.Key) &&
-		slices.Equal(a.Operations, b.Operations)
+		slices.Equal(a.Operations, b.Operations) &&
+		bytes.Equal(a.Bitmap, b.Bitmap)
 }
 
 // Equal compares all fields deeply.
@@ -333,7 +334,8 @@ func (a *TopologyEdge) Equal(b *TopologyEdge) bool {
 		a.From.Equal(&b.From) &&
 		a.To.Equal(&b.To) &&
 		a.Path == b.Path &&
-		slices.Equal(a.Operations, b.Operations)
+		slices.Equal(a.Operations, b.Operations) &&
+		bytes.Equal(a.Bitmap, b.Bitmap)
 }
 
 // Equal compares all fields deeply.

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "df4c265d1686103802cefe342d6bc98081795cb791ac05281edf67bc2206f261"
+const Fingerprint = "97153390087b45ac53dbc1148cadb13e8f8324877562883757f49665eeb793ba"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

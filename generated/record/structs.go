@@ -383,6 +383,9 @@ type TopologyNode struct {
 	Key model.Key
 	// Operations: Operations that contributed to it, in order (CP-099).
 	Operations []uint32
+	// Bitmap: Takes the place of a long list of operations, of which only the first is listed then.
+	// Bit i, from the lowest, is that number plus i.
+	Bitmap []byte
 }
 
 // TopologyEdge: One relation of two nodes; parallel ones stay apart.
@@ -401,6 +404,9 @@ type TopologyEdge struct {
 	Path string
 	// Operations: Operations that contributed to it, in order.
 	Operations []uint32
+	// Bitmap: Takes the place of a long list of operations, of which only the first is listed then.
+	// Bit i, from the lowest, is that number plus i.
+	Bitmap []byte
 }
 
 // Impact: What a step touches, everything by kind and name (CP-094 to CP-110).

@@ -533,8 +533,8 @@ func (v *Engagement) FromWire(w recordwire.Engagement, d *canonical.Decoder) {
 
 // ToWire fills the wire form of the record.
 func (v *Topology) ToWire(w recordwire.Topology, e *canonical.Encoder) {
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*TopologyNode).ToWire)
-	canonical.PutStructs(e, "edges", v.Edges, w.NewEdges, (*TopologyEdge).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*TopologyNode).WireSize, w.SetNodes), (*TopologyNode).ToWire)
+	canonical.PutStructs(e, "edges", v.Edges, canonical.SizedList(w.Segment(), v.Edges, (*TopologyEdge).WireSize, w.SetEdges), (*TopologyEdge).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -563,6 +563,9 @@ func (v *TopologyNode) ToWire(w recordwire.TopologyNode, e *canonical.Encoder) {
 	w.SetNumber(v.Number)
 	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
 	canonical.PutScalars(e, "operations", v.Operations, w.NewOperations)
+	if len(v.Bitmap) > 0 {
+		e.Bytes("bitmap", v.Bitmap, w.SetBitmap)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -571,6 +574,7 @@ func (v *TopologyNode) FromWire(w recordwire.TopologyNode, d *canonical.Decoder)
 	v.Number = w.Number()
 	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
 	v.Operations = canonical.Scalars[uint32](d, "operations", w.Operations)
+	v.Bitmap = d.Bytes("bitmap", w.Bitmap)
 }
 
 // ToWire fills the wire form of the record.
@@ -582,6 +586,9 @@ func (v *TopologyEdge) ToWire(w recordwire.TopologyEdge, e *canonical.Encoder) {
 	canonical.PutStruct(e, "to", w.NewTo, v.To.ToWire)
 	e.Text("path", v.Path, w.SetPath)
 	canonical.PutScalars(e, "operations", v.Operations, w.NewOperations)
+	if len(v.Bitmap) > 0 {
+		e.Bytes("bitmap", v.Bitmap, w.SetBitmap)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -593,6 +600,7 @@ func (v *TopologyEdge) FromWire(w recordwire.TopologyEdge, d *canonical.Decoder)
 	canonical.Struct(d, "to", w.To, v.To.FromWire)
 	v.Path = d.Text("path", w.Path)
 	v.Operations = canonical.Scalars[uint32](d, "operations", w.Operations)
+	v.Bitmap = d.Bytes("bitmap", w.Bitmap)
 }
 
 // ToWire fills the wire form of the record.

@@ -230,6 +230,7 @@ structs:
       - {name: Number, type: u64, doc: Counted from 0.}
       - {name: Key, type: model.Key, doc: The model.}
       - {name: Operations, type: "[]u32", doc: "Operations that contributed to it, in order (CP-099)."}
+      - {name: Bitmap, type: bytes, doc: "Takes the place of a long list of operations, of which only the first is listed then. Bit i, from the lowest, is that number plus i."}
   - name: TopologyEdge
     doc: One relation of two nodes; parallel ones stay apart.
     fields:
@@ -240,6 +241,7 @@ structs:
       - {name: To, type: model.Key, doc: Where it leads.}
       - {name: Path, type: string, doc: Place of the reference in the model that holds it.}
       - {name: Operations, type: "[]u32", doc: "Operations that contributed to it, in order."}
+      - {name: Bitmap, type: bytes, doc: "Takes the place of a long list of operations, of which only the first is listed then. Bit i, from the lowest, is that number plus i."}
   - name: Impact
     doc: What a step touches, everything by kind and name (CP-094 to CP-110).
     fields:

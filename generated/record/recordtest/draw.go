@@ -501,6 +501,7 @@ func DrawTopologyNode(t *rapid.T, depth int) *record.TopologyNode {
 		Operations: canonicaltest.List(t, "Operations", 0, 3, func() uint32 {
 			return rapid.Uint32().Draw(t, "Operations")
 		}),
+		Bitmap: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Bitmap"),
 	}
 }
 
@@ -523,6 +524,7 @@ func DrawTopologyEdge(t *rapid.T, depth int) *record.TopologyEdge {
 		Operations: canonicaltest.List(t, "Operations", 0, 3, func() uint32 {
 			return rapid.Uint32().Draw(t, "Operations")
 		}),
+		Bitmap: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Bitmap"),
 	}
 }
 

@@ -436,6 +436,9 @@ struct TopologyNode {
   # The model.
   operations @3 :List(UInt32);
   # Operations that contributed to it, in order (CP-099).
+  bitmap @4 :Data;
+  # Takes the place of a long list of operations, of which only the first is listed then. Bit i,
+  # from the lowest, is that number plus i.
 }
 
 struct TopologyEdge {
@@ -454,6 +457,9 @@ struct TopologyEdge {
   # Place of the reference in the model that holds it.
   operations @6 :List(UInt32);
   # Operations that contributed to it, in order.
+  bitmap @7 :Data;
+  # Takes the place of a long list of operations, of which only the first is listed then. Bit i,
+  # from the lowest, is that number plus i.
 }
 
 struct Impact {

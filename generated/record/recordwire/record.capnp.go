@@ -3336,12 +3336,12 @@ type TopologyNode capnp.Struct
 const TopologyNode_TypeID = 0xaa5d041ee71a72a3
 
 func NewTopologyNode(s *capnp.Segment) (TopologyNode, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return TopologyNode(st), err
 }
 
 func NewRootTopologyNode(s *capnp.Segment) (TopologyNode, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return TopologyNode(st), err
 }
 
@@ -3440,13 +3440,25 @@ func (s TopologyNode) NewOperations(n int32) (capnp.UInt32List, error) {
 	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
 	return l, err
 }
+func (s TopologyNode) Bitmap() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return []byte(p.Data()), err
+}
+
+func (s TopologyNode) HasBitmap() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s TopologyNode) SetBitmap(v []byte) error {
+	return capnp.Struct(s).SetData(3, v)
+}
 
 // TopologyNode_List is a list of TopologyNode.
 type TopologyNode_List = capnp.StructList[TopologyNode]
 
 // NewTopologyNode creates a new list of TopologyNode.
 func NewTopologyNode_List(s *capnp.Segment, sz int32) (TopologyNode_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
 	return capnp.StructList[TopologyNode](l), err
 }
 
@@ -3456,12 +3468,12 @@ type TopologyEdge capnp.Struct
 const TopologyEdge_TypeID = 0x87bdb9e02e78e259
 
 func NewTopologyEdge(s *capnp.Segment) (TopologyEdge, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
 	return TopologyEdge(st), err
 }
 
 func NewRootTopologyEdge(s *capnp.Segment) (TopologyEdge, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
 	return TopologyEdge(st), err
 }
 
@@ -3610,13 +3622,25 @@ func (s TopologyEdge) NewOperations(n int32) (capnp.UInt32List, error) {
 	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
 	return l, err
 }
+func (s TopologyEdge) Bitmap() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return []byte(p.Data()), err
+}
+
+func (s TopologyEdge) HasBitmap() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s TopologyEdge) SetBitmap(v []byte) error {
+	return capnp.Struct(s).SetData(5, v)
+}
 
 // TopologyEdge_List is a list of TopologyEdge.
 type TopologyEdge_List = capnp.StructList[TopologyEdge]
 
 // NewTopologyEdge creates a new list of TopologyEdge.
 func NewTopologyEdge_List(s *capnp.Segment, sz int32) (TopologyEdge_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6}, sz)
 	return capnp.StructList[TopologyEdge](l), err
 }
 
