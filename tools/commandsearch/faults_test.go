@@ -181,6 +181,8 @@ func (c *faultyConn) Close() error {
 	if !c.broken.Load() || !c.node.strikes(c.dice, 2, "half-open connection") {
 		return c.Conn.Close()
 	}
+	// Close must end a waiting Read, as that of a socket does. gRPC has moved the deadline by now.
+	c.sever()
 	time.AfterFunc(c.dice.upTo(time.Second), func() { _ = c.Conn.Close() })
 	return nil
 }
