@@ -73,7 +73,7 @@ func (d *Directory) describe(path string) (record.ManifestFile, error) {
 	return record.ManifestFile{Path: path, Size: uint64(size), SHA256: h.Sum(nil)}, err
 }
 
-// Each returns the bytes of all files in the order of the manifest, in parts of at most size bytes; the
+// Each yields the bytes of all files in the order of the manifest, in parts of at most size bytes; the
 // part is valid during the call. A file that changed since Scan fails with failure.UploadRefused.
 func (d *Directory) Each(size int, take func(part []byte) error) error {
 	buffer := make([]byte, 0, size)

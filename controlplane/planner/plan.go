@@ -254,7 +254,7 @@ func windowOf(node *revision.Node) *revision.WindowProcessor {
 	return window
 }
 
-// fingerprintWindow returns a window processor the identity of its window model: bounds, arguments,
+// fingerprintWindow gives a window processor the identity of its window model: bounds, arguments,
 // accumulators and schemas. Rows retained under another one are not restored.
 func fingerprintWindow(alone *revision.ExecutionRevision, shapes [32]byte) error {
 	window := windowOf(&alone.Nodes[0])

@@ -31,10 +31,10 @@ type windowProcessor struct {
 	due       timerHeap[*window] // to close while idle
 	emitted   emissions
 	row       int32 // the arriving row of the batch in process
-	// checkpointers and buckets serve percentiles.
-	checkpointers []int
-	buckets       []uint32
-	saved         savedWindows
+	// owners and buckets serve percentiles.
+	owners  []int
+	buckets []uint32
+	saved   savedWindows
 }
 
 // emissions are finished windows that wait for the routes.
@@ -54,7 +54,7 @@ type failedWindow struct {
 }
 
 func newWindowProcessor(task *Task, plan *revision.WindowProcessor, arguments *program.Values) *windowProcessor {
-	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windows: map[*branch.Key]*window{}, checkpointers: checkpointers(plan.Accumulators)}
+	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windows: map[*branch.Key]*window{}, owners: owners(plan.Accumulators)}
 	w.reset()
 	return w
 }

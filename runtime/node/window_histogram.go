@@ -26,32 +26,32 @@ func (d *departures) prune(at int64) {
 	d.until, d.values = d.until[:kept], d.values[:kept]
 }
 
-// checkpointers returns for every accumulator the first one that keeps the same departed values; -1 for
+// owners returns for every accumulator the first one that keeps the same departed values; -1 for
 // those that keep none.
-func checkpointers(list []revision.Accumulator) []int {
-	checkpointer := make([]int, len(list))
+func owners(list []revision.Accumulator) []int {
+	owner := make([]int, len(list))
 	for i := range list {
-		checkpointer[i] = -1
+		owner[i] = -1
 		if list[i].Aggregate != revision.AggregatePercentile || list[i].Histogram.Delay == 0 {
 			continue
 		}
-		for j := 0; checkpointer[i] < 0; j++ {
-			if j == i || checkpointer[j] == j && list[j].Argument == list[i].Argument && list[j].Histogram.Delay == list[i].Histogram.Delay {
-				checkpointer[i] = j
+		for j := 0; owner[i] < 0; j++ {
+			if j == i || owner[j] == j && list[j].Argument == list[i].Argument && list[j].Histogram.Delay == list[i].Histogram.Delay {
+				owner[i] = j
 			}
 		}
 	}
-	return checkpointer
+	return owner
 }
 
 // depart keeps the values of the rows that leave the window now.
 func (w *windowProcessor) depart(state *window, leaving int, at int64) {
-	for i, checkpointer := range w.checkpointers {
-		if checkpointer != i {
+	for i, owner := range w.owners {
+		if owner != i {
 			continue
 		}
 		if state.departed == nil {
-			state.departed = make([]departures, len(w.checkpointers))
+			state.departed = make([]departures, len(w.owners))
 		}
 		accumulator, kept := &w.plan.Accumulators[i], &state.departed[i]
 		kept.prune(at)
@@ -76,8 +76,8 @@ func (w *windowProcessor) percentile(state *window, index int, at int64, out *ou
 	for row := range state.times {
 		w.buckets[bucketOf(h, values.number(row))]++
 	}
-	if checkpointer := w.checkpointers[index]; checkpointer >= 0 && state.departed != nil {
-		kept := &state.departed[checkpointer]
+	if owner := w.owners[index]; owner >= 0 && state.departed != nil {
+		kept := &state.departed[owner]
 		kept.prune(at)
 		count += len(kept.values)
 		for _, value := range kept.values {

@@ -47,7 +47,7 @@ func TestPercentiles(t *testing.T) {
 	w, state := histograms(0, 50, 90, 0, 100), newWindow(nil, 1)
 	arrived(state, 10, 20, 30)
 	require.Equal(t, []float64{25, 35, 15, 35}, percentiles(w, state, 0))
-	require.Equal(t, []int{-1, -1, -1, -1}, w.checkpointers)
+	require.Equal(t, []int{-1, -1, -1, -1}, w.owners)
 	w.depart(state, 1, 5)
 	state.leave(1)
 	require.Nil(t, state.departed)
@@ -56,7 +56,7 @@ func TestPercentiles(t *testing.T) {
 
 func TestDepartedValuesCountForTheirDelay(t *testing.T) {
 	w, state := histograms(10, 0, 100), newWindow(nil, 1)
-	require.Equal(t, []int{0, 0}, w.checkpointers)
+	require.Equal(t, []int{0, 0}, w.owners)
 	arrived(state, 10, 20, 30)
 	w.depart(state, 2, 5)
 	state.leave(2)

@@ -160,7 +160,7 @@ func isLines(contentType string) bool {
 	return strings.EqualFold(strings.TrimSpace(media), "application/x-ndjson")
 }
 
-// offer returns a part of the body to one source, with the headers that it reads. mayReject allows a
+// offer passes a part of the body to one source, with the headers that it reads. mayReject allows a
 // hold to turn it away.
 func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) error {
 	if r.sources[i].headers {

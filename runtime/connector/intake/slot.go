@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/connector"
 )
 
-// slot is the slot that a request has at a source. The stop of a source waits for requests that attend to it.
+// slot is the admission of a request to a source. The stop of a source waits for requests that attend to it.
 // A request that waits for a hold or a successor attends to none: it would delay the change that it waits for.
 type slot struct {
 	*Source
