@@ -8,5 +8,7 @@
 // goes on in bounded pieces of whole lines, straight from the socket. The answer to a known route
 // is 202 after everything was decoded and enqueued, whatever became of single records.
 //
-// It decodes nothing, reads no files and keeps no payload after the answer.
+// A compressed body is unpacked while it is read, and the limits count what comes out.
+//
+// It decodes no records, reads no files and keeps no payload after the answer.
 package intake

@@ -23,7 +23,7 @@ type measures struct {
 // statuses are all that a server answers with by itself.
 var statuses = []int{
 	http.StatusAccepted, http.StatusBadRequest, http.StatusNotFound, http.StatusMethodNotAllowed,
-	http.StatusRequestEntityTooLarge, http.StatusServiceUnavailable,
+	http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusServiceUnavailable,
 }
 
 func (m *measures) bind(families *metric.Families) {

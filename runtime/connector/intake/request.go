@@ -73,6 +73,11 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]slot, 0, len(candidates)),
 	}
 	defer in.end()
+	if codings := r.Header["Content-Encoding"]; codings != nil && !in.unpack(codings) {
+		w.Header().Set("Accept-Encoding", acceptedCodings)
+		http.Error(w, "the Content-Encoding must be one of: "+acceptedCodings, http.StatusUnsupportedMediaType)
+		return
+	}
 	if !in.sit(candidates) {
 		s.gone(w, r)
 		return
@@ -153,11 +158,6 @@ func headers(r *http.Request) []connector.Header {
 		}
 	}
 	return list
-}
-
-func isLines(contentType string) bool {
-	media, _, _ := strings.Cut(contentType, ";")
-	return strings.EqualFold(strings.TrimSpace(media), "application/x-ndjson")
 }
 
 // offer passes a part of the body to one source, with the headers that it reads. mayReject allows a
@@ -309,6 +309,8 @@ func (r *request) read(buffer *[]byte) (end bool, err error) {
 		return true, nil
 	case err != nil && slices.ContainsFunc(r.sources, func(s slot) bool { return s.aborted.Err() != nil }):
 		return false, errStopped
+	case errors.Is(err, errNoMemory):
+		return false, err
 	case err != nil:
 		return false, errors.Join(errUnreadable, err)
 	}

@@ -1,0 +1,94 @@
+package intake
+
+import (
+	"bufio"
+	"compress/flate"
+	"compress/gzip"
+	"compress/zlib"
+	"encoding/binary"
+	"io"
+	"strings"
+
+	"github.com/klauspost/compress/zstd"
+)
+
+// isLines reports whether a media type is one of the usual names of JSON lines.
+func isLines(contentType string) bool {
+	media, _, _ := strings.Cut(contentType, ";")
+	_, subtype, _ := strings.Cut(strings.ToLower(strings.TrimSpace(media)), "/")
+	switch strings.TrimPrefix(subtype, "x-") {
+	case "ndjson", "jsonl", "jsonlines", "json-lines", "ldjson":
+		return true
+	}
+	return false
+}
+
+const (
+	acceptedCodings = "gzip, deflate, zstd"
+	// zstdWindow is the largest window of a zstd body. It bounds the memory of the decoder.
+	zstdWindow = 8 << 20
+	// inflaterBytes is about the memory that gzip and deflate need.
+	inflaterBytes = 64 << 10
+)
+
+// A coding opens a compressed body, with so many bytes of memory.
+type coding struct {
+	bytes int
+	open  func(*bufio.Reader) (io.Reader, error)
+}
+
+var codings = map[string]coding{
+	"gzip":    {inflaterBytes, func(r *bufio.Reader) (io.Reader, error) { return gzip.NewReader(r) }},
+	"deflate": {inflaterBytes, inflate},
+	"zstd": {zstdWindow, func(r *bufio.Reader) (io.Reader, error) {
+		// A decoder without concurrency starts no goroutine, so that it needs no Close.
+		return zstd.NewReader(r, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(zstdWindow), zstd.WithDecoderMaxMemory(zstdWindow))
+	}},
+}
+
+// inflate reads deflate with or without the zlib header: senders use the name for both.
+func inflate(r *bufio.Reader) (io.Reader, error) {
+	if head, _ := r.Peek(2); len(head) == 2 && head[0]&0x0f == 8 && binary.BigEndian.Uint16(head)%31 == 0 {
+		return zlib.NewReader(r)
+	}
+	return flate.NewReader(r), nil
+}
+
+// unpack makes the request read its body through its content coding. It is false for an unknown coding,
+// and for several: each one would multiply the work that a small body can cause.
+func (r *request) unpack(header []string) bool {
+	packed := false
+	for name := range strings.SplitSeq(strings.ToLower(strings.Join(header, ",")), ",") {
+		// Some senders name their character set here; such bodies are plain.
+		if name = strings.TrimSpace(name); name == "" || name == "identity" || name == "utf-8" || name == "utf8" {
+			continue
+		}
+		found, known := codings[strings.TrimPrefix(name, "x-")]
+		if !known || packed {
+			return false
+		}
+		r.body, packed = &unopened{r, found}, true
+	}
+	return true
+}
+
+// unopened is a compressed body before its first read. Opening it reads from the connection, which must
+// happen under the deadline of a read.
+type unopened struct {
+	request *request
+	coding  coding
+}
+
+func (u *unopened) Read(to []byte) (n int, err error) {
+	r, packed := u.request, bufio.NewReader(u.request.from.Body)
+	if _, err := packed.Peek(1); err != nil {
+		return 0, err
+	}
+	if err := r.charge(u.coding.bytes); err != nil {
+		return 0, err
+	}
+	if r.body, err = u.coding.open(packed); err != nil {
+		return 0, err
+	}
+	return r.body.Read(to)
+}
