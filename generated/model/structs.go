@@ -1055,9 +1055,11 @@ type WindowProcessor struct {
 	Collect *Collect
 	// Filter: FILTER WHERE.
 	Filter Expression
-	// Width: When a window is complete.
+	// Width: When a window is complete. A duration runs from the time of its first row; a row at or
+	// after the end belongs to the next window. A row before the start counts in the open window. In
+	// an unpaced domain a row from the future counts at domain time.
 	Width WindowBound
-	// Step: What leaves after an emission.
+	// Step: What leaves after an emission; with both kinds, by the one that closed the window.
 	Step WindowBound
 	// Branching: Branch of all inputs and outputs.
 	Branching Branching

@@ -17,12 +17,15 @@ import (
 	"nervix/runtime/program"
 )
 
-// windowProcessor aggregates the rows of each concrete branch over windows. Emissions of all branches that one input batch or tick causes leave together.
+// windowProcessor aggregates the rows of each concrete branch over windows.
+// Emissions of all branches that one input batch or tick causes leave together.
 type windowProcessor struct {
 	noHooks
 	task      *Task
 	plan      *revision.WindowProcessor
 	arguments *program.Values
+	// paced lets rows be ahead of domain time: ingestors of a paced domain have refused those beyond SKEW.
+	paced bool
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
 	windows   map[*branch.Key]*window
@@ -162,12 +165,20 @@ func (w *windowProcessor) refuse(ctx context.Context, r *rows, row int32, accumu
 	}
 }
 
-// arrive adds a row to its window and closes what is complete.
+// arrive closes the windows that end before a row, adds the row, and closes the window if that fills it.
 func (w *windowProcessor) arrive(state *window, low int64, values arguments, row int, share ack.Share, now int64) {
 	before := state.bytes
 	w.saved.change(state)
+	if w.plan.Width.Duration > 0 && !w.paced {
+		if low = min(low, now); state.start > now {
+			state.rewind(now)
+		}
+	}
+	for state.over(w.plan.Width, low) {
+		w.close(state, low, now)
+	}
 	state.append(low, values, row, share)
-	for state.met(w.plan.Width, low) {
+	for state.full(w.plan.Width) {
 		w.close(state, low, now)
 	}
 	w.bytes += state.bytes - before
@@ -190,7 +201,7 @@ func (w *windowProcessor) close(state *window, at, now int64) {
 	w.emitted.rows = append(w.emitted.rows, w.row)
 	w.emitted.keys = append(w.emitted.keys, state.key)
 	w.emitted.groups = append(w.emitted.groups, state.forkShares())
-	leaving := state.leaving(w.plan.Step)
+	leaving := state.leaving(w.plan.Step, state.full(w.plan.Width))
 	w.depart(state, leaving, at)
 	state.leave(leaving)
 }
@@ -306,7 +317,7 @@ func (w *windowProcessor) arm(state *window) {
 		w.due.disarm(state)
 		return
 	}
-	w.due.arm(state, clock.Add(state.first(), w.plan.Width.Duration))
+	w.due.arm(state, clock.Add(state.start, w.plan.Width.Duration))
 }
 
 func (w *windowProcessor) remembered() (int64, bool) { return w.bytes, true }
@@ -321,7 +332,7 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 		}
 		w.review(state, w.task.env.Tracker.Failures())
 		before := state.bytes
-		for state.met(w.plan.Width, now) {
+		for state.over(w.plan.Width, now) {
 			w.close(state, now, now)
 		}
 		w.bytes += state.bytes - before

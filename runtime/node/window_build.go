@@ -11,6 +11,7 @@ import (
 
 func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) transform {
 	w := newWindowProcessor(b.task, plan, b.values(&plan.Arguments, b.inputSide(), program.OperationWindow))
+	w.paced = b.env.Revision.Clock != nil
 	w.keySchema = b.derivedRoutes(program.Schemas{Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})
 	return w
 }

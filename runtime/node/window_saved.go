@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"math"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -54,6 +55,10 @@ const (
 	departedValue
 )
 
+// savedStart stands for an accumulator in the departed value whose until is the start of its window. It is
+// written only when that is not the time of the first row, so that the shape of release 1 holds it.
+const savedStart = math.MaxUint32
+
 var savedDepartures = arrow.NewSchema([]arrow.Field{
 	departedIncarnation: {Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64},
 	departedAccumulator: {Name: "accumulator", Type: arrow.PrimitiveTypes.Uint32},
@@ -91,6 +96,7 @@ func seriesType(t datatype.Type) arrow.DataType {
 // capturedWindow is a copy of the rows that nobody awaits.
 type capturedWindow struct {
 	incarnation uint64
+	start       int64
 	times       []int64
 	values      []series
 	departed    []departures
@@ -129,7 +135,7 @@ func (w *windowProcessor) capture(whole bool) nodestate.Changes {
 }
 
 func (w *window) copy() capturedWindow {
-	c := capturedWindow{incarnation: w.key.Life(), times: slices.Clone(w.times), values: make([]series, len(w.values))}
+	c := capturedWindow{incarnation: w.key.Life(), start: w.start, times: slices.Clone(w.times), values: make([]series, len(w.values))}
 	for i := range w.values {
 		c.values[i] = w.values[i].clone()
 	}
@@ -145,7 +151,9 @@ func (w *window) copy() capturedWindow {
 			unawaited = append(unawaited, int32(row))
 		}
 	}
-	c.times = take(c.times, unawaited)
+	if c.times = take(c.times, unawaited); len(c.times) > 0 {
+		c.start = max(c.start, slices.Min(c.times))
+	}
 	for i := range c.values {
 		c.values[i].keep(unawaited)
 	}
@@ -186,7 +194,7 @@ func (s *series) keep(rows []int32) {
 
 // window gives the rows back as an open window.
 func (c *capturedWindow) window(key *branch.Key) *window {
-	w := &window{key: key, times: c.times, values: c.values, departed: c.departed, bytes: 8 * int64(len(c.times))}
+	w := &window{key: key, start: c.start, times: c.times, values: c.values, departed: c.departed, bytes: 8 * int64(len(c.times))}
 	for i := range w.values {
 		w.bytes += w.values[i].size()
 	}
@@ -209,12 +217,12 @@ func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed nodest
 			lists[field] = append(lists[field], w.values[argument].lists...)
 			w.values[argument].appendAll(builder.Field(field))
 		}
+		if len(w.times) > 0 && w.start != w.times[0] {
+			appendDeparted(gone, w.incarnation, savedStart, w.start, 0)
+		}
 		for accumulator := range w.departed {
 			for n, until := range w.departed[accumulator].until {
-				gone.Field(departedIncarnation).(*array.Uint64Builder).Append(w.incarnation)
-				gone.Field(departedAccumulator).(*array.Uint32Builder).Append(uint32(accumulator))
-				gone.Field(departedUntil).(*array.Int64Builder).Append(until)
-				gone.Field(departedValue).(*array.Float64Builder).Append(w.departed[accumulator].values[n])
+				appendDeparted(gone, w.incarnation, uint32(accumulator), until, w.departed[accumulator].values[n])
 			}
 		}
 	}
@@ -228,6 +236,13 @@ func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed nodest
 	}
 	return nodestate.Table{Schema: shape, Columns: columns},
 		nodestate.Table{Schema: savedDepartures, Columns: gone.NewRecordBatch().Columns()}, nil
+}
+
+func appendDeparted(to *array.RecordBuilder, incarnation uint64, accumulator uint32, until int64, value float64) {
+	to.Field(departedIncarnation).(*array.Uint64Builder).Append(incarnation)
+	to.Field(departedAccumulator).(*array.Uint32Builder).Append(accumulator)
+	to.Field(departedUntil).(*array.Int64Builder).Append(until)
+	to.Field(departedValue).(*array.Float64Builder).Append(value)
 }
 
 // appendAll writes the values that are not collections.
@@ -309,6 +324,10 @@ func (r *restoredWindows) Add(from nodestate.Section) {
 	incarnations, accumulators := columns[departedIncarnation].(*array.Uint64), columns[departedAccumulator].(*array.Uint32)
 	until, values := columns[departedUntil].(*array.Int64), columns[departedValue].(*array.Float64)
 	for row := range from.Departed.Rows() {
+		if accumulators.Value(row) == savedStart {
+			r.window(incarnations.Value(row)).start = until.Value(row)
+			continue
+		}
 		accumulator := int(accumulators.Value(row))
 		if accumulator >= len(r.plan.Accumulators) {
 			continue // of another plan, which the fingerprint excludes

@@ -14,7 +14,6 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
-	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 )
 
@@ -22,6 +21,7 @@ import (
 type window struct {
 	timer  // to close while idle
 	key    *branch.Key
+	start  int64 // of the open window; only late rows are older
 	times  []int64
 	shares []ack.Share // empty while no row is awaited by its source
 	values []series
@@ -48,8 +48,7 @@ func newWindow(key *branch.Key, arguments int) *window {
 	return &window{key: key, values: make([]series, arguments)}
 }
 
-func (w *window) rows() int    { return len(w.times) }
-func (w *window) first() int64 { return w.times[0] }
+func (w *window) rows() int { return len(w.times) }
 
 func (w *window) lowest() int64 {
 	low := int64(math.MaxInt64)
@@ -60,7 +59,9 @@ func (w *window) lowest() int64 {
 }
 
 func (w *window) append(time int64, values arguments, row int, share ack.Share) {
-	w.times = append(w.times, time)
+	if w.times = append(w.times, time); len(w.times) == 1 {
+		w.start = time
+	}
 	if share != (ack.Share{}) && w.shares == nil {
 		w.shares = make([]ack.Share, len(w.times)-1, cap(w.times))
 	}
@@ -73,28 +74,6 @@ func (w *window) append(time int64, values arguments, row int, share ack.Share) 
 	}
 }
 
-// met reports whether the window is complete at a time of its clock.
-func (w *window) met(width revision.WindowBound, at int64) bool {
-	if len(w.times) == 0 {
-		return false
-	}
-	return width.Messages > 0 && uint64(len(w.times)) >= width.Messages ||
-		width.Duration > 0 && clock.Sub(at, w.times[0]) >= width.Duration
-}
-
-// leaving counts the rows that leave after an emission.
-func (w *window) leaving(step revision.WindowBound) int {
-	leaving := int(min(step.Messages, uint64(len(w.times))))
-	if step.Duration > 0 && leaving < len(w.times) {
-		horizon := clock.Add(w.times[leaving], step.Duration)
-		leaving++ // also where the horizon is the end of time
-		for leaving < len(w.times) && w.times[leaving] < horizon {
-			leaving++
-		}
-	}
-	return leaving
-}
-
 // leave removes the first rows and succeeds their shares.
 func (w *window) leave(leaving int) {
 	if w.shares != nil {
@@ -104,15 +83,20 @@ func (w *window) leave(leaving int) {
 		w.shares = shift(w.shares, leaving)
 	}
 	w.times = shift(w.times, leaving)
+	w.restart()
 	w.bytes -= 8 * int64(leaving)
 	for i := range w.values {
 		w.bytes -= w.values[i].shift(leaving)
 	}
 }
 
-// keep forgets all but the given rows of a window that has shares.
+// keep forgets all but the given rows, and puts them in that order.
 func (w *window) keep(rows []int32) {
-	w.times, w.shares, w.bytes = take(w.times, rows), take(w.shares, rows), 8*int64(len(rows))
+	w.times, w.bytes = take(w.times, rows), 8*int64(len(rows))
+	if w.shares != nil {
+		w.shares = take(w.shares, rows)
+	}
+	w.restart()
 	for i := range w.values {
 		w.values[i].keep(rows)
 		w.bytes += w.values[i].size()

@@ -28,15 +28,15 @@ func TestWindowsAtTheEndsOfTime(t *testing.T) {
 		const now = 1 << 60
 		if due := w.due.expired(now); due != nil {
 			require.Same(t, state, due)
-			for closed := 0; state.met(bound, now); closed++ {
+			for closed := 0; state.over(bound, now); closed++ {
 				require.Less(t, closed, len(times))
-				state.leave(state.leaving(bound))
+				state.leave(state.leaving(bound, false))
 			}
 			w.arm(state)
 		}
 		require.Nil(t, w.due.expired(now))
 		for state.rows() > 0 {
-			state.leave(state.leaving(bound))
+			state.leave(state.leaving(bound, false))
 		}
 		w.arm(state)
 	}

@@ -62,8 +62,8 @@ structs:
       - {name: Inputs, type: "[]Input", min: 1, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: At least one.}
       - {name: Collect, type: "?Collect", quiesce: DYNAMIC, aspect: collection, doc: Input collection.}
       - {name: Filter, type: "?Expression", quiesce: DYNAMIC, aspect: filter, doc: FILTER WHERE.}
-      - {name: Width, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: When a window is complete.}
-      - {name: Step, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: What leaves after an emission.}
+      - {name: Width, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: "When a window is complete. A duration runs from the time of its first row; a row at or after the end belongs to the next window. A row before the start counts in the open window. In an unpaced domain a row from the future counts at domain time."}
+      - {name: Step, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: "What leaves after an emission; with both kinds, by the one that closed the window."}
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]WindowRoute", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}

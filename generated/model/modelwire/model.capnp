@@ -1103,9 +1103,11 @@ struct WindowProcessor {
   filter @4 :Expression;
   # FILTER WHERE.
   width @5 :WindowBound;
-  # When a window is complete.
+  # When a window is complete. A duration runs from the time of its first row; a row at or after
+  # the end belongs to the next window. A row before the start counts in the open window. In an
+  # unpaced domain a row from the future counts at domain time.
   step @6 :WindowBound;
-  # What leaves after an emission.
+  # What leaves after an emission; with both kinds, by the one that closed the window.
   branching @7 :Branching;
   # Branch of all inputs and outputs.
   states @8 :List(StateDependency);
