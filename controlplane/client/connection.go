@@ -85,9 +85,9 @@ func connect(ctx context.Context, config *Config, address, former string) (*conn
 	c.sends = c.limits
 	if err := c.open(ctx, lifetime, config); err != nil {
 		cancel()
-		c.running.Wait()
 		return nil, errors.Join(err, conn.Close())
 	}
+	c.running.Go(func() { c.transmit(lifetime) })
 	c.running.Go(c.receive)
 	c.running.Go(func() { c.notify(config.OnNotice) })
 	return c, nil
@@ -111,13 +111,15 @@ func (c *connection) open(ctx, lifetime context.Context, config *Config) error {
 		return c.unreachable(ctx, err)
 	}
 	c.stream = stream
-	c.running.Go(func() { c.transmit(lifetime) })
-	err = c.send(&wire.Request{Action: &wire.Authenticate{
+	login, err := c.encode(&wire.Request{Action: &wire.Authenticate{
 		Fingerprint: wire.Fingerprint[:], User: config.User, Password: config.Password, Client: config.Name,
 	}})
 	if err != nil {
 		return c.unreachable(ctx, err)
 	}
+	// Until the first answer gRPC may move the stream to another connection. A write beside the read could
+	// then fail although the stream lives, so the login goes first. The read reports a stream that has ended.
+	_ = stream.SendMsg(&frames.Frame{Bytes: login})
 	event, err := c.next()
 	if err != nil {
 		return c.unreachable(ctx, err)
@@ -147,9 +149,9 @@ func (c *connection) unreachable(ctx context.Context, err error) error {
 // send queues one request. It never waits, because a full stream must not hold a caller beyond its
 // context. It fails only for a request that cannot be encoded.
 func (c *connection) send(request *wire.Request) error {
-	frame, err := wire.Encode(&wire.Frame{Body: request}, c.sends)
+	frame, err := c.encode(request)
 	if err != nil {
-		return (&failure.MalformedFrame{Reason: "request"}).WithCause(err)
+		return err
 	}
 	c.mu.Lock()
 	c.outgoing = append(c.outgoing, frame)
@@ -159,6 +161,14 @@ func (c *connection) send(request *wire.Request) error {
 	default:
 	}
 	return nil
+}
+
+func (c *connection) encode(request *wire.Request) ([]byte, error) {
+	frame, err := wire.Encode(&wire.Frame{Body: request}, c.sends)
+	if err != nil {
+		return nil, (&failure.MalformedFrame{Reason: "request"}).WithCause(err)
+	}
+	return frame, nil
 }
 
 // transmit writes the queued frames in order. A failed write ends the stream, which the receiver reports.

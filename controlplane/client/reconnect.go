@@ -88,6 +88,10 @@ func (c *Client) attach(ctx context.Context, over *connection) error {
 		return err
 	}
 	if result.Transaction == nil || result.Transaction.ID != id {
+		ended := errors.Is(result.Err(), failure.CodeTransactionTerminal) || errors.Is(result.Err(), failure.CodeStepFailed)
+		if ended && result.Transaction != nil {
+			return nil // An abandoned request has ended it and begun the next one; its repeat says so.
+		}
 		c.follow(over, result)
 		return result.Err()
 	}

@@ -5,6 +5,7 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -25,7 +26,9 @@ type exchange struct {
 	text string
 	// bound makes the answer name the transaction.
 	bound bool
-	err   error
+	// suffix makes it another transaction.
+	suffix string
+	err    error
 	// cut breaks the connection in place of an answer; silent answers only once the client gave up.
 	cut, silent bool
 }
@@ -52,7 +55,7 @@ func scripted(t *testing.T, script []exchange, test func(*testing.T, *client.Cli
 				<-ctx.Done()
 			}
 			if script[i].bound {
-				result.Transaction = &wire.TransactionStatus{ID: "tx"}
+				result.Transaction = &wire.TransactionStatus{ID: "tx" + script[i].suffix}
 			}
 			return result, script[i].err
 		}}
@@ -254,5 +257,65 @@ func TestAReconnectionEndsTheFormerSession(t *testing.T) {
 		result, err := dial(t, config).Execute(background(t), "work")
 		require.NoError(t, err)
 		require.True(t, result.AlreadyExisted, "the first copy had ended")
+	})
+}
+
+func TestAnAbandonedRequestMayBeginTheNextTransaction(t *testing.T) {
+	const text = "REVERT; BEGIN;"
+	ended := &failure.TransactionTerminal{Transaction: "tx", Outcome: "REVERTED"}
+	scripted(t, []exchange{
+		begin, {text: text, silent: true}, {text: attach, bound: true, suffix: "2", err: ended}, {text: text, bound: true, suffix: "2"},
+	}, func(t *testing.T, c *client.Client, _ *wires) {
+		require.NoError(t, outcome(t, c, "BEGIN;"))
+		require.ErrorIs(t, outcome(t, c, text), context.DeadlineExceeded)
+		require.NoError(t, outcome(t, c, text))
+		require.Equal(t, "tx2", c.Transaction())
+	})
+}
+
+// brittle is a connection that breaks after a number of reads and writes.
+type brittle struct {
+	net.Conn
+	left atomic.Int64
+}
+
+func (b *brittle) use() {
+	if runtime.Gosched(); b.left.Add(-1) < 0 {
+		_ = b.Close()
+	}
+}
+
+func (b *brittle) Read(p []byte) (int, error)  { b.use(); return b.Conn.Read(p) }
+func (b *brittle) Write(p []byte) (int, error) { b.use(); return b.Conn.Write(p) }
+
+// gRPC moves a stream to another connection when the first breaks during the login. The session then works or fails.
+func TestALoginOverBreakingConnectionsNeverHangs(t *testing.T) {
+	for i := 0; i < 100 && !t.Failed(); i++ {
+		loginsThatBreak(t)
+	}
+}
+
+func loginsThatBreak(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		handler := &sessiontest.Handler{OnExecute: func(context.Context, *session.Sink, session.Request) (wire.Result, error) { return wire.Result{}, nil }}
+		config := configure(sessiontest.StartInMemory(t, session.DefaultConfig(), handler))
+		plain := config.Dial
+		for i := range int64(24) {
+			var dials atomic.Int64
+			config.Dial = func(ctx context.Context, address string) (net.Conn, error) {
+				conn, err := plain(ctx, address)
+				if err != nil || dials.Add(1) > 1 {
+					return conn, err
+				}
+				first := &brittle{Conn: conn}
+				first.left.Store(2 + i%6)
+				return first, nil
+			}
+			if c, err := client.Dial(t.Context(), config); err == nil {
+				err = outcome(t, c, "work")
+				c.Close(t.Context())
+				require.NoError(t, err, "login %d", i)
+			}
+		}
 	})
 }

@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"nervix/controlplane/state"
@@ -149,9 +150,15 @@ func (s *Service) rebind(r *Request, e *record.Execution) {
 	case id == "" || r.Session == "":
 	case begins(r.Statement):
 		s.bindIfFree(r.Session, id)
-	case present == id && !s.live(id):
+	case present == id && tellsEnd(state.Failure(e.Outcome.Faults)):
 		s.sessions.Release(r.Session)
 	}
+}
+
+// tellsEnd reports whether the result of COMMIT or REVERT says that the transaction has ended. After any other
+// refusal the caller takes it for open, even if another session has ended it since.
+func tellsEnd(err error) bool {
+	return err == nil || errors.Is(err, failure.CodeStepFailed) || errors.Is(err, failure.CodeTransactionTerminal)
 }
 
 // bindIfFree binds a session unless it works in a live transaction.

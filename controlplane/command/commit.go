@@ -37,6 +37,9 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 			// It ended after the admission, and its statements are gone.
 			return c.refuse(ctx, e, nil, &failure.TransactionTerminal{Transaction: t.ID, Outcome: end.String()})
 		}
+		if t.Commit != "" {
+			return c.refuse(ctx, e, nil, &failure.TransactionCommitting{Transaction: t.ID})
+		}
 		plan, err := transaction.Compute(in, domain, in.View.Statements(e.Transaction))
 		if err != nil {
 			return c.refuse(ctx, e, current, new(failure.PreviewIncomplete{}).WithCause(err))

@@ -12,6 +12,7 @@ import (
 
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
+	"nervix/generated/record"
 )
 
 // items returns the statements of a text as one request has them.
@@ -248,6 +249,18 @@ func TestStatementsStayInTheirTransaction(t *testing.T) {
 			require.NoError(n.t, err)
 			return "2"
 		}, failure.CodeTransactionTerminal},
+		"a refused COMMIT is heard after another session has ended it": {func(n *node, _ Request, id string) string {
+			refused := n.request("1", "d", `COMMIT;`)
+			refused.ExpectedPreview = &record.Preview{Transaction: id, Position: 9}
+			_, err := n.service.Execute(n.t.Context(), refused)
+			require.ErrorIs(n.t, err, failure.CodePreviewMismatch)
+			_, err = n.service.Attach(n.t.Context(), other, id)
+			require.NoError(n.t, err)
+			n.must("2", "d", `REVERT;`)
+			_, err = n.service.Execute(n.t.Context(), refused)
+			require.ErrorIs(n.t, err, failure.CodePreviewMismatch)
+			return "1"
+		}, failure.CodeTransactionTakenOver},
 		"BEGIN is repeated after the end": {func(n *node, begin Request, _ string) string {
 			n.must("1", "d", `REVERT;`)
 			begin.Caller = other

@@ -4,6 +4,8 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"os"
+	"runtime/pprof"
 	"slices"
 	"strconv"
 	"strings"
@@ -120,6 +122,8 @@ func (u *user) call(q *request) {
 func (u *user) within(limit time.Duration, call func(context.Context)) {
 	ctx, cancel := context.WithTimeout(u.t.Context(), limit)
 	defer cancel()
+	// A call that hangs seldom does so twice, so its goroutines are shown at once.
+	defer time.AfterFunc(patience-time.Second, func() { _ = pprof.Lookup("goroutine").WriteTo(os.Stdout, 1) }).Stop()
 	began := time.Now()
 	if call(ctx); time.Since(began) > limit {
 		u.fail("deadline: a call with %v took %v", limit, time.Since(began))
