@@ -356,3 +356,15 @@ func TestNonFiniteTextIsAccepted(t *testing.T) {
 		require.True(t, sameValue(want, value), in)
 	}
 }
+
+func TestNaNMayHaveASign(t *testing.T) {
+	for _, in := range []string{"-nan", "+NaN", "-NAN"} {
+		value, code := one(t, cast(text(in), kF64))
+		require.Empty(t, code, in)
+		require.True(t, math.IsNaN(value.(float64)), in)
+	}
+	for _, in := range []string{"--nan", "nnan", "-nano", "-"} {
+		_, code := one(t, cast(text(in), kF32))
+		require.Equal(t, castFailed, code, in)
+	}
+}

@@ -158,8 +158,8 @@ func parseInteger[T integer](to *vector, row int, text []byte) bool {
 	return magnitude <= limit
 }
 
-// parseFloat accepts decimal and exponent forms, nan, inf and infinity; what is out of range
-// becomes infinite or zero.
+// parseFloat accepts decimal and exponent forms, nan, inf and infinity, each with or without a
+// sign; what is out of range becomes infinite or zero.
 func parseFloat[T float](to *vector, row int, text []byte) bool {
 	for _, c := range text {
 		// Go also reads hexadecimal forms and digit separators.
@@ -169,10 +169,18 @@ func parseFloat[T float](to *vector, row int, text []byte) bool {
 	}
 	value, err := strconv.ParseFloat(bytesAsString(text), int(unsafe.Sizeof(T(0)))*8)
 	if err != nil && !outOfRange(err) {
-		return false
+		if !signedNaN(text) {
+			return false
+		}
+		value = math.NaN()
 	}
 	values[T](to.values)[row] = T(value)
 	return true
+}
+
+// signedNaN reports whether a text is nan with a sign, which C writes and Go does not read.
+func signedNaN(text []byte) bool {
+	return len(text) > 0 && (text[0] == '-' || text[0] == '+') && bytes.EqualFold(text[1:], []byte("nan"))
 }
 
 func outOfRange(err error) bool {

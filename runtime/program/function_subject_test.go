@@ -86,7 +86,7 @@ func numberBenchmarks() map[function.ID]measured {
 		function.Round: one(math.Round, float), function.Acos: one(math.Acos, unit()), function.Asin: one(math.Asin, unit()),
 		function.Atan: one(math.Atan, float), function.Cos: one(math.Cos, float), function.Tan: one(math.Tan, float),
 		function.Exp: one(math.Exp, unit()), function.Ln: one(math.Log, float), function.Sqrt: one(math.Sqrt, float),
-		function.Log: one(math.Log10, float), function.Pow: two(math.Pow, float, rightOf(kF64)),
+		function.Log: one(decimalLog, float), function.Pow: two(math.Pow, float, rightOf(kF64)),
 	}
 }
 

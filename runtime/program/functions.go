@@ -96,19 +96,18 @@ func (functions) Atan(a []term) (term, error) { return elementary("atan", a, mat
 func (functions) Cos(a []term) (term, error)  { return elementary("cos", a, math.Cos) }
 func (functions) Tan(a []term) (term, error)  { return elementary("tan", a, math.Tan) }
 func (functions) Exp(a []term) (term, error)  { return elementary("exp", a, math.Exp) }
-func (functions) Ln(a []term) (term, error)   { return elementary("ln", a, math.Log) }
+func (functions) Ln(a []term) (term, error)   { return elementary("ln", a, naturalLog) }
 func (functions) Sqrt(a []term) (term, error) { return elementary("sqrt", a, math.Sqrt) }
 
 func (functions) Log(a []term) (term, error) {
 	if len(a) == 1 {
-		return elementary("log", a, math.Log10)
+		return elementary("log", a, decimalLog)
 	}
-	compute := func(base, x float64) float64 { return math.Log(x) / math.Log(base) }
-	return term{step: &elementaryPair{a[0].register, a[1].register, compute, notFinite("log")}}, nil
+	return term{step: &elementaryPair{a[0].register, a[1].register, logarithm, notFinite("log")}}, nil
 }
 
 func (functions) Pow(a []term) (term, error) {
-	return term{step: &elementaryPair{a[0].register, a[1].register, math.Pow, notFinite("pow")}}, nil
+	return term{step: &elementaryPair{a[0].register, a[1].register, power, notFinite("pow")}}, nil
 }
 
 func (functions) Lower(a []term) (term, error) {

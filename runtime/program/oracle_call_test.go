@@ -146,15 +146,15 @@ func (o *oracle) number(name string, e *expr, args []any) any {
 		round := map[string]func(float64) float64{"ceil": math.Ceil, "floor": math.Floor, "round": math.Round}[name]
 		return o.finite(round(asFloat(args[0])), e.kind)
 	case "pow":
-		return o.finite(math.Pow(asFloat(args[0]), asFloat(args[1])), kF64)
+		return o.finite(power(asFloat(args[0]), asFloat(args[1])), kF64)
 	case "log":
 		if len(args) == 2 {
-			return o.finite(math.Log(asFloat(args[1]))/math.Log(asFloat(args[0])), kF64)
+			return o.finite(logarithm(asFloat(args[0]), asFloat(args[1])), kF64)
 		}
 	}
 	compute := map[string]func(float64) float64{
 		"acos": math.Acos, "asin": math.Asin, "atan": math.Atan, "cos": math.Cos, "tan": math.Tan,
-		"exp": math.Exp, "ln": math.Log, "log": math.Log10, "sqrt": math.Sqrt,
+		"exp": math.Exp, "ln": naturalLog, "log": decimalLog, "sqrt": math.Sqrt,
 	}[name]
 	return o.finite(compute(asFloat(args[0])), kF64)
 }
