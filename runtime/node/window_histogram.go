@@ -84,7 +84,7 @@ func (w *windowProcessor) percentile(state *window, index int, at int64, out *ou
 			w.buckets[bucketOf(h, value)]++
 		}
 	}
-	rank, found := int(math.Round(h.Percent/100*float64(count-1))), 0
+	rank, found := nearestRank(h.Percent, count), 0
 	for passed := 0; ; found++ {
 		if passed += int(w.buckets[found]); passed > rank {
 			break
@@ -92,6 +92,12 @@ func (w *windowProcessor) percentile(state *window, index int, at int64, out *ou
 	}
 	middle := h.Minimum + (float64(found)+0.5)*bucketWidth(h)
 	appendValue(out.builder, accumulator.Type.Kind, min(max(middle, h.Minimum), h.Maximum))
+}
+
+// nearestRank returns the rank of a percentile among count values, from 0; halves round up. The last
+// factor lifts a half that came out a few bits low, as a decimal percent has no exact binary form.
+func nearestRank(percent float64, count int) int {
+	return int(math.Round(percent * float64(count-1) / 100 * (1 + 0x1p-50)))
 }
 
 func bucketWidth(h *revision.Histogram) float64 {

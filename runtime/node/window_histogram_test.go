@@ -75,3 +75,17 @@ func TestBucketsTakeEveryFiniteValue(t *testing.T) {
 	require.Equal(t, 1, bucketOf(wide, math.MaxFloat64))
 	require.Equal(t, math.MaxFloat64, bucketWidth(wide))
 }
+
+func TestPercentileTakesTheNearestRank(t *testing.T) {
+	for _, rows := range []int{51, 251, 501} {
+		w, state := histograms(0, 0), newWindow(nil, 1)
+		for row := range rows {
+			arrived(state, float64(row))
+		}
+		for tenths := range 1001 {
+			*w.plan.Accumulators[0].Histogram = revision.Histogram{Percent: float64(tenths) / 10, Buckets: 512, Maximum: 512}
+			rank := (tenths*(rows-1) + 500) / 1000
+			require.Equal(t, []float64{float64(rank) + 0.5}, percentiles(w, state, 0), "%d tenths of %d rows", tenths, rows)
+		}
+	}
+}

@@ -365,10 +365,7 @@ func (s *series) sum(kind datatype.Kind, to array.Builder) failure.Failure {
 		}
 		appendValue(to, kind, total)
 	default:
-		total := 0.0
-		for _, v := range s.reals {
-			total += v
-		}
+		total := sumReals(s.reals)
 		if kind == datatype.KindF32 {
 			total = float64(float32(total))
 		}
