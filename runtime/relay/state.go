@@ -15,7 +15,7 @@ import (
 
 // State is the materialized state of a relay: the latest row of each concrete branch (LAST BY
 // TIMESTAMP). A row replaces an older one by its high watermark, and
-// by its low watermark among equals; a tie keeps the stored row. It is safe for concurrent use, and
+// by its low watermark among equals; the later arrival wins a tie. It is safe for concurrent use, and
 // holds at most about two rows for each live branch, beyond a fixed number.
 type State struct {
 	// Account counts the bytes that are kept; it may be nil. It is set before the first row.
@@ -135,7 +135,7 @@ func (s *State) update(b *batch.Batch) {
 		if row < 0 || key.Evicted() {
 			continue
 		}
-		if old, exists := s.latest[key]; exists && !later(b.High[row], b.Low[row], old.high, old.low) {
+		if old, exists := s.latest[key]; exists && !replaces(b.High[row], b.Low[row], old.high, old.low) {
 			continue
 		}
 		stored, keys = append(stored, row), append(keys, key)
@@ -171,14 +171,15 @@ func (s *State) choose(b *batch.Batch, branches int) {
 		if b.Keys.Row != nil {
 			ordinal = b.Keys.Row[row]
 		}
-		if best := s.best[ordinal]; best < 0 || later(b.High[row], b.Low[row], b.High[best], b.Low[best]) {
+		if best := s.best[ordinal]; best < 0 || replaces(b.High[row], b.Low[row], b.High[best], b.Low[best]) {
 			s.best[ordinal] = int32(row)
 		}
 	}
 }
 
-func later(high, low, thanHigh, thanLow int64) bool {
-	return high > thanHigh || high == thanHigh && low > thanLow
+// replaces reports whether a row takes the place of one that arrived before it.
+func replaces(high, low, thanHigh, thanLow int64) bool {
+	return high > thanHigh || high == thanHigh && low >= thanLow
 }
 
 func (s *State) changed() {

@@ -40,7 +40,7 @@ func (s *State) values(t require.TestingT, table []*branch.Key) map[*branch.Key]
 }
 
 // The state holds what a plain search over everything published gives: the row with the greatest
-// high and then low watermark, the first of equals.
+// high and then low watermark, the last of equals.
 func TestStateAgainstSearch(t *testing.T) {
 	type row struct{ value, low, high int64 }
 	rapid.Check(t, func(t *rapid.T) {
@@ -64,7 +64,7 @@ func TestStateAgainstSearch(t *testing.T) {
 				ordinal := uint32(rapid.IntRange(0, 2).Draw(t, "branch"))
 				values, low, high, ordinals = append(values, one.value), append(low, one.low), append(high, one.high), append(ordinals, ordinal)
 				old, exists := want[keys[ordinal]]
-				if !exists || one.high > old.high || one.high == old.high && one.low > old.low {
+				if !exists || one.high > old.high || one.high == old.high && one.low >= old.low {
 					want[keys[ordinal]] = one
 				}
 			}
@@ -105,7 +105,7 @@ func TestStateIsWatched(t *testing.T) {
 	w := s.Watch(notify)
 	require.Equal(t, []*branch.Key{first}, w.Fresh())
 	s.update(stamped([]int64{2}, []int64{1}, []int64{1}, []*branch.Key{first}, nil))
-	require.Empty(t, notify, "a tie changes nothing")
+	require.Empty(t, notify, "the branch is not new")
 	s.update(stamped([]int64{3}, []int64{1}, []int64{1}, nil, nil))
 	require.Len(t, notify, 1)
 	require.Equal(t, []*branch.Key{nil}, w.Fresh())
