@@ -8,7 +8,8 @@ import "nervix/generated/datatype"
 const (
 	// Count: number of rows in the window, whatever the argument is.
 	Count ID = iota
-	// Sum: sum over the rows; integer overflow fails the window.
+	// Sum: sum over the rows; a result beyond the type fails the window, an intermediate sum does
+	// not.
 	Sum
 	// Min: smallest value; floats in total order.
 	Min
@@ -80,7 +81,7 @@ const (
 	// Sqrt: square root in F64.
 	Sqrt
 	// Log: logarithm to base 10 of the only argument, or to the base of the first of the second
-	// argument.
+	// argument; exact for whole powers of the base.
 	Log
 	// Pow: first argument to the power of the second in F64.
 	Pow

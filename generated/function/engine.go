@@ -62,7 +62,7 @@ type Engine[C any] interface {
 	// Sqrt: square root in F64.
 	Sqrt(arguments []C) (C, error)
 	// Log: logarithm to base 10 of the only argument, or to the base of the first of the second
-	// argument.
+	// argument; exact for whole powers of the base.
 	Log(arguments []C) (C, error)
 	// Pow: first argument to the power of the second in F64.
 	Pow(arguments []C) (C, error)
@@ -314,7 +314,8 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 type AggregateEngine[A any] interface {
 	// Count: number of rows in the window, whatever the argument is.
 	Count(argument datatype.Type) (A, error)
-	// Sum: sum over the rows; integer overflow fails the window.
+	// Sum: sum over the rows; a result beyond the type fails the window, an intermediate sum does
+	// not.
 	Sum(argument datatype.Type) (A, error)
 	// Min: smallest value; floats in total order.
 	Min(argument datatype.Type) (A, error)

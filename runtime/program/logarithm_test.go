@@ -8,13 +8,13 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func computed(t *testing.T, name string, x float64, second ...float64) float64 {
+func computed(t *testing.T, name string, numbers ...float64) float64 {
 	t.Helper()
-	expression := call(name, f64(x))
-	if len(second) > 0 {
-		expression = call(name, f64(x), f64(second[0]))
+	var arguments []*expr
+	for _, x := range numbers {
+		arguments = append(arguments, f64(x))
 	}
-	value, code := one(t, expression)
+	value, code := one(t, call(name, arguments...))
 	require.Empty(t, code)
 	return value.(float64)
 }

@@ -2,7 +2,7 @@ group: aggregates
 doc: Functions over all rows of a window; they stand in SET of a window processor only.
 functions:
   - {name: count, signatures: ["(any) -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Number of rows in the window, whatever the argument is."}
-  - {name: sum, signatures: ["(N) -> N"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sum over the rows; integer overflow fails the window."}
+  - {name: sum, signatures: ["(N) -> N"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sum over the rows; a result beyond the type fails the window, an intermediate sum does not."}
   - {name: min, signatures: ["(S) -> S"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Smallest value; floats in total order."}
   - {name: max, signatures: ["(S) -> S"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Largest value; floats in total order."}
   - {name: first, signatures: ["(T) -> T"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Value of the row that comes first by event time and arrival."}

@@ -13,5 +13,5 @@ functions:
   - {name: exp, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "e to the power of the argument in F64."}
   - {name: ln, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Natural logarithm in F64."}
   - {name: sqrt, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Square root in F64."}
-  - {name: log, signatures: ["(num) -> F64", "(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Logarithm to base 10 of the only argument, or to the base of the first of the second argument."}
+  - {name: log, signatures: ["(num) -> F64", "(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Logarithm to base 10 of the only argument, or to the base of the first of the second argument; exact for whole powers of the base."}
   - {name: pow, aliases: [power], signatures: ["(num, num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "First argument to the power of the second in F64."}
