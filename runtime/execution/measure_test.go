@@ -61,7 +61,7 @@ func TestSeriesFollowTheGraphAndEndWithIt(t *testing.T) {
 
 	// A group is counted right after its source has heard of it.
 	require.Eventually(t, func() bool { return b.measured("nervix_ack_pending")[""] == 0 }, 30*time.Second, time.Millisecond)
-	require.Equal(t, map[string]float64{"outcome=success": 2, "outcome=failure": 1}, b.measured("nervix_ack_outcomes_total"))
+	require.Equal(t, map[string]float64{"outcome=success": 3, "outcome=failure": 0}, b.measured("nervix_ack_outcomes_total"))
 	require.Equal(t, map[string]float64{"": 0}, b.measured("nervix_ack_pending"))
 	require.Equal(t, map[string]float64{
 		"stage=decode,target=source,target_kind=INGESTOR": 1, "stage=source,target=source,target_kind=INGESTOR": 0, "stage=timestamp,target=source,target_kind=INGESTOR": 0,

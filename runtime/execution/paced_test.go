@@ -11,7 +11,6 @@ import (
 	"pgregory.net/rapid"
 
 	"nervix/generated/datatype"
-	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/instant"
@@ -125,8 +124,7 @@ func TestPacedClockClosesWindows(t *testing.T) {
 	}
 }
 
-// Events that are farther than SKEW from every tick fail, with a fixed text; a source
-// that waits for its records learns of it.
+// Events that are farther than SKEW from every tick fail, with a fixed text; the failure is final.
 func TestPacedAdmission(t *testing.T) {
 	inBubble(t, func(t *testing.T, b *bench) {
 		r := b.withTimed(paced(1, 100*time.Millisecond), "pass", &revision.Junction{}, revision.Route{Relay: 1, Construction: inherit(0, 1), Flush: immediate, OnError: logged})
@@ -136,15 +134,7 @@ func TestPacedAdmission(t *testing.T) {
 		attempt := b.feed(event(1, 0), event(2, 500*time.Millisecond), event(3, 100*time.Millisecond), event(4, time.Second), event(5, -time.Hour))
 		want := []string{`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":3}`}
 		require.Equal(t, want, b.settle())
-		for i, outside := range []bool{false, true, false, true, true} {
-			err := attempt.(*ack.Root).Err(i)
-			if !outside {
-				require.NoError(t, err)
-				continue
-			}
-			require.ErrorIs(t, err, failure.CodeEventOutsideTicks)
-			require.Contains(t, err.Error(), "paced domain 'shop' rejected ingestor 'source' event outside any tick window")
-		}
+		require.False(t, attempt.(*ack.Root).Failed())
 		require.Len(t, b.events.texts(), 3)
 		require.Contains(t, b.events.texts()[0], "paced domain 'shop' rejected ingestor 'source' event outside any tick window")
 

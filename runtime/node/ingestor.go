@@ -207,8 +207,8 @@ func (n *ingestor) decode(group *decoded, payloads connector.Payloads) connector
 	shares := make([]ack.Share, 0, count)
 	all := ack.Records(root)
 	for record := range records {
-		if err, broken := group.broken[record]; broken {
-			all.Row(record).Resolve(n.outcome(err))
+		if _, broken := group.broken[record]; broken { // another delivery would fail in the same way
+			all.Row(record).Resolve(nil)
 			continue
 		}
 		shares = append(shares, all.Row(record))
@@ -242,14 +242,6 @@ func (n *ingestor) general(stage prometheus.Counter, err error) {
 	if n.plan.GeneralError == revision.ErrorActionLog {
 		n.task.env.general(n.task.identity, report.GeneralError, err, 1)
 	}
-}
-
-// outcome is how the source learns of a record that failed outside of any route.
-func (n *ingestor) outcome(err error) error {
-	if n.plan.GeneralError == revision.ErrorActionIgnore {
-		return nil
-	}
-	return err
 }
 
 // seal closes the shared group; the caller holds the lock.
@@ -338,7 +330,7 @@ func (n *ingestor) stamp(r *rows, column arrow.Array) {
 		}
 		if err := n.untimely(times, int(row), window); err != nil {
 			n.general(n.failures.timestamp, err)
-			r.acks.Remove(int(row)).Resolve(n.outcome(err))
+			r.acks.Remove(int(row)).Resolve(nil)
 			continue
 		}
 		kept = append(kept, row)

@@ -23,7 +23,7 @@ func TestUndecodableGroupsTakeNoRoom(t *testing.T) {
 		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return idleSource{}, nil },
 	}
 	made, err := NewIngestor(t.Context(), env, &revision.Node{}, &revision.Ingestor{
-		Source: &revision.EndpointSource{}, Delivery: revision.Delivery{Mode: revision.AckModeParallel},
+		Source: &revision.EndpointSource{}, Delivery: revision.Delivery{Mode: revision.AckModeParallel}, GeneralError: revision.ErrorActionLog,
 	})
 	require.NoError(t, err)
 	for range 100 {
@@ -32,6 +32,7 @@ func TestUndecodableGroupsTakeNoRoom(t *testing.T) {
 		settled, err := attempt.Wait(t.Context(), 0)
 		require.NoError(t, err)
 		require.True(t, settled)
+		require.NoError(t, attempt.Err(0), "LOG settles the record")
 	}
 	require.Empty(t, made.work.shared.acks)
 }
