@@ -3,6 +3,7 @@ package frontend
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/session"
@@ -134,7 +135,18 @@ func (s *subscription) Ended(reason error) {
 			return
 		}
 	}
-	s.to.Close(wire.SubscriptionEndFailed, "the delivery failed", reason)
+	s.to.Close(wire.SubscriptionEndFailed, undelivered(reason), reason)
+}
+
+// undelivered returns why a delivery failed, with the limit that a row exceeds.
+func undelivered(reason error) string {
+	if large, is := errors.AsType[*failure.FrameTooLarge](reason); is {
+		return fmt.Sprintf("a row needs %d bytes, and --session-frame-limit of the server allows %d", large.Size, large.Limit)
+	}
+	if deep, is := errors.AsType[*failure.PayloadTooDeep](reason); is {
+		return fmt.Sprintf("a subscription delivers collections that nest at most %d deep", deep.Limit)
+	}
+	return "the delivery failed"
 }
 
 // ends maps the ordinary reasons of an end onto the wire.
@@ -154,11 +166,11 @@ func runs(keys batch.Keys, count int) []wire.BranchRun {
 		return nil
 	}
 	if keys.Single() {
-		return []wire.BranchRun{{Key: keys.Key(0).Text, Rows: uint32(count)}}
+		return []wire.BranchRun{{Key: keys.Key(0).Shown(), Rows: uint32(count)}}
 	}
 	var list []wire.BranchRun
 	for row := range count {
-		text := keys.Table[keys.Row[row]].Text
+		text := keys.Table[keys.Row[row]].Shown()
 		if last := len(list) - 1; last >= 0 && list[last].Key == text {
 			list[last].Rows++
 			continue

@@ -39,7 +39,7 @@ func (s *Subject) State(what *statement.ShowState) ([]string, error) {
 			d.lines = append(d.lines, string(renderer.Append(nil, record, row)))
 			continue
 		}
-		d.lines = append(d.lines, string(renderer.AppendBranched(nil, key.Text, record, row)))
+		d.lines = append(d.lines, string(renderer.AppendBranched(nil, key.Shown(), record, row)))
 	}
 	return d.lines, nil
 }

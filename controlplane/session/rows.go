@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/runtime/arrowipc"
 	"nervix/runtime/columnar"
 )
 
@@ -74,6 +75,11 @@ func splitRuns(runs []wire.BranchRun, rows uint32) (front, back []wire.BranchRun
 
 // encodeRecord writes one record as a complete Arrow IPC stream.
 func encodeRecord(record arrow.RecordBatch) ([]byte, error) {
+	for _, column := range record.Columns() {
+		if nesting(column.DataType()) > arrowipc.MaximumNesting {
+			return nil, &failure.PayloadTooDeep{Limit: arrowipc.MaximumNesting}
+		}
+	}
 	var buffer bytes.Buffer
 	// Sized once: growing by doubling would copy and throw away as much again.
 	buffer.Grow(int(columnar.Bytes(record.Columns())) + streamOverhead + columnOverhead*int(record.NumCols()))
@@ -85,4 +91,12 @@ func encodeRecord(record arrow.RecordBatch) ([]byte, error) {
 		return nil, err
 	}
 	return buffer.Bytes(), nil
+}
+
+// nesting returns the number of collections around the values of a type.
+func nesting(of arrow.DataType) int {
+	if list, is := of.(arrow.ListLikeType); is {
+		return 1 + nesting(list.Elem())
+	}
+	return 0
 }

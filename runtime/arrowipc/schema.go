@@ -7,8 +7,10 @@ import (
 const (
 	// maximumFields bounds the columns of a stream, elements of collections included.
 	maximumFields = 16 << 10
-	// maximumDepth bounds nested collections.
-	maximumDepth = 16
+	// MaximumNesting bounds nested collections, a little below what the Arrow library can write.
+	MaximumNesting = 60
+	// maximumDepth also counts the fields of the schema and the empty children of the innermost type.
+	maximumDepth = MaximumNesting + 2
 )
 
 // Members of Arrow's Type union that are accepted.

@@ -1,6 +1,9 @@
 package branch
 
-import "sync/atomic"
+import (
+	"cmp"
+	"sync/atomic"
+)
 
 // Key is one concrete branch while it lives. Keys are interned: within one incarnation equal key
 // values have the same *Key, and a key that comes back after its eviction is a new *Key.
@@ -8,8 +11,8 @@ import "sync/atomic"
 type Key struct {
 	// Branch is the name of the declared branch.
 	Branch string
-	// Text is the canonical form: a JSON object with fields sorted by name. It is what people see
-	// as key={…} and what identifies the branch across incarnations.
+	// Text is the canonical form: a JSON object with fields sorted by name. It identifies the
+	// branch across incarnations and may hold sensitive values; people see Shown.
 	Text string
 	// Values are the key columns' values in the order of the branch schema; nil is null.
 	// An element is one of uint64 (unsigned kinds), int64 (signed kinds and DATETIME), float64,
@@ -23,6 +26,7 @@ type Key struct {
 	// Incarnation tells the lives of one key apart, also across restarts; it is never 0.
 	Incarnation uint64
 
+	masked  string // Text without its sensitive values; empty if the schema has none
 	evicted atomic.Bool
 }
 
@@ -33,6 +37,9 @@ func (k *Key) String() string {
 	}
 	return k.Text
 }
+
+// Shown returns what people see as key={…}: the canonical text with sensitive values masked.
+func (k *Key) Shown() string { return cmp.Or(k.masked, k.Text) }
 
 // Life returns the incarnation; 0 when unbranched.
 func (k *Key) Life() uint64 {

@@ -2,6 +2,7 @@ package branch
 
 import (
 	"container/list"
+	"slices"
 	"sync"
 	"time"
 
@@ -39,6 +40,8 @@ type Registry struct {
 	names []string
 	kinds []datatype.Kind
 	shape *arrow.Schema // of saved branches
+	// sensitive are the indexes of the fields that are masked.
+	sensitive []int
 
 	mu      sync.Mutex
 	ttl     int64
@@ -68,7 +71,10 @@ func NewRegistry(plan *revision.Branch, schema *revision.Schema) *Registry {
 		name: plan.Name, ttl: plan.TTL, limit: plan.MaxInstances, entries: map[string]*entry{},
 		shape: savedShape(schema), last: uint64(time.Now().UnixNano()),
 	}
-	for _, field := range schema.Fields {
+	for i, field := range schema.Fields {
+		if field.Sensitive {
+			r.sensitive = append(r.sensitive, i)
+		}
 		r.names, r.kinds = append(r.names, field.Name), append(r.kinds, field.Type.Kind)
 	}
 	return r
@@ -167,17 +173,34 @@ func (r *Registry) create(columns []arrow.Array, row int) *entry {
 		key:     &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), Incarnation: r.last},
 		encoded: string(r.scratch),
 	}
+	made.key.masked = r.mask(values)
 	made.element = r.recent.PushBack(made)
 	r.entries[made.encoded] = made
 	r.Account.Add(made.bytes())
 	return made
 }
 
+// mask returns the text of a key without its sensitive values; empty if the schema has none.
+func (r *Registry) mask(values []any) string {
+	if r.sensitive == nil {
+		return ""
+	}
+	shown := slices.Clone(values)
+	for _, i := range r.sensitive {
+		if shown[i] != nil {
+			shown[i] = columnar.Masked
+		}
+	}
+	return CanonicalText(r.names, r.kinds, shown)
+}
+
 // entryBytes is what a key needs beside its texts: the key with its first value, its entry and their
 // places in the map and the LRU order.
 const entryBytes = 400
 
-func (e *entry) bytes() int64 { return entryBytes + int64(len(e.encoded)+len(e.key.Text)) }
+func (e *entry) bytes() int64 {
+	return entryBytes + int64(len(e.encoded)+len(e.key.Text)+len(e.key.masked))
+}
 
 // shrink evicts the least recently ingested keys beyond the limit.
 func (r *Registry) shrink() []Eviction {

@@ -10,8 +10,8 @@ import (
 	"nervix/generated/revision"
 )
 
-// masked stands for a value of a sensitive field.
-const masked = "<masked>"
+// Masked stands for a value of a sensitive field.
+const Masked = "<masked>"
 
 // Mask hides the sensitive fields of a schema. Every row that is shown to a session passes one.
 type Mask struct {
@@ -41,7 +41,7 @@ func (m Mask) Record(columns []arrow.Array, rows int) arrow.RecordBatch {
 			if columns[i].IsNull(row) {
 				builder.AppendNull()
 			} else {
-				builder.Append(masked)
+				builder.Append(Masked)
 			}
 		}
 		shown[i] = builder.NewArray()
