@@ -14,7 +14,7 @@ func (d *description) reorderer(m *model.Reorderer) {
 	d.line("max time", m.MaxTime.Text)
 	d.line("filter-where", presence(m.Filter != nil))
 	d.line("branch-local", true)
-	d.line("persistent state", false)
+	d.durability(false)
 	d.routes(m.Routes)
 	d.localMetrics()
 }
@@ -29,14 +29,23 @@ func (d *description) correlator(m *model.Correlator) {
 	d.line("match", m.Match)
 	d.line("correlate where", grammar.RenderExpr(m.Where))
 	d.line("max time", m.MaxTime.Text)
+	d.line("filter-where", presence(false)) // a correlator filters by the WHERE of its inputs
 	d.line("timeout left", timeout(m.Left.Timeout))
 	d.line("timeout right", timeout(m.Right.Timeout))
 	d.line("branch-local", true)
+	d.durability(false)
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
 		d.output(i, route.Relay, "present", "NODE-WIDE", route.Flush)
 	}
 	d.localMetrics()
+}
+
+// durability tells whether the state of a node is saved. Saved state is what its replicas get, if
+// it has any.
+func (d *description) durability(saved bool) {
+	d.line("persistent state", saved)
+	d.line("replicated state", saved)
 }
 
 func timeout(action model.TimeoutAction) string {
@@ -60,6 +69,7 @@ func (d *description) guest(m *model.WASMProcessor) {
 	d.line("filter-where", presence(m.Filter != nil))
 	d.line("flush", "guest-controlled")
 	d.line("branch-local", true)
+	d.durability(true)
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
 		d.output(i, route.Relay, presence(len(route.Set) > 0 || route.Where != nil), "NODE-WIDE", nil)
