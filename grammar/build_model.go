@@ -232,6 +232,9 @@ func (b *builder) transformation(tree nspl.ICodecJaqContext) model.Transformatio
 		program := b.unquoted(on.QUOTED().GetSymbol())
 		result.Emitting = &program
 	}
+	if fuel := tree.JaqFuel(); fuel != nil {
+		result.MaxFuel = b.count("wire.transformation.max_fuel", fuel.Count())
+	}
 	return result
 }
 

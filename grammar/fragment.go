@@ -55,7 +55,7 @@ func Tail(text string) (Fragment, bool) {
 		fragment.Types = append(fragment.Types, token.GetTokenType())
 		fragment.Spans = append(fragment.Spans, Span{token.GetStart(), token.GetStop() + 1})
 	}
-	line := text[strings.LastIndexByte(text, '\n')+1:]
+	line := text[strings.LastIndexAny(text, "\r\n")+1:]
 	if end := len(text) - len(line); len(fragment.Spans) > 0 {
 		line = text[max(end, fragment.Spans[len(fragment.Spans)-1].End):]
 	} else if semicolon := strings.LastIndexByte(line, ';'); semicolon >= 0 && !strings.Contains(line[:semicolon], "//") {

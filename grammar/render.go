@@ -101,7 +101,8 @@ func (r renderer) VisitCodec(m *model.Codec) string {
 }
 
 func transformation(t model.Transformation) string {
-	return " WITH JAQ TRANSFORMATIONS" + program(" ON INGESTION ", t.Ingestion) + program(" ON EMITTING ", t.Emitting)
+	return " WITH JAQ TRANSFORMATIONS" + program(" ON INGESTION ", t.Ingestion) + program(" ON EMITTING ", t.Emitting) +
+		when(t.MaxFuel > 0, fmt.Sprintf(" MAX FUEL %d", t.MaxFuel))
 }
 
 // VisitWireJSON renders the wire side of a JSON codec.

@@ -56,7 +56,7 @@ func ended(tokens []antlr.Token, at int) []antlr.Token {
 func (r *reader) resume(tokens []antlr.Token, mistake int) int {
 	for i := max(mistake, 1); i < len(tokens)-1; i++ {
 		at := tokens[i].GetStart()
-		if slices.Contains(heads, tokens[i].GetTokenType()) && at > 0 && r.text[at-1] == '\n' {
+		if slices.Contains(heads, tokens[i].GetTokenType()) && at > 0 && (r.text[at-1] == '\n' || r.text[at-1] == '\r') {
 			return i
 		}
 	}
@@ -70,7 +70,7 @@ func (r *reader) separated(tokens []antlr.Token, at int, items []follow.Item) fa
 		return nil
 	}
 	between := r.text[tokens[at-1].GetStop()+1 : tokens[at].GetStart()]
-	if !strings.Contains(between, "\n") && !r.whole(tokens[at:]) {
+	if !strings.ContainsAny(between, "\r\n") && !r.whole(tokens[at:]) {
 		return nil
 	}
 	end := tokens[at-1].GetStop() + 1

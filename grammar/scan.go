@@ -143,7 +143,7 @@ func (s *scanner) unknown(at int) (fault failure.Failure, end int) {
 	switch r {
 	case '\'', '"':
 		end = len(s.text)
-		if line := strings.IndexByte(s.text[at:], '\n'); line >= 0 {
+		if line := strings.IndexAny(s.text[at:], "\r\n"); line >= 0 {
 			end = at + line
 		}
 		return &failure.UnterminatedText{Form: "string", Place: failure.AtSpan(at, at+1)}, end

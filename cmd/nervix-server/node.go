@@ -26,6 +26,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
+	"nervix/runtime/charset"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/database"
@@ -117,7 +118,7 @@ func superuserPassword(settings *setting.Server) (string, error) {
 		return "", (&failure.InvalidSetting{Flag: "--superuser-password-file", Environment: "NERVIX_SUPERUSER_PASSWORD_FILE", Reason: "the file cannot be read"}).WithCause(err)
 	}
 	defer file.Close()
-	line, err := bufio.NewReader(file).ReadString('\n')
+	line, err := bufio.NewReader(charset.Reader(file)).ReadString('\n')
 	if line = strings.TrimRight(line, "\r\n"); line == "" {
 		return "", (&failure.InvalidSetting{Flag: "--superuser-password-file", Environment: "NERVIX_SUPERUSER_PASSWORD_FILE", Reason: "its first line is empty"}).WithCause(err)
 	}

@@ -24,6 +24,7 @@ func (t *tables) wire(m *model.Codec) revision.CodecWire {
 	case *model.WireNative:
 		return &revision.DocumentWire{
 			Format: documentFormat(wire.Format), Ingestion: wire.Transformation.Ingestion, Emitting: wire.Transformation.Emitting,
+			MaxFuel: wire.Transformation.MaxFuel,
 		}
 	case *model.WireProtobuf:
 		return protobufWire(wire)
@@ -38,6 +39,7 @@ func protobufWire(m *model.WireProtobuf) *revision.ProtobufWire {
 	lowered := &revision.ProtobufWire{
 		Content: version(m.Resource), Message: strings.TrimPrefix(strings.TrimSpace(m.Message), "."),
 		Ingestion: m.Transformation.Ingestion, Emitting: m.Transformation.Emitting,
+		MaxFuel: m.Transformation.MaxFuel,
 	}
 	for _, entry := range m.Config {
 		for part := range strings.SplitSeq(entry.Value, ",") {

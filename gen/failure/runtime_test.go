@@ -124,7 +124,7 @@ func TestProjectionIsBounded(t *testing.T) {
 }
 
 func TestSensitiveFieldsAreNeverShown(t *testing.T) {
-	err := &failure.UndeclaredField{Name: "hunter2"}
+	err := &failure.AuthenticationFailed{User: "hunter2"}
 	require.NotContains(t, err.Error(), "hunter2")
 	require.NotContains(t, fmt.Sprint(failure.Project(err)), "hunter2")
 }
@@ -143,4 +143,9 @@ func TestPlace(t *testing.T) {
 
 func internal(message string) failure.Projection {
 	return failure.Projection{Code: failure.CodeInternal, Class: failure.ClassInternal, Message: message}
+}
+
+func TestOptionalPlaceholders(t *testing.T) {
+	require.EqualError(t, &failure.InPayload{Line: 2}, "line 2")
+	require.EqualError(t, &failure.InPayload{Line: 2, Column: 3}, "line 2, column 3")
 }

@@ -9,14 +9,16 @@ import (
 	"nervix/gen/emit"
 )
 
-// piece is one part of a message template: literal text, or a field of the given type.
+// piece is one part of a message template: literal text, or a field of the given type. A field
+// with a text is optional.
 type piece struct {
 	text  string
 	field string
 	kind  string
 }
 
-// parseTemplate splits a text with {Field} placeholders; {{ and }} stand for the braces.
+// parseTemplate splits a text with {Field} placeholders; {{ and }} stand for the braces. The
+// placeholder {text?Field} shows the text and the field unless the field is zero.
 func parseTemplate(text string) ([]piece, error) {
 	var pieces []piece
 	var literal strings.Builder
@@ -33,11 +35,16 @@ func parseTemplate(text string) ([]piece, error) {
 			i++
 		case text[i] == '{':
 			end := strings.IndexByte(text[i:], '}')
-			if end < 0 || !emit.IsCamel(text[i+1:i+end]) {
+			inner := text[i+1 : i+max(end, 1)]
+			lead, field, optional := strings.Cut(inner, "?")
+			if !optional {
+				lead, field = "", inner
+			}
+			if end < 0 || !emit.IsCamel(field) {
 				return nil, fmt.Errorf("bad placeholder at %q", text[i:])
 			}
 			flush()
-			pieces = append(pieces, piece{field: text[i+1 : i+end]})
+			pieces = append(pieces, piece{text: lead, field: field})
 			i += end
 		case text[i] == '}':
 			return nil, fmt.Errorf("unmatched } in %q", text)
@@ -122,7 +129,12 @@ func concat(pieces []piece) jen.Code {
 			code.Lit(piece.text)
 			continue
 		}
-		code.Add(types[piece.kind].text(jen.Id("f").Dot(piece.field)))
+		value := jen.Id("f").Dot(piece.field)
+		shown := types[piece.kind].text(value)
+		if piece.text != "" {
+			shown = jen.Id("unlessZero").Call(value, jen.Lit(piece.text).Op("+").Add(shown))
+		}
+		code.Add(shown)
 	}
 	return code
 }

@@ -127,6 +127,7 @@ func (f *EncodeFailed) WithCause(cause error) *EncodeFailed {
 // Code malformed_payload, class Row.
 type MalformedPayload struct {
 	Format string
+	// Offset: 0 also when it is unknown, or told as line and column.
 	Offset int64
 	Reason string
 	cause  error
@@ -134,7 +135,7 @@ type MalformedPayload struct {
 
 // Message gives the text of the failure itself.
 func (f *MalformedPayload) Message() string {
-	return "malformed " + f.Format + " at byte " + strconv.FormatInt(f.Offset, 10) + ": " + f.Reason
+	return "malformed " + f.Format + unlessZero(f.Offset, " at byte "+strconv.FormatInt(f.Offset, 10)) + ": " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -178,6 +179,69 @@ func (f *MalformedPayload) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *MalformedPayload) WithCause(cause error) *MalformedPayload {
+	f.cause = cause
+	return f
+}
+
+// InPayload reports: where a record fails in its payload or file; the cause says why.
+//
+// Code in_payload, class Row.
+type InPayload struct {
+	// Line: from 1.
+	Line int
+	// Column: in characters from 1; 0 when unknown.
+	Column int
+	// Name: the field; empty when unknown.
+	Name  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *InPayload) Message() string {
+	return "line " + strconv.Itoa(f.Line) + unlessZero(f.Column, ", column "+strconv.Itoa(f.Column))
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InPayload) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives in_payload.
+func (f *InPayload) Code() Code {
+	return CodeInPayload
+}
+
+// Class gives Row.
+func (f *InPayload) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *InPayload) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InPayload) Fields() []Field {
+	return []Field{
+		{"Line", strconv.Itoa(f.Line)},
+		{"Column", strconv.Itoa(f.Column)},
+		{"Name", f.Name},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InPayload) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InPayload) Is(target error) bool {
+	return target == CodeInPayload || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InPayload) WithCause(cause error) *InPayload {
 	f.cause = cause
 	return f
 }
@@ -239,14 +303,14 @@ func (f *NotAnObject) WithCause(cause error) *NotAnObject {
 //
 // Code undeclared_field, class Row.
 type UndeclaredField struct {
-	// Name: the name found in the payload. Sensitive: never part of a text or a projection.
+	// Name: the name found in the payload, shortened and escaped.
 	Name  string
 	cause error
 }
 
 // Message gives the text of the failure itself.
 func (f *UndeclaredField) Message() string {
-	return "the payload has a field that the STRICT schema does not declare"
+	return "the payload has a field that the STRICT schema does not declare: '" + f.Name + "'"
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -271,7 +335,9 @@ func (f *UndeclaredField) Hint() string {
 
 // Fields lists the non-sensitive subject fields.
 func (f *UndeclaredField) Fields() []Field {
-	return nil
+	return []Field{
+		{"Name", f.Name},
+	}
 }
 
 // Unwrap gives the cause, or nil.
@@ -745,8 +811,8 @@ func (f *NotRepresentable) WithCause(cause error) *NotRepresentable {
 	return f
 }
 
-// TransformationFailed reports: a jaq program gave no value, several, an error or none in time.
-// What it said is left out, since it may repeat the record.
+// TransformationFailed reports: a jaq program gave no value, several, an error or none within its
+// MAX FUEL. What it said is left out, since it may repeat the record.
 //
 // Code transformation_failed, class Row.
 type TransformationFailed struct {

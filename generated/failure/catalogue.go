@@ -21,6 +21,7 @@ const (
 	CodeDecodeFailed         Code = "decode_failed"
 	CodeEncodeFailed         Code = "encode_failed"
 	CodeMalformedPayload     Code = "malformed_payload"
+	CodeInPayload            Code = "in_payload"
 	CodeNotAnObject          Code = "not_an_object"
 	CodeUndeclaredField      Code = "undeclared_field"
 	CodeMissingField         Code = "missing_field"
@@ -447,10 +448,20 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeMalformedPayload,
-			Message: "malformed {Format} at byte {Offset}: {Reason}",
+			Message: "malformed {Format}{ at byte ?Offset}: {Reason}",
 			Name:    "MalformedPayload",
 			New: func() Failure {
 				return &MalformedPayload{}
+			},
+		},
+		{
+			Area:    "codec",
+			Class:   ClassRow,
+			Code:    CodeInPayload,
+			Message: "line {Line}{, column ?Column}",
+			Name:    "InPayload",
+			New: func() Failure {
+				return &InPayload{}
 			},
 		},
 		{
@@ -467,7 +478,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeUndeclaredField,
-			Message: "the payload has a field that the STRICT schema does not declare",
+			Message: "the payload has a field that the STRICT schema does not declare: '{Name}'",
 			Name:    "UndeclaredField",
 			New: func() Failure {
 				return &UndeclaredField{}

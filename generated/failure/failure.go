@@ -222,3 +222,12 @@ func withCause(message string, cause error) string {
 	}
 	return message + ": " + cause.Error()
 }
+
+// unlessZero returns the text of an optional placeholder.
+func unlessZero[T comparable](value T, text string) string {
+	var zero T
+	if value == zero {
+		return ""
+	}
+	return text
+}

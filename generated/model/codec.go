@@ -254,9 +254,19 @@ func (v *WireAVRO) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Transformation) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.MaxFuel != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Transformation) Encode() ([]byte, error) {
-	return canonical.Encode("Transformation", modelwire.NewRootTransformation, v.ToWire)
+	return canonical.Encode("Transformation", canonical.Root[modelwire.Transformation](v.WireSize()), v.ToWire)
 }
 
 // DecodeTransformation reads canonical bytes and refuses any others with a *canonical.Error.

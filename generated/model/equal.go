@@ -150,7 +150,8 @@ func (a *Transformation) Equal(b *Transformation) bool {
 		return a == b
 	}
 	return (a.Ingestion == nil) == (b.Ingestion == nil) && (a.Ingestion == nil || *a.Ingestion == *b.Ingestion) &&
-		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting)
+		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting) &&
+		a.MaxFuel == b.MaxFuel
 }
 
 // Equal compares all fields deeply.

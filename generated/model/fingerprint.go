@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "09195d47d5fde261520fe7fcdb14cecbb23421bc5204e37c4cbe3e9f9e21a444"
+const Fingerprint = "880e075bacc6bba18b2d9fa75b5a7613c1af3d3bf339c83ee159d4de2cab0ff3"

@@ -228,6 +228,9 @@ type Transformation struct {
 	Ingestion *string
 	// Emitting: Program from the record to the payload.
 	Emitting *string
+	// MaxFuel: Instructions of a program for one record; 0 without the clause, which allows
+	// 50,000,000.
+	MaxFuel uint64
 }
 
 // WireNative: A codec that reaches a document format through jaq programs.
@@ -666,7 +669,8 @@ type Binary struct {
 	Right Expression
 }
 
-// Cast: An explicit conversion to a scalar type.
+// Cast: An explicit conversion to a scalar type. Text becomes a float also as nan, inf or
+// infinity, in any case and with or without a sign.
 type Cast struct {
 	// Operand: The value.
 	Operand Expression

@@ -210,6 +210,9 @@ func (v *Transformation) ToWire(w modelwire.Transformation, e *canonical.Encoder
 		w.SetEmittingPresent(true)
 		e.Text("emitting", *v.Emitting, w.SetEmitting)
 	}
+	if v.MaxFuel != 0 {
+		w.SetMaxFuel(v.MaxFuel)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -222,12 +225,13 @@ func (v *Transformation) FromWire(w modelwire.Transformation, d *canonical.Decod
 		value := d.Text("emitting", w.Emitting)
 		v.Emitting = &value
 	}
+	v.MaxFuel = w.MaxFuel()
 }
 
 // ToWire fills the wire form of the record.
 func (v *WireNative) ToWire(w modelwire.WireNative, e *canonical.Encoder) {
 	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
-	canonical.PutStruct(e, "transformation", w.NewTransformation, v.Transformation.ToWire)
+	canonical.PutStruct(e, "transformation", canonical.Sized(w.Segment(), v.Transformation.WireSize(), w.SetTransformation), v.Transformation.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -241,7 +245,7 @@ func (v *WireProtobuf) ToWire(w modelwire.WireProtobuf, e *canonical.Encoder) {
 	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
 	canonical.PutStructs(e, "config", v.Config, w.NewConfig, (*ConfigEntry).ToWire)
 	e.Text("message", v.Message, w.SetMessageField)
-	canonical.PutStruct(e, "transformation", w.NewTransformation, v.Transformation.ToWire)
+	canonical.PutStruct(e, "transformation", canonical.Sized(w.Segment(), v.Transformation.WireSize(), w.SetTransformation), v.Transformation.ToWire)
 }
 
 // FromWire reads the wire form of the record.

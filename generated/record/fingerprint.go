@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "97153390087b45ac53dbc1148cadb13e8f8324877562883757f49665eeb793ba"
+const Fingerprint = "b22ea115c9846970ad9d959d7dd620469c14f2ada6b29dfa7462e42200fdd88d"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

@@ -815,9 +815,19 @@ func (v *AvroWire) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *DocumentWire) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.MaxFuel != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DocumentWire) Encode() ([]byte, error) {
-	return canonical.Encode("DocumentWire", revisionwire.NewRootDocumentWire, v.ToWire)
+	return canonical.Encode("DocumentWire", canonical.Root[revisionwire.DocumentWire](v.WireSize()), v.ToWire)
 }
 
 // DecodeDocumentWire reads canonical bytes and refuses any others with a *canonical.Error.
@@ -834,9 +844,19 @@ func (v *DocumentWire) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ProtobufWire) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 6)
+	if v.MaxFuel != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ProtobufWire) Encode() ([]byte, error) {
-	return canonical.Encode("ProtobufWire", revisionwire.NewRootProtobufWire, v.ToWire)
+	return canonical.Encode("ProtobufWire", canonical.Root[revisionwire.ProtobufWire](v.WireSize()), v.ToWire)
 }
 
 // DecodeProtobufWire reads canonical bytes and refuses any others with a *canonical.Error.

@@ -438,7 +438,8 @@ func (a *DocumentWire) Equal(b *DocumentWire) bool {
 	}
 	return a.Format == b.Format &&
 		(a.Ingestion == nil) == (b.Ingestion == nil) && (a.Ingestion == nil || *a.Ingestion == *b.Ingestion) &&
-		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting)
+		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting) &&
+		a.MaxFuel == b.MaxFuel
 }
 
 // Equal compares all fields deeply.
@@ -451,7 +452,8 @@ func (a *ProtobufWire) Equal(b *ProtobufWire) bool {
 		slices.Equal(a.Includes, b.Includes) &&
 		a.Message == b.Message &&
 		(a.Ingestion == nil) == (b.Ingestion == nil) && (a.Ingestion == nil || *a.Ingestion == *b.Ingestion) &&
-		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting)
+		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting) &&
+		a.MaxFuel == b.MaxFuel
 }
 
 // Equal compares all fields deeply.

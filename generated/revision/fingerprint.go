@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "9151868f0311e71c0b50439e18b300e6c12ce5d659b6f2e6e4f3461121bcd53b"
+const Fingerprint = "0e71775ce6300d2934306b4b1c595e4882975a31dd609c57dcde3d2476bd66d7"

@@ -379,6 +379,8 @@ type DocumentWire struct {
 	Ingestion *string
 	// Emitting: Program from a row to the document; absent when the codec does not encode.
 	Emitting *string
+	// MaxFuel: Instructions of a program for one record; 0 for the default.
+	MaxFuel uint64
 }
 
 // ProtobufWire: Messages that jaq programs turn into rows and back.
@@ -395,6 +397,8 @@ type ProtobufWire struct {
 	Ingestion *string
 	// Emitting: Program from a row to the message; absent when the codec does not encode.
 	Emitting *string
+	// MaxFuel: Instructions of a program for one record; 0 for the default.
+	MaxFuel uint64
 }
 
 // SyslogWire: Syslog messages of RFC 5424, whose parts are fields by their names.

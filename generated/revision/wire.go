@@ -560,6 +560,9 @@ func (v *DocumentWire) ToWire(w revisionwire.DocumentWire, e *canonical.Encoder)
 		w.SetEmittingPresent(true)
 		e.Text("emitting", *v.Emitting, w.SetEmitting)
 	}
+	if v.MaxFuel != 0 {
+		w.SetMaxFuel(v.MaxFuel)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -573,6 +576,7 @@ func (v *DocumentWire) FromWire(w revisionwire.DocumentWire, d *canonical.Decode
 		value := d.Text("emitting", w.Emitting)
 		v.Emitting = &value
 	}
+	v.MaxFuel = w.MaxFuel()
 }
 
 // ToWire fills the wire form of the record.
@@ -588,6 +592,9 @@ func (v *ProtobufWire) ToWire(w revisionwire.ProtobufWire, e *canonical.Encoder)
 	if v.Emitting != nil {
 		w.SetEmittingPresent(true)
 		e.Text("emitting", *v.Emitting, w.SetEmitting)
+	}
+	if v.MaxFuel != 0 {
+		w.SetMaxFuel(v.MaxFuel)
 	}
 }
 
@@ -605,6 +612,7 @@ func (v *ProtobufWire) FromWire(w revisionwire.ProtobufWire, d *canonical.Decode
 		value := d.Text("emitting", w.Emitting)
 		v.Emitting = &value
 	}
+	v.MaxFuel = w.MaxFuel()
 }
 
 // ToWire fills the wire form of the record.
@@ -1547,9 +1555,9 @@ func CodecWireToWire(value CodecWire, w revisionwire.CodecWire, e *canonical.Enc
 	case *AvroWire:
 		canonical.PutVariant(e, w.NewAvroWire, v.ToWire)
 	case *DocumentWire:
-		canonical.PutVariant(e, w.NewDocumentWire, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetDocumentWire), v.ToWire)
 	case *ProtobufWire:
-		canonical.PutVariant(e, w.NewProtobufWire, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetProtobufWire), v.ToWire)
 	case *SyslogWire:
 		canonical.PutVariant(e, w.NewSyslogWire, v.ToWire)
 	default:

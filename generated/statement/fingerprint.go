@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "087bac088c2ae12c7f0f21dd2e61985d8f30b8ad5daf7de6fc60b30b7266fcde"
+const Fingerprint = "d04cd595ed64a5b44f3137de230fc334759e7fd0e33cc3894f8a4ec2563267fd"

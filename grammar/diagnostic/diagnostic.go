@@ -9,6 +9,7 @@ import (
 	"github.com/rivo/uniseg"
 
 	"nervix/generated/failure"
+	"nervix/grammar/linebreak"
 )
 
 const (
@@ -111,13 +112,14 @@ func (p *printer) causes(causes []failure.Projection, above failure.Place, margi
 // excerpt shows the line of a place and returns the margin for what follows.
 func (p *printer) excerpt(place failure.Place) string {
 	start, end := place.Start, min(max(place.End, place.Start+1), len(p.text))
-	first := strings.LastIndexByte(p.text[:start], '\n') + 1
-	last := len(p.text)
-	if length := strings.IndexByte(p.text[first:], '\n'); length >= 0 {
+	lines := linebreak.Unify(p.text)
+	first := strings.LastIndexByte(lines[:start], '\n') + 1
+	last := len(lines)
+	if length := strings.IndexByte(lines[first:], '\n'); length >= 0 {
 		last = first + length
 	}
 	start = min(start, last)
-	line := strings.Count(p.text[:first], "\n") + 1
+	line := strings.Count(lines[:first], "\n") + 1
 	column := utf8.RuneCountInString(p.text[first:start]) + 1
 	before, marked, after := clean(p.text[first:start]), clean(p.text[start:max(start, min(end, last))]), ""
 	more := ""
@@ -144,6 +146,12 @@ func (p *printer) excerpt(place failure.Place) string {
 	return margin
 }
 
+// Steers reports whether a character would steer a terminal: a control character, or a bidirectional
+// embedding, override or isolate. Joiners and direction marks are parts of words and emoji.
+func Steers(r rune) bool {
+	return unicode.IsControl(r) || r >= '\u202a' && r <= '\u202e' || r >= '\u2066' && r <= '\u2069'
+}
+
 // clean expands tabs and replaces the other control characters.
 func clean(text string) string {
 	var out strings.Builder
@@ -151,7 +159,7 @@ func clean(text string) string {
 		switch {
 		case r == '\t':
 			out.WriteString(strings.Repeat(" ", tab))
-		case unicode.IsControl(r) || unicode.Is(unicode.Cf, r) || r == utf8.RuneError:
+		case Steers(r) || r == utf8.RuneError:
 			out.WriteRune('·')
 		default:
 			out.WriteRune(r)

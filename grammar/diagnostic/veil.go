@@ -7,7 +7,7 @@ import (
 
 // part finds what matters for passwords in a text: comments, strings whole and broken, words,
 // semicolons. Of a dollar string it finds the delimiter.
-var part = regexp.MustCompile(`//[^\n]*|'[^'\n]*'?|"[^"\n]*"?|\$[A-Za-z0-9_]*\$|[A-Za-z_][A-Za-z0-9_]*|;`)
+var part = regexp.MustCompile(`//[^\r\n]*|'[^'\n]*'?|"[^"\n]*"?|\$[A-Za-z0-9_]*\$|[A-Za-z_][A-Za-z0-9_]*|;`)
 
 // userPosition is the last word of a statement that may be the kind USER.
 const userPosition = 6
@@ -95,7 +95,7 @@ func (v *veiler) cover(start, end int) {
 		v.covered = []byte(v.text)
 	}
 	for i := start; i < end; i++ {
-		if v.covered[i] != '\n' {
+		if v.covered[i] != '\n' && v.covered[i] != '\r' {
 			v.covered[i] = '*'
 		}
 	}

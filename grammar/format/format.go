@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nervix/grammar"
+	"nervix/grammar/linebreak"
 )
 
 // Width is the number of characters that a line has at most, where the text can be broken at all.
@@ -104,16 +105,17 @@ type comment struct {
 // comments returns the comments of a gap between two tokens, and the number of line ends behind the
 // last one. A gap holds nothing but white space, comments and semicolons.
 func comments(text string, start, end int) (found []comment, lines int) {
-	for at := start; at < end; at++ {
-		switch text[at] {
+	gap := linebreak.Unify(text[start:end])
+	for at := 0; at < len(gap); at++ {
+		switch gap[at] {
 		case '\n':
 			lines++
 		case '/':
-			length := strings.IndexByte(text[at:end], '\n')
+			length := strings.IndexByte(gap[at:], '\n')
 			if length < 0 {
-				length = end - at
+				length = len(gap) - at
 			}
-			found = append(found, comment{text: strings.TrimSpace(text[at : at+length]), lines: lines})
+			found = append(found, comment{text: strings.TrimSpace(gap[at : at+length]), lines: lines})
 			lines, at = 0, at+length-1
 		}
 	}

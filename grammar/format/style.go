@@ -72,6 +72,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_codecJaq:           {clause: true, group: true},
 		nspl.NsplParserRULE_onIngestion:        {clause: true},
 		nspl.NsplParserRULE_onEmitting:         {clause: true},
+		nspl.NsplParserRULE_jaqFuel:            {clause: true},
 		nspl.NsplParserRULE_codecEncode:        {clause: true, group: true, list: true},
 		nspl.NsplParserRULE_protobufCodec:      {words: []int{nspl.NsplParserMESSAGE, nspl.NsplParserTO}},
 		nspl.NsplParserRULE_createVhost:        {list: true},

@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/runtime/charset"
 )
 
 // MaximumDepth bounds how deep the parts of a payload that no schema describes may nest.
@@ -16,7 +18,8 @@ type Decoder interface {
 	Append(payload []byte) error
 	// AppendLines decodes one record per line and returns the number of records, failed ones
 	// included. Blank lines are no records. A failed record is reported with its index among the
-	// records of the call and leaves no row. The body is free after the return.
+	// records of the call and leaves no row; its failure is an InPayload with the line in the body.
+	// The body is free after the return.
 	AppendLines(body []byte, onError func(record int, err error)) (records int)
 	// Another returns a decoder of the same codec with an empty batch. What is compiled is shared.
 	Another() Decoder
@@ -50,12 +53,14 @@ type RowError struct {
 
 // Lines passes every line of a body that is not blank to a decoder's Append, as AppendLines wants it.
 func Lines(to Decoder, body []byte, onError func(record int, err error)) (records int) {
+	number := 0
 	for line := range bytes.SplitSeq(body, []byte("\n")) {
-		if len(bytes.Trim(line, " \t\r")) == 0 {
+		number++
+		if len(bytes.Trim(charset.TrimMark(line), " \t\r")) == 0 {
 			continue
 		}
 		if err := to.Append(line); err != nil {
-			onError(records, err)
+			onError(records, onLine(number, err))
 		}
 		records++
 	}

@@ -1,6 +1,9 @@
 package instant
 
-import "math"
+import (
+	"math"
+	"strconv"
+)
 
 const (
 	secondsPerDay = 86400
@@ -9,11 +12,12 @@ const (
 	maximumSeconds = math.MaxInt64 / 1_000_000_000
 )
 
-// Parse reads a strict RFC 3339 text with an offset. It reports false for any other text and for
+// Parse reads an RFC 3339 text with an offset. As databases and strftime write it, a space may stand
+// for the T, and the offset may be +hh or +hhmm. It reports false for any other text and for
 // an instant outside of the int64 nanoseconds (about the years 1677 to 2262). Digits beyond the
 // ninth of a fraction are cut off. A leap second counts as the second after it.
 func Parse[Text ~string | ~[]byte](text Text) (int64, bool) {
-	if len(text) < len("2006-01-02T15:04:05Z") || text[10]|0x20 != 't' {
+	if len(text) < len("2006-01-02T15:04:05Z") || text[10]|0x20 != 't' && text[10] != ' ' {
 		return 0, false
 	}
 	date, dated := eight(text, 0, datePattern, dateLimits)
@@ -40,6 +44,22 @@ func Parse[Text ~string | ~[]byte](text Text) (int64, bool) {
 		return 0, false
 	}
 	return join(seconds, nanoseconds)
+}
+
+// Expected returns what a text that Parse refused should have been. It repeats nothing of the text.
+func Expected[Text ~string | ~[]byte](text Text) string {
+	if len(text) > 4 && pair(text, 0) >= 0 && pair(text, 2) >= 0 {
+		// The calendar repeats every 400 years, and those from 1800 on are in range.
+		year := pair(text, 0)*100 + pair(text, 2)
+		moved := strconv.Itoa(1800+(year+200)%400) + string(text[4:])
+		if _, ok := Parse(moved); ok {
+			return "DATETIME from 1677-09-21T00:12:44Z to 2262-04-11T23:47:16Z"
+		}
+		if _, ok := Parse(moved + "Z"); ok {
+			return "DATETIME as RFC 3339 with an offset, such as Z or +01:00"
+		}
+	}
+	return "DATETIME as RFC 3339"
 }
 
 // The date up to its last hyphen and the time of day, eight characters each, the first one in the
@@ -92,10 +112,16 @@ func zone[Text ~string | ~[]byte](text Text, at int) (int64, bool) {
 	switch {
 	case len(text) == at+1 && text[at]|0x20 == 'z':
 		return 0, true
-	case len(text) != at+6 || text[at] != '+' && text[at] != '-' || text[at+3] != ':':
+	case len(text) < at+3 || text[at] != '+' && text[at] != '-':
 		return 0, false
 	}
-	hours, minutes := pair(text, at+1), pair(text, at+4)
+	hours, minutes := pair(text, at+1), 0
+	switch length := len(text) - at; {
+	case length == len("+hh:mm") && text[at+3] == ':', length == len("+hhmm"):
+		minutes = pair(text, len(text)-2)
+	case length != len("+hh"):
+		return 0, false
+	}
 	if hours < 0 || hours > 23 || minutes < 0 || minutes > 59 {
 		return 0, false
 	}

@@ -29,9 +29,9 @@ func TestParse(t *testing.T) {
 
 func TestParseRefuses(t *testing.T) {
 	for _, text := range []string{
-		"", "2024-01-01", "2024-01-01 00:00:00Z", "2024-01-01T00:00:00", "2024-13-01T00:00:00Z",
+		"", "2024-01-01", "2024-01-01_00:00:00Z", "2024-01-01T00:00:00", "2024-13-01T00:00:00Z",
 		"2023-02-29T00:00:00Z", "2024-01-00T00:00:00Z", "2024-01-01T24:00:00Z", "2024-01-01T00:60:00Z",
-		"2024-01-01T12:00:60Z", "2024-01-01T00:00:00.Z", "2024-01-01T00:00:00+0000", "2024-01-01T00:00:00+24:00",
+		"2024-01-01T12:00:60Z", "2024-01-01T00:00:00.Z", "2024-01-01T00:00:00+000", "2024-01-01T00:00:00+24:00",
 		"2024-01-01T00:00:00ZZ", "2262-04-11T23:47:16.854775808Z", "1677-09-21T00:12:43.145224191Z",
 		"9999-01-01T00:00:00Z", "0000-01-01T00:00:00Z", "2024-01-0xT00:00:00Z", "-024-01-01T00:00:00Z",
 		"2024-01-01T00:00:00.5", "2024-01-01T00:00:00+00:0",
@@ -76,7 +76,13 @@ func FuzzParse(f *testing.F) {
 		ns, ok := Parse(text)
 		again, same := Parse([]byte(text))
 		require.True(t, ns == again && ok == same)
-		foreign, err := time.Parse(time.RFC3339Nano, strings.ToUpper(text))
+		var foreign time.Time
+		var err error
+		for _, zone := range []string{"Z07:00", "Z0700", "Z07"} {
+			if foreign, err = time.Parse("2006-01-02T15:04:05"+zone, strings.Replace(strings.ToUpper(text), " ", "T", 1)); err == nil {
+				break
+			}
+		}
 		switch {
 		case !ok:
 			if err == nil && strict.MatchString(text) {

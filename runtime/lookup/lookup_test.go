@@ -227,3 +227,18 @@ func TestIdentity(t *testing.T) {
 		require.NotEqual(t, base, identity(change), name)
 	}
 }
+
+func TestLoadFollowsAByteOrderMark(t *testing.T) {
+	const records = "{\"id\":\"a\"}\r\n{\"id\":\"b\",\"label\":\"x\"}\r\n"
+	wide := []byte{0xff, 0xfe}
+	for _, c := range []byte(records) {
+		wide = append(wide, c, 0)
+	}
+	for _, file := range [][]byte{[]byte("\ufeff" + records), wide} {
+		table, err := load(t, plan(datatype.KindString, fields(revision.FieldFormatJson, revision.WireTypeString, false)), file)
+		require.NoError(t, err)
+		require.Equal(t, 2, table.Entries())
+		got, _ := label(table, "b")
+		require.Equal(t, "x", got)
+	}
+}

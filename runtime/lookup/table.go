@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/charset"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
@@ -39,6 +40,9 @@ func Load(from *revision.ExecutionRevision, m *revision.HashMap, library content
 	data, err := files.Read(m.Content, m.Path)
 	if err != nil {
 		return nil, err
+	}
+	if format.Textual(external) {
+		data = charset.UTF8(data)
 	}
 	refuse := func(record int, cause error) error {
 		return (&failure.HashMapContent{HashMap: m.Name, Record: uint64(record + 1), File: m.Path}).WithCause(cause)

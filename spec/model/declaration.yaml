@@ -73,6 +73,7 @@ structs:
     fields:
       - {name: Ingestion, type: "?string", doc: Program from the payload to the record.}
       - {name: Emitting, type: "?string", doc: Program from the record to the payload.}
+      - {name: MaxFuel, type: u64, bound: Compared, doc: "Instructions of a program for one record; 0 without the clause, which allows 50,000,000."}
   - name: WireNative
     doc: A codec that reaches a document format through jaq programs.
     fields:

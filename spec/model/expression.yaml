@@ -69,7 +69,7 @@ structs:
       - {name: Left, type: Expression, doc: Left operand.}
       - {name: Right, type: Expression, doc: Right operand.}
   - name: Cast
-    doc: An explicit conversion to a scalar type.
+    doc: An explicit conversion to a scalar type. Text becomes a float also as nan, inf or infinity, in any case and with or without a sign.
     fields: [{name: Operand, type: Expression, doc: The value.}, {name: Target, type: datatype.Kind, max: 12, doc: A scalar kind.}]
   - name: Call
     doc: A call of a built-in function.

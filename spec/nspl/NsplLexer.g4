@@ -24,4 +24,4 @@ DOLLAR_QUOTED : '$' [a-z0-9_]* '$' { l.dollarQuoted() } ;
 
 SPACE : [\p{White_Space}]+ -> skip ;
 
-COMMENT : '//' ~[\n]* -> skip ;
+COMMENT : '//' ~[\r\n]* -> skip ;

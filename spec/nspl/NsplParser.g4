@@ -192,10 +192,11 @@ protobufCodec
 syslogCodec : SYSLOG TO SCHEMA schemaRef ;
 codecJaq
     : WITH JAQ TRANSFORMATIONS
-      ( onIngestion onEmitting? | onEmitting )
+      ( onIngestion onEmitting? | onEmitting ) jaqFuel?
     ;
 onIngestion : ON INGESTION QUOTED ;
 onEmitting : ON EMITTING QUOTED ;
+jaqFuel : MAX FUEL count ;
 codecEncode : ENCODE encodeRule ( ',' encodeRule )* ','? ;
 encodeRule : field AS RFC3339 ;
 

@@ -120,6 +120,7 @@ structs:
       - {name: Format, type: DocumentFormat, doc: Document format.}
       - {name: Ingestion, type: "?string", doc: Program from the document to a row; absent when the codec does not decode.}
       - {name: Emitting, type: "?string", doc: Program from a row to the document; absent when the codec does not encode.}
+      - {name: MaxFuel, type: u64, doc: Instructions of a program for one record; 0 for the default.}
   - name: ProtobufWire
     doc: Messages that jaq programs turn into rows and back.
     fields:
@@ -129,6 +130,7 @@ structs:
       - {name: Message, type: string, doc: Full name of the message.}
       - {name: Ingestion, type: "?string", doc: Program from the message to a row; absent when the codec does not decode.}
       - {name: Emitting, type: "?string", doc: Program from a row to the message; absent when the codec does not encode.}
+      - {name: MaxFuel, type: u64, doc: Instructions of a program for one record; 0 for the default.}
   - name: SyslogWire
     doc: "Syslog messages of RFC 5424, whose parts are fields by their names."
     fields: []

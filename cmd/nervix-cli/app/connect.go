@@ -12,6 +12,7 @@ import (
 	"nervix/cmd/nervix-cli/runner"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
+	"nervix/runtime/charset"
 )
 
 // farewell bounds the clean end of a session.
@@ -81,7 +82,7 @@ func (a *application) password() (string, error) {
 		return "", (&failure.ReadFailed{Path: path}).WithCause(err)
 	}
 	defer file.Close()
-	line, _, err := bufio.NewReader(file).ReadLine()
+	line, _, err := bufio.NewReader(charset.Reader(file)).ReadLine()
 	if err != nil {
 		return "", (&failure.ReadFailed{Path: path}).WithCause(err)
 	}

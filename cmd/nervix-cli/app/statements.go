@@ -16,6 +16,7 @@ import (
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 	"nervix/grammar"
+	"nervix/runtime/charset"
 )
 
 // statements runs what the flags give, or else what is typed or piped in.
@@ -98,7 +99,7 @@ func (a *application) read(path string) (string, error) {
 		defer file.Close()
 		from = file
 	}
-	text, err := io.ReadAll(io.LimitReader(from, grammar.MaximumText+1))
+	text, err := io.ReadAll(io.LimitReader(charset.Reader(from), grammar.MaximumText+1))
 	return string(text), err
 }
 
@@ -127,7 +128,7 @@ func located(err error, where string) error {
 // piped runs standard input a piece at a time, so that the program that writes it may wait for
 // results. Only a running statement is interruptible: reading ends with the process.
 func (a *application) piped(ctx context.Context, talk *runner.Runner) error {
-	reader := script.NewReader(a.In)
+	reader := script.NewReader(charset.Reader(a.In))
 	for {
 		text, err := reader.Next()
 		if errors.Is(err, io.EOF) {

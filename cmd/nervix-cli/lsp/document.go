@@ -11,6 +11,7 @@ import (
 	"nervix/generated/nspl"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/grammar/linebreak"
 )
 
 // document is one version of an open document. It is judged on first use.
@@ -67,8 +68,9 @@ func explain(f failure.Projection) string {
 func (d *document) lineStarts() []int {
 	if d.lines == nil {
 		d.lines = []int{0}
+		text := linebreak.Unify(d.text)
 		for at := 0; ; {
-			next := strings.IndexByte(d.text[at:], '\n')
+			next := strings.IndexByte(text[at:], '\n')
 			if next < 0 {
 				break
 			}

@@ -74,3 +74,11 @@ func TestRedirection(t *testing.T) {
 	require.Equal(t, "one\n", above.String())
 	require.Equal(t, "two\n", out.String())
 }
+
+func TestTerminalsShowWordsAndEmojiWhole(t *testing.T) {
+	const kept = "👩\u200d💻 می\u200cخواهم soft\u00adhyphen \u200b\u200f 🏴\U000e0067\U000e007f"
+	var out bytes.Buffer
+	result := &client.Result{Result: wire.Result{Lines: []string{kept, "a\u202eb\u2067c\u009b"}}}
+	require.NoError(t, output.New(&out, &out, output.Options{Terminal: true}).Result(result))
+	require.Equal(t, kept+"\na·b·c·\n", out.String())
+}

@@ -5,7 +5,6 @@ import (
 	"io"
 	"strings"
 	"sync"
-	"unicode"
 
 	"github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
@@ -178,7 +177,7 @@ func (p *Printer) visible(shown string) string {
 // clean replaces control characters except for line ends and tabs.
 func clean(shown string) string {
 	return strings.Map(func(r rune) rune {
-		if r != '\n' && r != '\t' && (unicode.IsControl(r) || unicode.Is(unicode.Cf, r)) {
+		if r != '\n' && r != '\t' && diagnostic.Steers(r) {
 			return '·'
 		}
 		return r

@@ -9,6 +9,7 @@ import (
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/grammar/linebreak"
 )
 
 // Exit codes beside those of the failure classes.
@@ -124,7 +125,7 @@ func projections(reports []wire.Failure, offset int) []failure.Projection {
 
 // position returns the line and column of a byte offset, from one.
 func position(text string, offset int) (line, column int) {
-	before := text[:min(offset, len(text))]
+	before := linebreak.Unify(text)[:min(offset, len(text))]
 	start := strings.LastIndexByte(before, '\n') + 1
 	return strings.Count(before, "\n") + 1, utf8.RuneCountInString(before[start:]) + 1
 }

@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/grammar"
+	"nervix/grammar/linebreak"
 )
 
 // Statement is one statement of a longer text.
@@ -67,7 +68,7 @@ func (r *Reader) Next() (string, error) {
 	for {
 		line, err := r.line(grammar.MaximumText - piece.Len())
 		piece.WriteString(line)
-		r.next++
+		r.next += strings.Count(linebreak.Unify(line), "\n")
 		switch {
 		case errors.Is(err, io.EOF):
 			if strings.TrimSpace(piece.String()) == "" {

@@ -255,6 +255,7 @@ func DrawTransformation(t *rapid.T, depth int) *model.Transformation {
 		Emitting: canonicaltest.Pointer(t, "Emitting", true, func() string {
 			return canonicaltest.Text().Draw(t, "Emitting")
 		}),
+		MaxFuel: rapid.Uint64().Draw(t, "MaxFuel"),
 	}
 }
 

@@ -482,6 +482,8 @@ struct Transformation {
   # Whether emitting has a value.
   emitting @3 :Text;
   # Program from the record to the payload.
+  maxFuel @4 :UInt64;
+  # Instructions of a program for one record; 0 without the clause, which allows 50,000,000.
 }
 
 struct WireNative {
@@ -763,7 +765,8 @@ struct Binary {
 }
 
 struct Cast {
-  # An explicit conversion to a scalar type.
+  # An explicit conversion to a scalar type. Text becomes a float also as nan, inf or infinity, in
+  # any case and with or without a sign.
   operand @0 :Expression;
   # The value.
   target @1 :Datatype.Kind;

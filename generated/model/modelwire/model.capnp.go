@@ -2557,12 +2557,12 @@ type Transformation capnp.Struct
 const Transformation_TypeID = 0xb5728dc0227a56fc
 
 func NewTransformation(s *capnp.Segment) (Transformation, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
 	return Transformation(st), err
 }
 
 func NewRootTransformation(s *capnp.Segment) (Transformation, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
 	return Transformation(st), err
 }
 
@@ -2645,12 +2645,20 @@ func (s Transformation) SetEmitting(v string) error {
 	return capnp.Struct(s).SetText(1, v)
 }
 
+func (s Transformation) MaxFuel() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Transformation) SetMaxFuel(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
 // Transformation_List is a list of Transformation.
 type Transformation_List = capnp.StructList[Transformation]
 
 // NewTransformation creates a new list of Transformation.
 func NewTransformation_List(s *capnp.Segment, sz int32) (Transformation_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
 	return capnp.StructList[Transformation](l), err
 }
 

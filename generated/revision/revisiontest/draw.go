@@ -707,6 +707,7 @@ func DrawDocumentWire(t *rapid.T, depth int) *revision.DocumentWire {
 		Emitting: canonicaltest.Pointer(t, "Emitting", true, func() string {
 			return canonicaltest.Text().Draw(t, "Emitting")
 		}),
+		MaxFuel: rapid.Uint64().Draw(t, "MaxFuel"),
 	}
 }
 
@@ -734,6 +735,7 @@ func DrawProtobufWire(t *rapid.T, depth int) *revision.ProtobufWire {
 		Emitting: canonicaltest.Pointer(t, "Emitting", true, func() string {
 			return canonicaltest.Text().Draw(t, "Emitting")
 		}),
+		MaxFuel: rapid.Uint64().Draw(t, "MaxFuel"),
 	}
 }
 

@@ -623,6 +623,8 @@ struct DocumentWire {
   # Whether emitting has a value.
   emitting @4 :Text;
   # Program from a row to the document; absent when the codec does not encode.
+  maxFuel @5 :UInt64;
+  # Instructions of a program for one record; 0 for the default.
 }
 
 struct ProtobufWire {
@@ -643,6 +645,8 @@ struct ProtobufWire {
   # Whether emitting has a value.
   emitting @7 :Text;
   # Program from a row to the message; absent when the codec does not encode.
+  maxFuel @8 :UInt64;
+  # Instructions of a program for one record; 0 for the default.
 }
 
 struct SyslogWire {

@@ -4578,12 +4578,12 @@ type DocumentWire capnp.Struct
 const DocumentWire_TypeID = 0xd58b1bce6e20050f
 
 func NewDocumentWire(s *capnp.Segment) (DocumentWire, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
 	return DocumentWire(st), err
 }
 
 func NewRootDocumentWire(s *capnp.Segment) (DocumentWire, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
 	return DocumentWire(st), err
 }
 
@@ -4674,12 +4674,20 @@ func (s DocumentWire) SetEmitting(v string) error {
 	return capnp.Struct(s).SetText(1, v)
 }
 
+func (s DocumentWire) MaxFuel() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s DocumentWire) SetMaxFuel(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
 // DocumentWire_List is a list of DocumentWire.
 type DocumentWire_List = capnp.StructList[DocumentWire]
 
 // NewDocumentWire creates a new list of DocumentWire.
 func NewDocumentWire_List(s *capnp.Segment, sz int32) (DocumentWire_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
 	return capnp.StructList[DocumentWire](l), err
 }
 
@@ -4689,12 +4697,12 @@ type ProtobufWire capnp.Struct
 const ProtobufWire_TypeID = 0x9a1d7f5e12c394f4
 
 func NewProtobufWire(s *capnp.Segment) (ProtobufWire, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
 	return ProtobufWire(st), err
 }
 
 func NewRootProtobufWire(s *capnp.Segment) (ProtobufWire, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
 	return ProtobufWire(st), err
 }
 
@@ -4865,12 +4873,20 @@ func (s ProtobufWire) SetEmitting(v string) error {
 	return capnp.Struct(s).SetText(5, v)
 }
 
+func (s ProtobufWire) MaxFuel() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ProtobufWire) SetMaxFuel(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
 // ProtobufWire_List is a list of ProtobufWire.
 type ProtobufWire_List = capnp.StructList[ProtobufWire]
 
 // NewProtobufWire creates a new list of ProtobufWire.
 func NewProtobufWire_List(s *capnp.Segment, sz int32) (ProtobufWire_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6}, sz)
 	return capnp.StructList[ProtobufWire](l), err
 }
 

@@ -215,7 +215,7 @@ func (d *Decoder) text(at, row int, field *field, column *codec.Column) (int, bo
 	if field.kind == datatype.KindDatetime {
 		nanoseconds, ok := instant.Parse(text)
 		if !ok {
-			return at, d.mistyped(field, "DATETIME as RFC 3339")
+			return at, d.mistyped(field, instant.Expected(text))
 		}
 		column.Set64(row, uint64(nanoseconds))
 		return next, true

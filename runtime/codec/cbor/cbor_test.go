@@ -184,7 +184,7 @@ func TestFailuresNameElements(t *testing.T) {
 
 func TestFailuresHoldNoValues(t *testing.T) {
 	d, _ := open(t, true, codectest.Schema(codectest.Field("secret", datatype.KindU8, false)))
-	for _, payload := range []string{"a1 66'secret' 67'hunter2'", "a1 67'hunter2' 01", "67'hunter2'", "a1 66'secret' 01 67'hunter2'"} {
+	for _, payload := range []string{"a1 66'secret' 67'hunter2'", "a1 65'other' 67'hunter2'", "67'hunter2'", "a1 66'secret' 01 67'hunter2'"} {
 		err := d.Append(item(t, payload))
 		require.Error(t, err)
 		require.NotContains(t, err.Error(), "hunter2")

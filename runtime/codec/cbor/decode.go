@@ -154,7 +154,7 @@ func (d *Decoder) key(at int) (which, next int, ok bool) {
 	which, declared := d.index[string(d.scratch)]
 	if !declared {
 		if d.strict {
-			d.err = &failure.UndeclaredField{Name: string(d.scratch)}
+			d.err = codec.Undeclared(d.scratch)
 			return -1, at, false
 		}
 		which = -1

@@ -89,7 +89,7 @@ func (d *Decoder) datetimeValue(h head, at, row int, field *codec.Field, column 
 	}
 	nanoseconds, ok := instant.Parse(d.scratch)
 	if !ok {
-		d.err = &failure.FieldType{Name: d.path.Name(field.Name), Expected: "DATETIME as RFC 3339"}
+		d.err = &failure.FieldType{Name: d.path.Name(field.Name), Expected: instant.Expected(d.scratch)}
 		return at, false
 	}
 	column.Set64(row, uint64(nanoseconds))

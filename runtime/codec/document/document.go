@@ -8,22 +8,29 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/charset"
 	"nervix/runtime/codec"
 )
 
-// Read returns the value of one document. The failures are MalformedPayload and PayloadTooDeep.
+// Read returns the value of one document. The failures are MalformedPayload, within an InPayload if
+// its line is known, and PayloadTooDeep.
 func Read(format revision.DocumentFormat, payload []byte) (any, error) {
+	if format == revision.DocumentFormatCbor {
+		return readCBOR(payload)
+	}
+	text := charset.UTF8(payload)
+	if charset.Wide(text) {
+		return nil, malformed(format, 0, codec.WideText)
+	}
 	switch format {
 	case revision.DocumentFormatJson:
-		return readJSON(payload)
+		return readJSON(text)
 	case revision.DocumentFormatYaml:
-		return readYAML(payload)
+		return readYAML(text)
 	case revision.DocumentFormatToml:
-		return readTOML(payload)
+		return readTOML(text)
 	case revision.DocumentFormatXml:
-		return readXML(payload)
-	case revision.DocumentFormatCbor:
-		return readCBOR(payload)
+		return readXML(text, charset.Marked(payload))
 	}
 	return nil, malformed(format, 0, "the format is unknown")
 }
@@ -51,6 +58,19 @@ func Append(to []byte, format revision.DocumentFormat, value any) ([]byte, error
 
 func malformed(format revision.DocumentFormat, at int64, reason string) error {
 	return &failure.MalformedPayload{Format: format.String(), Offset: at, Reason: reason}
+}
+
+// malformedText names the line and column of a byte of a text.
+func malformedText(format revision.DocumentFormat, text []byte, at int, reason string) error {
+	return codec.Locate(text, at, malformed(format, 0, reason))
+}
+
+// invalid returns the reason for a text that a parser refused; the parser's words may repeat it.
+func invalid(text []byte) string {
+	if !utf8.Valid(text) {
+		return "the text is not UTF-8"
+	}
+	return "the document is invalid"
 }
 
 func tooDeep() error { return &failure.PayloadTooDeep{Limit: codec.MaximumDepth} }

@@ -125,19 +125,23 @@ func TestLongTexts(t *testing.T) {
 	require.Equal(t, object{"t": "a", "c": list{strings.Repeat("x", 1<<20)}}, value)
 }
 
-func TestOffsets(t *testing.T) {
+func TestPositions(t *testing.T) {
 	for _, c := range []struct {
 		format revision.DocumentFormat
 		text   string
-		at     int64
+		at     string
 	}{
-		{revision.DocumentFormatJson, `{"a":1}x`, 7},
-		{revision.DocumentFormatYaml, "a: 1\nb: 2\na: 3\n", 10},
-		{revision.DocumentFormatToml, "a = 1\nb = !\n", 10},
-		{revision.DocumentFormatXml, "<a></b>", 7},
+		{revision.DocumentFormatJson, `{"a":1}x`, "line 1, column 8"},
+		{revision.DocumentFormatJson, "{\n\"é\": NaN}", "line 2, column 6"},
+		{revision.DocumentFormatYaml, "a: 1\nb: 2\na: 3\n", "line 3, column 1"},
+		{revision.DocumentFormatYaml, "a: 1\nb: @\n", "line 2"},
+		{revision.DocumentFormatYaml, "a: 1\nb: 2\n- c\n", "line 3"},
+		{revision.DocumentFormatToml, "a = 1\nb = !\n", "line 2, column 5"},
+		{revision.DocumentFormatToml, "a = 1\nb = 2026-02-30", "line 2, column 5"},
+		{revision.DocumentFormatXml, "<a></b>", "line 1, column 8"},
 	} {
 		_, err := Read(c.format, []byte(c.text))
-		require.ErrorContains(t, err, fmt.Sprintf("at byte %d:", c.at), "%s %q", c.format, c.text)
+		require.ErrorContains(t, err, c.at+": malformed", "%s %q", c.format, c.text)
 	}
 }
 

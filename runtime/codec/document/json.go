@@ -16,7 +16,7 @@ const jsonFormat = revision.DocumentFormatJson
 
 // readJSON reads RFC 8259: valid UTF-8, and no name twice in one object.
 func readJSON(payload []byte) (any, error) {
-	in := &jsonReader{decoder: jsontext.NewDecoder(bytes.NewBuffer(payload))}
+	in := &jsonReader{text: payload, decoder: jsontext.NewDecoder(bytes.NewBuffer(payload))}
 	value, err := in.value(0)
 	if err != nil {
 		return nil, err
@@ -28,11 +28,12 @@ func readJSON(payload []byte) (any, error) {
 }
 
 type jsonReader struct {
+	text    []byte
 	decoder *jsontext.Decoder
 }
 
 func (r *jsonReader) malformed(reason string) error {
-	return malformed(jsonFormat, r.decoder.InputOffset(), reason)
+	return malformedText(jsonFormat, r.text, int(r.decoder.InputOffset()), reason)
 }
 
 // token reads a token, and hides what its failure says of the payload.
@@ -46,7 +47,11 @@ func (r *jsonReader) token() (jsontext.Token, error) {
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
 		return token, r.malformed("the document is cut short")
 	}
-	return token, r.malformed("the document is invalid")
+	at := r.decoder.InputOffset()
+	if syntax, is := errors.AsType[*jsontext.SyntacticError](err); is {
+		at = syntax.ByteOffset
+	}
+	return token, malformedText(jsonFormat, r.text, int(at), invalid(r.text))
 }
 
 func (r *jsonReader) value(depth int) (any, error) {

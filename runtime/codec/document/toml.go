@@ -3,7 +3,6 @@ package document
 import (
 	"bytes"
 	"encoding"
-	"errors"
 	"math/big"
 	"time"
 
@@ -14,38 +13,6 @@ import (
 )
 
 const tomlFormat = revision.DocumentFormatToml
-
-func readTOML(payload []byte) (any, error) {
-	if nests(payload) {
-		return nil, tooDeep()
-	}
-	var table map[string]any
-	if err := toml.Unmarshal(payload, &table); err != nil {
-		at := 0
-		if found, ok := errors.AsType[*toml.DecodeError](err); ok {
-			at = offset(payload, found)
-		}
-		return nil, malformed(tomlFormat, int64(at), "the document is invalid")
-	}
-	if table == nil {
-		table = map[string]any{}
-	}
-	return tomlValue(table, 0)
-}
-
-// offset returns the byte at which a document is broken.
-func offset(payload []byte, err *toml.DecodeError) int {
-	row, column := err.Position()
-	at := 0
-	for range row - 1 {
-		next := bytes.IndexByte(payload[at:], '\n')
-		if next < 0 {
-			break
-		}
-		at += next + 1
-	}
-	return min(at+max(column-1, 0), len(payload))
-}
 
 // nests reports whether a document nests too deep to be parsed: the parser recurses for every
 // bracket, and for every part of a dotted key.
@@ -105,6 +72,11 @@ func tomlValue(value any, depth int) (any, error) {
 		return nil, tooDeep()
 	}
 	switch value := value.(type) {
+	case *tomlTable:
+		if value.origin == byArrayHeader {
+			return tomlValue(append(value.earlier, value.entries), depth)
+		}
+		return tomlValue(value.entries, depth)
 	case int64:
 		return integer(big.NewInt(value)), nil
 	case time.Time:

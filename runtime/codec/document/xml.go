@@ -25,15 +25,19 @@ const (
 
 // readXML reads one element and what may stand around it. Entities other than the five of XML are
 // unknown, whatever a document type says.
-func readXML(payload []byte) (any, error) {
-	r := &xmlReader{decoder: xml.NewDecoder(bytes.NewReader(payload))}
+func readXML(payload []byte, marked bool) (any, error) {
+	text, start, err := xmlText(payload, marked)
+	if err != nil {
+		return nil, err
+	}
+	r := &xmlReader{whole: text, skipped: start, decoder: xml.NewDecoder(bytes.NewReader(text[start:]))}
 	for {
 		token, err := r.decoder.RawToken()
 		switch {
 		case errors.Is(err, io.EOF):
 			return r.finish()
 		case err != nil:
-			return nil, r.malformed("the document is invalid")
+			return nil, r.malformed(invalid(text))
 		}
 		if err := r.take(token); err != nil {
 			return nil, err
@@ -42,6 +46,8 @@ func readXML(payload []byte) (any, error) {
 }
 
 type xmlReader struct {
+	whole   []byte
+	skipped int // bytes before those that the decoder reads
 	decoder *xml.Decoder
 	open    []*xmlElement
 	root    *xmlElement
@@ -74,7 +80,7 @@ func (e *xmlElement) value() map[string]any {
 }
 
 func (r *xmlReader) malformed(reason string) error {
-	return malformed(xmlFormat, r.decoder.InputOffset(), reason)
+	return malformedText(xmlFormat, r.whole, r.skipped+int(r.decoder.InputOffset()), reason)
 }
 
 func (r *xmlReader) finish() (any, error) {

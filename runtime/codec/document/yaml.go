@@ -3,8 +3,6 @@ package document
 import (
 	"bytes"
 	"encoding/base64"
-	"errors"
-	"io"
 	"maps"
 	"math/big"
 	"slices"
@@ -25,37 +23,16 @@ const aliasFactor = 4
 
 // readYAML reads one document. Keys must be scalars and stand once; << merges.
 func readYAML(payload []byte) (any, error) {
-	in := yaml.NewDecoder(bytes.NewReader(payload))
-	var root, another yaml.Node
-	if err := in.Decode(&root); err != nil {
-		if errors.Is(err, io.EOF) {
-			return nil, malformed(yamlFormat, 0, "the payload is empty")
-		}
-		return nil, malformed(yamlFormat, 0, "the document is invalid")
+	root, err := onlyDocument(payload)
+	if err != nil {
+		return nil, err
 	}
-	if err := in.Decode(&another); !errors.Is(err, io.EOF) {
-		return nil, malformed(yamlFormat, 0, "there is more than one document")
-	}
-	r := &yamlReader{payload: payload, left: aliasFactor*len(payload) + aliasFactor}
-	return r.value(&root, 0)
+	r := &yamlReader{left: aliasFactor*len(payload) + aliasFactor}
+	return r.value(root, 0)
 }
 
 type yamlReader struct {
-	payload []byte
-	left    int // nodes that the document may still stand for
-}
-
-// malformed names the offset of a node, whose position counts lines and columns from 1.
-func (r *yamlReader) malformed(node *yaml.Node, reason string) error {
-	at := 0
-	for range node.Line - 1 {
-		next := bytes.IndexByte(r.payload[at:], '\n')
-		if next < 0 {
-			break
-		}
-		at += next + 1
-	}
-	return malformed(yamlFormat, int64(min(at+max(node.Column-1, 0), len(r.payload))), reason)
+	left int // nodes that the document may still stand for
 }
 
 func (r *yamlReader) value(node *yaml.Node, depth int) (any, error) {
@@ -63,7 +40,7 @@ func (r *yamlReader) value(node *yaml.Node, depth int) (any, error) {
 		return nil, tooDeep()
 	}
 	if r.left--; r.left < 0 {
-		return nil, r.malformed(node, "aliases make the document too large")
+		return nil, malformedNode(node, "aliases make the document too large")
 	}
 	switch node.Kind {
 	case yaml.DocumentNode:
@@ -97,14 +74,14 @@ func (r *yamlReader) mapping(object map[string]any, node *yaml.Node, depth int) 
 			name = name.Alias
 		}
 		if name.Kind != yaml.ScalarNode {
-			return r.malformed(name, "a key is no scalar")
+			return malformedNode(name, "a key is no scalar")
 		}
 		if name.ShortTag() == "!!merge" {
 			merged = append(merged, item)
 			continue
 		}
 		if own[name.Value] {
-			return r.malformed(name, "a key stands twice in a mapping")
+			return malformedNode(name, "a key stands twice in a mapping")
 		}
 		own[name.Value] = true
 		value, err := r.value(item, depth+1)
@@ -134,7 +111,7 @@ func (r *yamlReader) merge(object map[string]any, source *yaml.Node, depth int) 
 	for _, item := range list {
 		entries, is := item.(map[string]any)
 		if !is {
-			return r.malformed(source, "what is merged is no mapping")
+			return malformedNode(source, "what is merged is no mapping")
 		}
 		for key, value := range entries {
 			if _, known := object[key]; !known {
@@ -152,7 +129,7 @@ func (r *yamlReader) scalar(node *yaml.Node) (any, error) {
 	case "!!binary":
 		data, err := base64.StdEncoding.DecodeString(strings.Join(strings.Fields(node.Value), ""))
 		if err != nil {
-			return nil, r.malformed(node, "a binary is not in base64")
+			return nil, malformedNode(node, "a binary is not in base64")
 		}
 		return base64.RawURLEncoding.EncodeToString(data), nil
 	case "!!bool", "!!int", "!!float":
@@ -170,7 +147,7 @@ func (r *yamlReader) plain(node *yaml.Node) (any, error) {
 	}
 	var value any
 	if err := node.Decode(&value); err != nil {
-		return nil, r.malformed(node, "a value is not of its type")
+		return nil, malformedNode(node, "a value is not of its type")
 	}
 	switch value := value.(type) {
 	case bool, int, float64:
@@ -182,7 +159,7 @@ func (r *yamlReader) plain(node *yaml.Node) (any, error) {
 	case time.Time:
 		return value.Format(time.RFC3339Nano), nil
 	}
-	return nil, r.malformed(node, "a value is not of its type")
+	return nil, malformedNode(node, "a value is not of its type")
 }
 
 // appendYAML writes block style.

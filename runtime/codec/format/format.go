@@ -30,6 +30,20 @@ func Name(plan *revision.Codec) string {
 	return ""
 }
 
+// Textual reports whether the payloads of a codec are text.
+func Textual(plan *revision.Codec) bool {
+	switch wire := plan.Wire.(type) {
+	case *revision.FieldWire:
+		return wire.Format == revision.FieldFormatJson
+	case *revision.DocumentWire:
+		return wire.Format != revision.DocumentFormatCbor
+	case *revision.SyslogWire:
+		return true
+	case *revision.AvroWire, *revision.ProtobufWire:
+	}
+	return false
+}
+
 // Decoder compiles a decoder. The failure is CodecMismatch when the codec does not fit the schema
 // or has no decoder; a codec over messages also fails like protobuf.Compile.
 func Decoder(plan *revision.Codec, schema *revision.Schema, files content.Files) (codec.Decoder, error) {

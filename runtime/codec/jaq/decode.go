@@ -31,13 +31,13 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	if !ok || wire.Ingestion == nil {
 		return nil, &failure.CodecMismatch{Codec: from.Name}
 	}
-	return NewFormDecoder(from.Name, documents(wire.Format), *wire.Ingestion, schema)
+	return NewFormDecoder(from.Name, documents(wire.Format), *wire.Ingestion, wire.MaxFuel, schema)
 }
 
-// NewFormDecoder compiles a decoder of a form, whose values a program turns into rows. name is that of
-// the codec.
-func NewFormDecoder(name string, form Form, source string, schema *revision.Schema) (*Decoder, error) {
-	program, err := compile(source)
+// NewFormDecoder compiles a decoder of a form, whose values a program turns into rows. name and fuel
+// are those of the codec.
+func NewFormDecoder(name string, form Form, source string, fuel uint64, schema *revision.Schema) (*Decoder, error) {
+	program, err := compile(source, fuel)
 	if err != nil {
 		return nil, (&failure.CodecMismatch{Codec: name}).WithCause(err)
 	}
@@ -200,7 +200,7 @@ func (d *Decoder) datetime(value any, row int, field *codec.Field, column *codec
 	}
 	nanoseconds, ok := instant.Parse(text)
 	if !ok {
-		return d.mistyped(field, "DATETIME as RFC 3339")
+		return d.mistyped(field, instant.Expected(text))
 	}
 	column.Set64(row, uint64(nanoseconds))
 	return nil

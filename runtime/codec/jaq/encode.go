@@ -35,13 +35,13 @@ func NewEncoder(to *revision.Codec, schema *revision.Schema) (*Encoder, error) {
 	if !ok || wire.Emitting == nil {
 		return nil, &failure.CodecMismatch{Codec: to.Name}
 	}
-	return NewFormEncoder(to.Name, documents(wire.Format), *wire.Emitting, schema)
+	return NewFormEncoder(to.Name, documents(wire.Format), *wire.Emitting, wire.MaxFuel, schema)
 }
 
-// NewFormEncoder compiles an encoder of a form, whose values a program makes of rows. name is that of
-// the codec.
-func NewFormEncoder(name string, form Form, source string, schema *revision.Schema) (*Encoder, error) {
-	program, err := compile(source)
+// NewFormEncoder compiles an encoder of a form, whose values a program makes of rows. name and fuel
+// are those of the codec.
+func NewFormEncoder(name string, form Form, source string, fuel uint64, schema *revision.Schema) (*Encoder, error) {
+	program, err := compile(source, fuel)
 	if err != nil {
 		return nil, (&failure.CodecMismatch{Codec: name}).WithCause(err)
 	}

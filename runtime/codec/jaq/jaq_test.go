@@ -1,6 +1,7 @@
 package jaq
 
 import (
+	"context"
 	"errors"
 	"math"
 	"strings"
@@ -181,13 +182,38 @@ func TestDepthIsBounded(t *testing.T) {
 	require.ErrorIs(t, d.Append([]byte(`{}`)), failure.CodePayloadTooDeep)
 }
 
-// TestTimeIsBounded ends a program that would never end.
-func TestTimeIsBounded(t *testing.T) {
-	d, _ := open(t, revision.DocumentFormatJson, `def loop: loop; loop`, `.`, codectest.Schema(codectest.Field("a", datatype.KindI64, false)))
-	d.program.limit = 10 * time.Millisecond
-	failed, ok := errors.AsType[*failure.TransformationFailed](d.Append([]byte(`{}`)))
-	require.True(t, ok)
-	require.Equal(t, "ran longer than 10ms", failed.Reason)
+func TestFuelBoundsEachRun(t *testing.T) {
+	c := plan(revision.DocumentFormatJson, `def loop: loop; {a: (if .n then [range(.n)] | length else try loop catch 0 end)}`, `[range(.a * 100)]`)
+	c.Wire.(*revision.DocumentWire).MaxFuel = 1000
+	schema := codectest.Schema(codectest.Field("a", datatype.KindI64, false))
+	d, err := NewDecoder(c, schema)
+	require.NoError(t, err)
+	const spent = "the jaq program needs more than 1000 instructions; MAX FUEL of the codec raises the limit"
+	require.EqualError(t, d.Append([]byte(`{}`)), spent)
+	require.EqualError(t, d.Append([]byte(`{"n":1000}`)), spent)
+	require.NoError(t, d.Append([]byte(`{"n":100}`)))
+	e, err := NewEncoder(c, schema)
+	require.NoError(t, err)
+	columns, rows := d.Finish()
+	_, _, failed := e.Encode(columns, rows, nil)
+	require.EqualError(t, failed[0].Err, spent)
+}
+
+func TestCostlyInstructionsAreBounded(t *testing.T) {
+	d, _ := open(t, revision.DocumentFormatJson, `def loop: sort | loop; [range(1000)] | loop`, `.`, order())
+	d.program.limits.processor = 10 * time.Millisecond
+	require.ErrorContains(t, d.Append([]byte(`{}`)), "more than 10ms of processor time")
+}
+
+func TestWaitingIsNoWork(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		work := &meter{Context: context.Background(), limits: limitsOf(0)}
+		defer work.stop()
+		for range 4 * timedEvery {
+			time.Sleep(time.Minute)
+			require.Nil(t, work.Done())
+		}
+	})
 }
 
 func TestEncodeFailures(t *testing.T) {

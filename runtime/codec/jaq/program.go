@@ -6,7 +6,6 @@ import (
 	"errors"
 	"maps"
 	"slices"
-	"time"
 
 	"github.com/itchyny/gojq"
 
@@ -15,16 +14,13 @@ import (
 	"nervix/runtime/codec/document"
 )
 
-// MaximumTime bounds one run of a program.
-const MaximumTime = time.Second
-
 // program is a compiled jaq program. It may run on several goroutines.
 type program struct {
-	code  *gojq.Code
-	limit time.Duration
+	code   *gojq.Code
+	limits limits
 }
 
-func compile(text string) (*program, error) {
+func compile(text string, fuel uint64) (*program, error) {
 	parsed, err := gojq.Parse(text)
 	if err != nil {
 		return nil, err
@@ -33,20 +29,20 @@ func compile(text string) (*program, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &program{code: code, limit: MaximumTime}, nil
+	return &program{code: code, limits: limitsOf(fuel)}, nil
 }
 
 // run returns the only value that a program makes of an input.
 func (p *program) run(input any) (any, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), p.limit)
-	defer cancel()
-	outputs := p.code.RunWithContext(ctx, input)
+	work := &meter{Context: context.Background(), limits: p.limits}
+	defer work.stop()
+	outputs := p.code.RunWithContext(work, input)
 	value, ok := outputs.Next()
 	if !ok {
 		return nil, failed("gave no value")
 	}
 	if err, is := value.(error); is {
-		return nil, p.fault(err)
+		return nil, fault(err)
 	}
 	switch second, more := outputs.Next(); {
 	case !more:
@@ -54,16 +50,16 @@ func (p *program) run(input any) (any, error) {
 		return value, err
 	default:
 		if err, is := second.(error); is {
-			return nil, p.fault(err)
+			return nil, fault(err)
 		}
 		return nil, failed("gave more than one value")
 	}
 }
 
-// fault hides what an error of a program says.
-func (p *program) fault(err error) error {
-	if errors.Is(err, context.DeadlineExceeded) {
-		return failed("ran longer than " + p.limit.String())
+// fault hides what an error of a program says; that of a meter passes.
+func fault(err error) error {
+	if errors.Is(err, failure.CodeTransformationFailed) {
+		return err
 	}
 	return failed("failed")
 }

@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/charset"
 	"nervix/runtime/codec"
 )
 
@@ -35,6 +36,8 @@ type Decoder struct {
 	blank uint64
 	path  codec.Path
 	err   error
+	// failed is the member in whose value scanning failed, if any.
+	failed *member
 }
 
 // member is what a decoder knows of one field.
@@ -96,25 +99,30 @@ func (d *Decoder) Append(payload []byte) error {
 	d.text, d.blank = payload, blanksAndLine
 	at := d.skipBlank(0)
 	if at == len(payload) {
-		return malformed(at, "the payload is empty")
+		return &failure.MalformedPayload{Format: format, Reason: "the payload is empty"}
 	}
 	row, _ := d.columns.Begin()
 	end, ok := d.record(at, row)
 	if ok {
 		if end = d.skipBlank(end); end != len(payload) {
-			d.err = malformed(end, "unexpected bytes behind the value")
+			d.fail(end, "unexpected bytes behind the value")
 		} else {
 			d.columns.Commit()
 			return nil
 		}
 	}
 	d.columns.Rollback()
-	return d.err
+	// A byte order mark is looked for only now, so that other records pay nothing for it.
+	if startsWith(payload, charset.Mark) {
+		return d.Append(bytes.TrimLeft(payload, charset.Mark))
+	}
+	return d.explain(0, at, end)
 }
 
 // AppendLines implements codec.Decoder in one pass over the body.
 func (d *Decoder) AppendLines(body []byte, onError func(record int, err error)) (records int) {
 	d.text, d.blank = body, blanks
+	line, counted := 1, 0 // line is that of the index counted; only failures move them
 	for at := 0; ; {
 		for at < len(body) && (body[at] == '\n' || body[at] <= ' ' && blanks>>body[at]&1 != 0) {
 			at++
@@ -126,7 +134,7 @@ func (d *Decoder) AppendLines(body []byte, onError func(record int, err error)) 
 		end, ok := d.record(at, row)
 		if ok {
 			if end = d.skipBlank(end); end < len(body) && body[end] != '\n' {
-				d.err, ok = malformed(end, "unexpected bytes behind the value"), false
+				ok = d.fail(end, "unexpected bytes behind the value")
 			}
 		}
 		if ok {
@@ -134,7 +142,15 @@ func (d *Decoder) AppendLines(body []byte, onError func(record int, err error)) 
 			at = end
 		} else {
 			d.columns.Rollback()
-			onError(records, d.err)
+			if startsWith(body[at:], charset.Mark) { // on any line: files are joined with their marks
+				at += len(charset.Mark)
+				continue
+			}
+			from := bytes.LastIndexByte(body[:at], '\n') + 1
+			line, counted = line+bytes.Count(body[counted:from], []byte("\n")), from
+			located := d.explain(from, at, end)
+			located.Line = line
+			onError(records, located)
 			at = nextLine(body, at)
 		}
 		records++
@@ -201,6 +217,7 @@ func (d *Decoder) record(at, row int) (int, bool) {
 			at, ok = d.value(at, row, next.field, next.column)
 		}
 		if !ok {
+			d.failed = next
 			return at, false
 		}
 		if at = d.skipBlank(at); at == len(text) {
@@ -248,7 +265,7 @@ func (d *Decoder) key(at int) (which *member, next int, ok bool) {
 		return &d.members[which], colon + 1, true
 	}
 	if d.strict {
-		d.err = &failure.UndeclaredField{Name: string(name)}
+		d.err = codec.Undeclared(name)
 		return nil, at, false
 	}
 	return nil, colon + 1, true
@@ -285,16 +302,6 @@ func (d *Decoder) notAnObject(at int) bool {
 		return d.fail(end, "unexpected bytes behind the value")
 	}
 	d.err = &failure.NotAnObject{}
-	return false
-}
-
-func malformed(at int, reason string) error {
-	return &failure.MalformedPayload{Format: format, Offset: int64(at), Reason: reason}
-}
-
-// fail records why scanning stopped; it is always false.
-func (d *Decoder) fail(at int, reason string) bool {
-	d.err = malformed(at, reason)
 	return false
 }
 

@@ -20,6 +20,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/charset"
 	"nervix/runtime/codec/codectest"
 	"nervix/runtime/instant"
 )
@@ -48,7 +49,7 @@ func FuzzDecode(f *testing.F) {
 	f.Fuzz(func(t *testing.T, payload []byte) {
 		d, err := NewDecoder(codectest.FieldPlan(revision.FieldFormatJson, false, s), s)
 		require.NoError(t, err)
-		want, err := reference(payload)
+		want, err := reference(bytes.TrimLeft(payload, charset.Mark))
 		// What was decoded before gives room for texts and the order of fields.
 		for _, before := range []string{`{}`, `{"name":"` + strings.Repeat("x", 500) + `"}`, ""} {
 			if before != "" {
@@ -70,7 +71,7 @@ func FuzzDecode(f *testing.F) {
 			compare(t, want, columns)
 		}
 		if err == nil {
-			compareStandard(t, want, payload)
+			compareStandard(t, want, bytes.TrimLeft(payload, charset.Mark))
 		}
 	})
 }
@@ -107,7 +108,7 @@ func FuzzLines(f *testing.F) {
 		})
 		count := 0
 		for line := range bytes.SplitSeq(body, []byte("\n")) {
-			if len(bytes.Trim(line, " \t\r")) == 0 {
+			if line = bytes.TrimLeft(line, " \t\r"+charset.Mark); len(line) == 0 {
 				continue
 			}
 			require.Equal(t, single.Append(line) != nil, failed[count], "record %d: %q", count, line)

@@ -216,7 +216,7 @@ func (d *Decoder) datetimeValue(at, row int, field *codec.Field, column *codec.C
 	}
 	nanoseconds, ok := instant.Parse(text)
 	if !ok {
-		d.err = &failure.FieldType{Name: d.path.Name(field.Name), Expected: "DATETIME as RFC 3339"}
+		d.err = &failure.FieldType{Name: d.path.Name(field.Name), Expected: instant.Expected(text)}
 		return at, false
 	}
 	column.Set64(row, uint64(nanoseconds))
@@ -349,7 +349,7 @@ func (d *Decoder) skipValue(at, depth int) (int, bool) {
 			return at + len(literal), true
 		}
 	}
-	return at, d.fail(at, "a value is missing")
+	return at, d.fail(at, noValue)
 }
 
 func (d *Decoder) skipString(at int) (int, bool) {
@@ -418,3 +418,6 @@ func (d *Decoder) skipObject(at, depth int) (int, bool) {
 		}
 	}
 }
+
+// noValue explains NaN, None, True and texts in other quotes.
+const noValue = "expected a string in double quotes, a number, true, false, null, an array or an object"

@@ -3,7 +3,8 @@
 // Compile compiles the proto files of a resource version and finds the message; nothing is generated,
 // messages are read and written through their descriptors. The program ON INGESTION gets the JSON
 // form of a message with two differences: fields have the names of the proto file, and 64-bit integers
-// are numbers. Fields that are not set are left out, and unknown ones are tolerated. The value of the
+// are numbers. A field that is not sent has its default: false, 0, an empty text or list. One that tells
+// whether it is set (optional, oneof, a message) is left out. Unknown ones are tolerated. The value of the
 // program ON EMITTING becomes a message by the rules of JSON; a field that the message does not have
 // rejects it. Failures never repeat what a payload holds.
 //

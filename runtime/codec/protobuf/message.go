@@ -65,12 +65,19 @@ func (f form) value(message protoreflect.Message) (any, error) {
 			return value, err
 		}
 	}
-	object := make(map[string]any, message.Descriptor().Fields().Len())
+	fields := message.Descriptor().Fields()
+	object := make(map[string]any, fields.Len())
 	var failed error
 	message.Range(func(field protoreflect.FieldDescriptor, value protoreflect.Value) bool {
 		object[fieldName(field)], failed = f.field(field, value)
 		return failed == nil
 	})
+	// A field without presence is not sent when it has its default, so its absence is that value.
+	for i := 0; i < fields.Len() && failed == nil; i++ {
+		if field := fields.Get(i); !field.HasPresence() && !message.Has(field) {
+			object[fieldName(field)], failed = f.field(field, message.Get(field))
+		}
+	}
 	return object, failed
 }
 
@@ -89,7 +96,7 @@ func (f form) wellKnown(message protoreflect.Message) (value any, known bool, er
 		value, err = f.single(field, message.Get(field))
 		return value, true, err
 	case "Timestamp", "Duration", "FieldMask", "Struct", "Value", "ListValue", "Any":
-		text, err := protojson.MarshalOptions{UseProtoNames: true, Resolver: f.types}.Marshal(message.Interface())
+		text, err := protojson.MarshalOptions{UseProtoNames: true, EmitDefaultValues: true, Resolver: f.types}.Marshal(message.Interface())
 		if err != nil {
 			return nil, true, malformed("a value of " + string(message.Descriptor().FullName()) + " has no JSON form")
 		}

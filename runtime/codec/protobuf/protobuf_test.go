@@ -174,7 +174,7 @@ func TestAgreesWithTheLibrary(t *testing.T) {
 	})
 }
 
-// Names are those of the file, 64-bit integers are numbers, and what is not set is left out.
+// Names are those of the file, 64-bit integers are numbers, and unset fields with presence are left out.
 func TestJSONForm(t *testing.T) {
 	f := formOf(t, everything, "shop.Every")
 	message := dynamicpb.NewMessage(f.message)
@@ -186,7 +186,8 @@ func TestJSONForm(t *testing.T) {
 	require.NoError(t, err, "unknown fields are tolerated")
 	text, err := document.Append(nil, revision.DocumentFormatJson, value)
 	require.NoError(t, err)
-	require.JSONEq(t, `{"u64":18446744073709551615,"i64":-5,"color":"COLOR_RED","by_number":{"7":{"some_name":"x"}},
+	require.JSONEq(t, `{"u64":18446744073709551615,"i64":-5,"color":"COLOR_RED","by_number":{"7":{"some_name":"x","count":0}},
+		"flag":false,"i32":0,"s32":0,"f32":0,"s64":0,"f64":0,"u32":0,"x32":0,"x64":0,"text":"","many":[],"parts":[],"words":[],"counts":{},"by_truth":{},
 		"at":"2026-01-02T03:04:05.500Z","took":"1.500s","boxed":9,"boxed_text":"","maybe":0,"raw":"AQI=","single":0.1,"wide":"NaN","loose":{"a":[1,null]}}`, string(text))
 }
 
@@ -268,7 +269,7 @@ func TestRows(t *testing.T) {
 		{Name: "id", Type: datatype.Type{Kind: datatype.KindU64}}, {Name: "name", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
 	}}
 	plan := &revision.Codec{Name: "c", Wire: &revision.ProtobufWire{
-		Message: "shop.Part", Ingestion: program("{id: .count, name: .some_name}"), Emitting: program("{count: .id, some_name: (.name // \"none\")}"),
+		Message: "shop.Part", Ingestion: program("{id: .count, name: (.some_name | select(length > 0) // null)}"), Emitting: program("{count: .id, some_name: (.name // \"none\")}"),
 	}}
 	decoder, err := NewDecoder(plan, schema, files)
 	require.NoError(t, err)
@@ -276,14 +277,14 @@ func TestRows(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, decoder.Append([]byte("\x0a\x01a\x10\x07")))
 	require.NoError(t, decoder.Append([]byte("\x10\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01")))
-	require.ErrorIs(t, decoder.Append([]byte("\x0a\x01a")), failure.CodeNullField, "a field that is not set is absent")
+	require.NoError(t, decoder.Append([]byte("\x0a\x01a")))
 	columns, rows := decoder.Finish()
-	require.Equal(t, 2, rows)
-	require.Equal(t, []uint64{7, math.MaxUint64}, columns[0].(*array.Uint64).Uint64Values())
+	require.Equal(t, 3, rows)
+	require.Equal(t, []uint64{7, math.MaxUint64, 0}, columns[0].(*array.Uint64).Uint64Values())
 	buffer, ends, errors := encoder.Encode(columns, rows, nil)
 	require.Empty(t, errors)
 	require.Equal(t, "\x0a\x01a\x10\x07", string(buffer[:ends[0]]))
-	require.Equal(t, "\x0a\x04none\x10\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01", string(buffer[ends[0]:]))
+	require.Equal(t, "\x0a\x04none\x10\xff\xff\xff\xff\xff\xff\xff\xff\xff\x01", string(buffer[ends[0]:ends[1]]))
 
 	// A file holds the length of every message before it.
 	bad := -1
@@ -348,4 +349,15 @@ func FuzzRead(f *testing.F) {
 		require.NoError(t, err)
 		require.Equal(t, string(once), string(twice))
 	})
+}
+
+func TestFieldsWithoutPresenceHaveTheirDefaults(t *testing.T) {
+	f := formOf(t, `syntax = "proto3"; enum E { NONE = 0; } message Inner { int64 n = 1; }
+		message M { Inner set = 1; Inner unset = 2; bool rush = 3; string text = 4; double x = 5; E e = 6;
+		repeated int32 list = 7; map<string, bool> pairs = 8; optional bool maybe = 9; oneof o { bool one = 10; } }`, "M")
+	value, err := f.Read([]byte{0x0a, 0})
+	require.NoError(t, err)
+	require.Equal(t, map[string]any{
+		"set": map[string]any{"n": 0}, "rush": false, "text": "", "x": 0.0, "e": "NONE", "list": []any{}, "pairs": map[string]any{},
+	}, value)
 }

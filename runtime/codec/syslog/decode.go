@@ -1,10 +1,12 @@
 package syslog
 
 import (
+	"bytes"
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/charset"
 	"nervix/runtime/codec"
 	"nervix/runtime/instant"
 )
@@ -50,9 +52,13 @@ func (d *Decoder) AppendLines(body []byte, onError func(record int, err error)) 
 	return codec.Lines(d, body, onError)
 }
 
-// Append implements codec.Decoder.
+// Append implements codec.Decoder. A byte order mark and the last line end belong to the framing.
 func (d *Decoder) Append(payload []byte) error {
+	payload = bytes.TrimSuffix(bytes.TrimSuffix(charset.TrimMark(payload), []byte("\n")), []byte("\r"))
 	if err := d.message.scan(payload); err != nil {
+		if charset.Wide(payload) {
+			return &failure.MalformedPayload{Format: Name, Reason: codec.WideText}
+		}
 		return err
 	}
 	row, columns := d.columns.Begin()
@@ -91,7 +97,7 @@ func (d *Decoder) part(part, row int, column *codec.Column, field *revision.Fiel
 	if part == timestamp {
 		nanoseconds, ok := instant.Parse(value)
 		if !ok {
-			return &failure.FieldType{Name: field.Name, Expected: "DATETIME as RFC 3339"}
+			return &failure.FieldType{Name: field.Name, Expected: instant.Expected(value)}
 		}
 		column.Set64(row, uint64(nanoseconds))
 		return nil

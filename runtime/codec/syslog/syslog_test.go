@@ -163,7 +163,7 @@ func TestRoundTrip(t *testing.T) {
 				case structuredData:
 					column.Text = append(column.Text, rapid.StringMatching(`(\[[a-z@0-9]{1,8}( [a-z]{1,4}="([a-zé ]|\\["\\\]])*"){0,2}\]){1,3}`).Draw(t, "data")...)
 				case text:
-					column.Text = append(column.Text, rapid.String().Draw(t, "text")...)
+					column.Text = append(column.Text, strings.TrimRight(rapid.String().Draw(t, "text"), "\r\n")...)
 				default:
 					column.Text = append(column.Text, rapid.StringMatching(`[!-,.-~][!-~]{0,20}`).Draw(t, "name")...)
 				}
@@ -234,4 +234,13 @@ func FuzzDecode(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestLineEndsBelongToTheFraming(t *testing.T) {
+	d := decoderOf(t, shape.SyslogRecord())
+	d.AppendLines([]byte("\ufeff<1>1 - - - - - - a\r\n<1>1 - - - - - -\r\n"), func(_ int, err error) { t.Error(err) })
+	require.NoError(t, d.Append([]byte("<1>1 - - - - - - b\r\nc\r\n")))
+	require.NoError(t, d.Append([]byte("<1>1 - - - - - - d\n")))
+	columns, _ := d.Finish()
+	require.Equal(t, `["a" (null) "b\r\nc" "d"]`, columns[text].String())
 }

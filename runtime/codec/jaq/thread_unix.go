@@ -1,0 +1,16 @@
+//go:build linux || darwin
+
+package jaq
+
+import (
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// threadTime returns the processor time that the calling thread has used.
+func threadTime() time.Duration {
+	var used unix.Timespec
+	_ = unix.ClockGettime(unix.CLOCK_THREAD_CPUTIME_ID, &used) // without the clock, fuel alone bounds a run
+	return time.Duration(used.Nano())
+}
