@@ -61,6 +61,10 @@ func (ingestorOperations) VisitSetGeneralErrorLog(nspl.IIngestorOperationContext
 	return &statement.SetGeneralError{Action: model.ErrorActionLog}
 }
 
+func (b ingestorOperations) VisitSetGeneralErrorGeneralRoute(tree nspl.IIngestorOperationContext) statement.Operation {
+	return &statement.SetGeneralError{Action: model.ErrorActionLog, Route: b.generalRoute(join(b.path, "route"), tree.GeneralRoute())}
+}
+
 func (b ingestorOperations) VisitSetQuiesce(tree nspl.IIngestorOperationContext) statement.Operation {
 	return &statement.SetQuiesce{Quiesce: b.quiesce(join(b.path, "quiesce"), tree.QuiesceMode())}
 }

@@ -217,15 +217,18 @@ func (messageErrors) VisitLog(nspl.IMessageErrorContext) model.MessageError {
 }
 
 func (b messageErrors) VisitSendTo(tree nspl.IMessageErrorContext) model.MessageError {
-	send := &model.SendError{Relay: b.folded(join(b.path, "relay"), tree.RelayRef())}
-	for i, set := range tree.AllErrorSet() {
-		at := list(b.path, "set", i)
+	return &model.SendError{Relay: b.folded(join(b.path, "relay"), tree.RelayRef()), Set: b.errorSets(b.path, tree.AllErrorSet())}
+}
+
+func (b *builder) errorSets(path string, trees []nspl.IErrorSetContext) (sets []model.Assignment) {
+	for i, set := range trees {
+		at := list(path, "set", i)
 		b.mark(at, set)
-		send.Set = append(send.Set, model.Assignment{
+		sets = append(sets, model.Assignment{
 			Target: b.folded(join(at, "target"), set.Ident()), Value: b.expr(join(at, "value"), set.Expr(), 0),
 		})
 	}
-	return send
+	return sets
 }
 
 func (b *builder) generalError(tree nspl.IGeneralErrorContext) model.ErrorAction {

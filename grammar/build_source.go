@@ -13,8 +13,11 @@ func (b *builder) ingestor(tree nspl.ICreateIngestorContext) model.Model {
 	origin := tree.IngestOrigin()
 	result := &model.Ingestor{
 		Name: b.folded("name", tree.FreshName()), Filter: b.filter(tree.Filter()),
-		Routes: b.entryRoutes(tree.AllEntryRoute()), GeneralError: b.generalError(tree.GeneralError()),
+		Routes: b.entryRoutes(tree.AllEntryRoute()),
 	}
+	policy := tree.IngestError()
+	b.mark("general_error", policy)
+	result.GeneralError, result.GeneralRoute = errorAction(policy.IGNORE()), b.generalRoute("general_route", policy.GeneralRoute())
 	if client := origin.ClientSource(); client != nil {
 		result.Source = b.clientSource("source", client)
 	} else {
@@ -27,6 +30,14 @@ func (b *builder) ingestor(tree nspl.ICreateIngestorContext) model.Model {
 		result.Timestamp = b.timestamp("timestamp", timestamp)
 	}
 	return result
+}
+
+func (b *builder) generalRoute(path string, tree nspl.IGeneralRouteContext) *model.GeneralRoute {
+	if tree == nil {
+		return nil
+	}
+	b.mark(path, tree)
+	return &model.GeneralRoute{Relay: b.folded(join(path, "relay"), tree.RelayRef()), Set: b.errorSets(path, tree.AllErrorSet())}
 }
 
 func (b *builder) timestamp(path string, tree nspl.ITimestampContext) model.Timestamp {
@@ -68,7 +79,12 @@ func (b sources) VisitNatsSource(source nspl.INatsSourceContext) model.Source {
 }
 
 func (b sources) VisitEndpointSource(tree nspl.IEndpointSourceContext) model.Source {
-	return &model.EndpointSource{Endpoint: b.folded(join(b.path, "endpoint"), tree.EndpointRef())}
+	result := &model.EndpointSource{Endpoint: b.folded(join(b.path, "endpoint"), tree.EndpointRef())}
+	if timeout := tree.AckTimeout(); timeout != nil {
+		at := join(b.path, "ack")
+		result.Ack = &model.EndpointAck{Max: b.count(join(at, "max"), tree.Count()), Timeout: b.duration(join(at, "timeout"), timeout.Duration())}
+	}
+	return result
 }
 
 func (b sources) VisitHttpSource(source nspl.IHttpSourceContext) model.Source {

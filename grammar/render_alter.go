@@ -123,8 +123,8 @@ func (r renderer) VisitSetQuiesce(o *statement.SetQuiesce) string {
 }
 
 // VisitSetGeneralError renders SET GENERAL ERROR.
-func (renderer) VisitSetGeneralError(o *statement.SetGeneralError) string {
-	return "SET GENERAL ERROR " + o.Action.String()
+func (r renderer) VisitSetGeneralError(o *statement.SetGeneralError) string {
+	return "SET GENERAL ERROR " + r.ingestError(o.Action, o.Route)
 }
 
 // Operations of nodes with inputs.

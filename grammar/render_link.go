@@ -9,6 +9,9 @@ import (
 
 // VisitEndpointSource renders FROM ENDPOINT.
 func (renderer) VisitEndpointSource(s *model.EndpointSource) string {
+	if s.Ack != nil {
+		return fmt.Sprintf("ENDPOINT %s MODE ACK PARALLEL MAX %d ACK TIMEOUT %s", s.Endpoint, s.Ack.Max, s.Ack.Timeout.Text)
+	}
 	return "ENDPOINT " + s.Endpoint + modeSequential
 }
 

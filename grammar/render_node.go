@@ -17,7 +17,8 @@ func (r renderer) VisitIngestor(m *model.Ingestor) string {
 	if m.Timestamp != nil {
 		text += " TIMESTAMP " + model.VisitTimestamp(m.Timestamp, r)
 	}
-	return text + predicate(" FILTER WHERE ", m.Filter) + each(m.Routes, "", r.entryRoute) + generalError(m.GeneralError)
+	return text + predicate(" FILTER WHERE ", m.Filter) + each(m.Routes, "", r.entryRoute) +
+		" ON GENERAL ERROR " + r.ingestError(m.GeneralError, m.GeneralRoute)
 }
 
 // VisitReingestor renders CREATE REINGESTOR.

@@ -17,6 +17,14 @@ func renderBranching(b model.Branching) string {
 
 func generalError(action model.ErrorAction) string { return " ON GENERAL ERROR " + action.String() }
 
+// ingestError renders what follows GENERAL ERROR in an ingestor.
+func (r renderer) ingestError(action model.ErrorAction, route *model.GeneralRoute) string {
+	if route == nil {
+		return action.String()
+	}
+	return "SEND TO " + route.Relay + r.assignments(route.Set, nil)
+}
+
 // route renders one TO of a processor with a leading blank.
 func (r renderer) route(route model.Route) string {
 	return " TO " + route.Relay + r.construction(route.Construction) + " " + model.VisitFlush(route.Flush, r) +

@@ -106,6 +106,9 @@ func alterations() map[model.Kind][]*rapid.Generator[statement.Operation] {
 		as(statementtest.SetStatePolicy()), as(statementtest.DropRoute()),
 	})
 	processor := join(node, list{as(statementtest.SetBranching()), as(statementtest.AddRoute()), as(statementtest.ReplaceRoute())})
+	generalError := statementtest.SetGeneralError().Filter(func(o *statement.SetGeneralError) bool {
+		return o.Route == nil || o.Action == model.ErrorActionLog
+	})
 	entry := list{as(statementtest.AddEntryRoute()), as(statementtest.ReplaceEntryRoute())}
 	return map[model.Kind]list{
 		model.KindSchema: join(fields, list{
@@ -119,7 +122,7 @@ func alterations() map[model.Kind][]*rapid.Generator[statement.Operation] {
 		},
 		model.KindIngestor: join(entry, list{
 			as(statementtest.SetSource()), as(statementtest.SetDecoding()), as(statementtest.SetTimestamp()), as(statementtest.SetQuiesce()),
-			as(statementtest.SetGeneralError()), as(statementtest.SetFilter()), as(statementtest.DropRoute()),
+			as(generalError), as(statementtest.SetFilter()), as(statementtest.DropRoute()),
 		}),
 		model.KindReingestor:   join(node, entry),
 		model.KindJunction:     processor,

@@ -21,12 +21,10 @@ type configuration struct {
 	store     store
 	consensus consensus.Config
 	intake    intake.Options
-	// connections bounds each endpoint listener.
-	connections int
-	memory      budget.Config
-	host        execution.Config
-	commands    command.Config
-	sessions    session.Config
+	memory    budget.Config
+	host      execution.Config
+	commands  command.Config
+	sessions  session.Config
 	// cluster is the name of the cluster; shutdown and drain are the deadlines of a stop.
 	cluster         string
 	shutdown, drain time.Duration
@@ -65,11 +63,10 @@ func configure(s *setting.Server) configuration {
 			Timing: consensus.Timing{Tick: s.RaftTick},
 		},
 		intake: intake.Options{
-			MaximumRecord: int(s.HTTPMaxBodySize), MaximumLines: int64(s.HTTPMaxStreamSize),
+			MaximumRecord: int(s.HTTPMaxBodySize), MaximumLines: int64(s.HTTPMaxStreamSize), Connections: s.HTTPMaxConnections,
 			HeaderTimeout: s.HTTPReadTimeout, BodyTimeout: s.HTTPReadTimeout, IdleTimeout: s.HTTPIdleTimeout, DrainTimeout: s.DrainTimeout,
 		},
-		connections: s.HTTPMaxConnections,
-		memory:      budget.Config{Limit: int64(s.MemoryLimit), High: int64(s.MemoryHighWatermark), Low: int64(s.MemoryLowWatermark)},
+		memory: budget.Config{Limit: int64(s.MemoryLimit), High: int64(s.MemoryHighWatermark), Low: int64(s.MemoryLowWatermark)},
 		host: execution.Config{
 			Node: s.NodeID, DrainTimeout: s.AlterationDrainTimeout, GateTimeout: s.EntityGateTimeout, BranchScan: s.BranchScanInterval,
 			SaveInterval: s.StateSnapshotInterval,

@@ -12,8 +12,8 @@ import (
 	"nervix/runtime/content"
 )
 
-// endpoints publishes the endpoints of running revisions in the intake table, and the certificates
-// of all revisions on the HTTPS listener.
+// endpoints publishes the endpoints of revisions in the intake table, and their certificates
+// on the HTTPS listener.
 type endpoints struct {
 	table        *intake.Table
 	certificates *intake.Certificates // nil when the node has no HTTPS listener
@@ -24,6 +24,17 @@ type endpoints struct {
 // Prepare implements execution.Endpoints. It fails with failure.SecureListenerOff or like
 // certificate.Load.
 func (e endpoints) Prepare(desired *revision.ExecutionRevision) (install func(), err error) {
+	present, err := e.loadCertificates(desired)
+	if err != nil {
+		return nil, err
+	}
+	return func() {
+		present()
+		e.table.Define(desired.Domain, routesOf(desired))
+	}, nil
+}
+
+func (e endpoints) loadCertificates(desired *revision.ExecutionRevision) (present func(), err error) {
 	if e.certificates == nil {
 		return func() {}, needless(desired)
 	}
@@ -57,17 +68,21 @@ func (e endpoints) Replace(domain string, running *revision.ExecutionRevision) {
 		e.table.Replace(domain, nil)
 		return
 	}
-	routes := make([]intake.Route, len(running.Endpoints))
-	for i := range running.Endpoints {
-		declared := &running.Endpoints[i]
+	e.table.Replace(domain, routesOf(running))
+}
+
+func routesOf(r *revision.ExecutionRevision) []intake.Route {
+	routes := make([]intake.Route, len(r.Endpoints))
+	for i := range r.Endpoints {
+		declared := &r.Endpoints[i]
 		routes[i] = intake.Route{Hosts: declared.Hosts, Path: declared.Path, Secure: declared.Secure}
 	}
-	for i := range running.Nodes {
-		if index, bound := endpointIndex(&running.Nodes[i]); bound {
-			routes[index].Ingestors = append(routes[index].Ingestors, running.Nodes[i].Identity.Name)
+	for i := range r.Nodes {
+		if index, bound := endpointIndex(&r.Nodes[i]); bound {
+			routes[index].Ingestors = append(routes[index].Ingestors, r.Nodes[i].Identity.Name)
 		}
 	}
-	e.table.Replace(domain, routes)
+	return routes
 }
 
 // endpointIndex returns the endpoint that a node takes its records from.

@@ -3,8 +3,6 @@ package main
 import (
 	"net"
 
-	"golang.org/x/net/netutil"
-
 	"nervix/generated/failure"
 )
 
@@ -14,7 +12,7 @@ type listeners struct {
 	session, intake, secure, observability net.Listener
 }
 
-func listen(at addresses, connections int) (*listeners, error) {
+func listen(at addresses) (*listeners, error) {
 	l := &listeners{}
 	for _, each := range []struct {
 		flag, address string
@@ -34,11 +32,6 @@ func listen(at addresses, connections int) (*listeners, error) {
 			return nil, (&failure.ListenFailed{Purpose: "--" + each.flag, Address: each.address}).WithCause(err)
 		}
 		*each.to = bound
-	}
-	for _, endpoints := range []*net.Listener{&l.intake, &l.secure} {
-		if *endpoints != nil {
-			*endpoints = netutil.LimitListener(*endpoints, connections)
-		}
 	}
 	return l, nil
 }

@@ -86,7 +86,7 @@ func (n *node) watch() {
 func (n *node) endpointConnections() (length, capacity int) {
 	for _, listener := range []net.Listener{n.listeners.intake, n.listeners.secure} {
 		if listener != nil {
-			capacity += n.config.connections
+			capacity += n.config.intake.Connections
 		}
 	}
 	return n.intake.Connections(), capacity

@@ -87,7 +87,7 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 	if n.lock, err = lockStore(n.config.store.root); err != nil {
 		return nil, err
 	}
-	if n.listeners, err = listen(n.config.listen, n.config.connections); err != nil {
+	if n.listeners, err = listen(n.config.listen); err != nil {
 		return nil, err
 	}
 	if err := n.openStores(ctx); err != nil {

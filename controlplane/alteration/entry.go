@@ -94,7 +94,7 @@ func (c *candidate) VisitSetGeneralError(o *statement.SetGeneralError) failure.P
 	if !ok {
 		return c.foreign("SET GENERAL ERROR")
 	}
-	m.GeneralError = o.Action
+	m.GeneralError, m.GeneralRoute = o.Action, o.Route
 	return nil
 }
 

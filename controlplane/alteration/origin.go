@@ -84,7 +84,7 @@ func plainTraces(operation statement.Operation) []trace {
 	case *statement.SetQuiesce:
 		return []trace{{"quiesce", "quiesce"}}
 	case *statement.SetGeneralError:
-		return []trace{{"general_error", ""}}
+		return []trace{{"general_error", ""}, {"general_route", "route"}}
 	case *statement.SetCollect:
 		return []trace{{"collect", "collect"}}
 	case *statement.SetFilter:

@@ -116,6 +116,12 @@ func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 	}
 	lowered.Source = connector.LowerSource(m.Model.Source, connectorLowering{t})
 	lowered.Delivery = sourceDelivery(connector.UseSource(m.Model.Source).Mode)
+	if endpoint, is := m.Model.Source.(*model.EndpointSource); is && endpoint.Ack != nil {
+		lowered.Delivery = sourceDelivery(&model.AckParallel{Max: endpoint.Ack.Max, Timeout: endpoint.Ack.Timeout})
+	}
+	if m.GeneralRoute != nil {
+		lowered.GeneralRoute = new(t.policy(m.GeneralRoute))
+	}
 	if m.Metadata != nil {
 		for _, field := range m.Metadata.Fields {
 			lowered.Metadata = append(lowered.Metadata, revision.Field{Name: field.Name, Type: *field.Type.Clone(), Nullable: field.Nullable})

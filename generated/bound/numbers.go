@@ -311,6 +311,8 @@ func datatypeType(v *datatype.Type, path string, visit func(Number)) {
 // modelSource visits the numbers in field order; their paths begin with path.
 func modelSource(v model.Source, path string, visit func(Number)) {
 	switch v := v.(type) {
+	case *model.EndpointSource:
+		modelEndpointSource(v, path, visit)
 	case *model.NatsSource:
 		modelNatsSource(v, path, visit)
 	case *model.KafkaSource:
@@ -477,6 +479,13 @@ func VisitModel(v model.Model, path string, visit func(Number)) {
 		modelWASMProcessor(v, path, visit)
 	case *model.Emitter:
 		modelEmitter(v, path, visit)
+	}
+}
+
+// modelEndpointSource visits the numbers in field order; their paths begin with path.
+func modelEndpointSource(v *model.EndpointSource, path string, visit func(Number)) {
+	if v.Ack != nil {
+		modelEndpointAck(v.Ack, path+"ack.", visit)
 	}
 }
 
@@ -805,6 +814,12 @@ func modelEmitter(v *model.Emitter, path string, visit func(Number)) {
 		modelClientBatch(v.Batch, path+"batch.", visit)
 	}
 	modelFlush(v.Flush, path+"flush.", visit)
+}
+
+// modelEndpointAck visits the numbers in field order; their paths begin with path.
+func modelEndpointAck(v *model.EndpointAck, path string, visit func(Number)) {
+	visit(number(Count, path+"max", v, &v.Max))
+	modelDuration(&v.Timeout, path+"timeout.", visit)
 }
 
 // modelSourceMode visits the numbers in field order; their paths begin with path.

@@ -443,6 +443,15 @@ var (
 			model.ScopeRight:         Right,
 		},
 	}
+	// GeneralErrorSet: SET of the route for records that an ingestor refuses.
+	GeneralErrorSet = &Clause{
+		Context: function.ContextGeneralErrorSet,
+		Text:    "ON GENERAL ERROR",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:  Built,
+			model.ScopeError: Error,
+		},
+	}
 	// StateDefault: DEFAULT record of a materialized dependency.
 	StateDefault = &Clause{
 		Constant: true,
@@ -462,5 +471,5 @@ var (
 
 // All lists the clauses in the order of the reference page.
 func All() []*Clause {
-	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, StateDefault, Invoke}
+	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke}
 }

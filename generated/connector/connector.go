@@ -220,7 +220,7 @@ var (
 	endpointSource = Source{
 		Name: "ENDPOINT", Runs: true, Headers: true, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityHTTPEndpoint, statement.EntityWebsocketsEndpoint},
-		Modes:    []string{"NO_ACK SEQUENTIAL"},
+		Modes:    []string{"NO_ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceReject, QuiesceBuffer},
 	}
 	websocketsSource = Source{

@@ -104,7 +104,7 @@ func (uses) VisitNatsSource(p *revision.NatsSource) SourceUse {
 
 var endpointSource = Source{
 	Name: "ENDPOINT", Headers: true, Instanced: false, Backlog: false,
-	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Modes:   []string{"NO_ACK SEQUENTIAL", "ACK PARALLEL"},
 	Quiesce: []string{"REJECT", "BUFFER"},
 }
 

@@ -1472,11 +1472,22 @@ func (v *NoAckParallel) Clone() *NoAckParallel {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *EndpointAck) Clone() *EndpointAck {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Timeout = *v.Timeout.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *EndpointSource) Clone() *EndpointSource {
 	if v == nil {
 		return nil
 	}
 	c := *v
+	c.Ack = v.Ack.Clone()
 	return &c
 }
 
@@ -1693,6 +1704,19 @@ func (v *EntryRoute) Clone() *EntryRoute {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *GeneralRoute) Clone() *GeneralRoute {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Set = slices.Clone(v.Set)
+	for i := range c.Set {
+		c.Set[i] = *v.Set[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Ingestor) Clone() *Ingestor {
 	if v == nil {
 		return nil
@@ -1706,6 +1730,7 @@ func (v *Ingestor) Clone() *Ingestor {
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
+	c.GeneralRoute = v.GeneralRoute.Clone()
 	return &c
 }
 

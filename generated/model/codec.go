@@ -2317,8 +2317,37 @@ func (v *NoAckParallel) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *EndpointAck) Encode() ([]byte, error) {
+	return canonical.Encode("EndpointAck", modelwire.NewRootEndpointAck, v.ToWire)
+}
+
+// DecodeEndpointAck reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeEndpointAck(data []byte) (*EndpointAck, error) {
+	v := new(EndpointAck)
+	if err := canonical.Decode("EndpointAck", data, modelwire.ReadRootEndpointAck, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *EndpointAck) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *EndpointSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if v.Ack != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *EndpointSource) Encode() ([]byte, error) {
-	return canonical.Encode("EndpointSource", modelwire.NewRootEndpointSource, v.ToWire)
+	return canonical.Encode("EndpointSource", canonical.Root[modelwire.EndpointSource](v.WireSize()), v.ToWire)
 }
 
 // DecodeEndpointSource reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2735,8 +2764,37 @@ func (v *EntryRoute) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *GeneralRoute) Encode() ([]byte, error) {
+	return canonical.Encode("GeneralRoute", modelwire.NewRootGeneralRoute, v.ToWire)
+}
+
+// DecodeGeneralRoute reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGeneralRoute(data []byte) (*GeneralRoute, error) {
+	v := new(GeneralRoute)
+	if err := canonical.Decode("GeneralRoute", data, modelwire.ReadRootGeneralRoute, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *GeneralRoute) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Ingestor) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 7)
+	if v.GeneralRoute != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
+	return size
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Ingestor) Encode() ([]byte, error) {
-	return canonical.Encode("Ingestor", modelwire.NewRootIngestor, v.ToWire)
+	return canonical.Encode("Ingestor", canonical.Root[modelwire.Ingestor](v.WireSize()), v.ToWire)
 }
 
 // DecodeIngestor reads canonical bytes and refuses any others with a *canonical.Error.

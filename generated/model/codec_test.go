@@ -1099,6 +1099,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.NoAckParallel).Equal,
 		})
 	})
+	t.Run("EndpointAck", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EndpointAck]{
+			Clone:  (*model.EndpointAck).Clone,
+			Decode: model.DecodeEndpointAck,
+			Draw:   modeltest.EndpointAck(),
+			Encode: (*model.EndpointAck).Encode,
+			Equal:  (*model.EndpointAck).Equal,
+		})
+	})
 	t.Run("EndpointSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EndpointSource]{
 			Clone:  (*model.EndpointSource).Clone,
@@ -1295,6 +1304,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   modeltest.EntryRoute(),
 			Encode: (*model.EntryRoute).Encode,
 			Equal:  (*model.EntryRoute).Equal,
+		})
+	})
+	t.Run("GeneralRoute", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.GeneralRoute]{
+			Clone:  (*model.GeneralRoute).Clone,
+			Decode: model.DecodeGeneralRoute,
+			Draw:   modeltest.GeneralRoute(),
+			Encode: (*model.GeneralRoute).Encode,
+			Equal:  (*model.GeneralRoute).Equal,
 		})
 	})
 	t.Run("Ingestor", func(t *testing.T) {

@@ -1450,6 +1450,13 @@ func (a *Ingestor) diff(b *Ingestor, path string, changes []Change) []Change {
 			Path:   path + "general_error",
 		})
 	}
+	if !a.GeneralRoute.Equal(b.GeneralRoute) {
+		changes = append(changes, Change{
+			Aspect: "general error",
+			Level:  LevelEntityPause,
+			Path:   path + "general_route",
+		})
+	}
 	return changes
 }
 

@@ -497,7 +497,7 @@ type ErrorAction uint8
 const (
 	// Acknowledge and record nothing.
 	ErrorActionIgnore ErrorAction = iota
-	// Report and acknowledge negatively.
+	// Report. A record that fails by its content is acknowledged.
 	ErrorActionLog
 )
 

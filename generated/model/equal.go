@@ -1353,11 +1353,21 @@ func (a *NoAckParallel) Equal(b *NoAckParallel) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *EndpointAck) Equal(b *EndpointAck) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Max == b.Max &&
+		a.Timeout.Equal(&b.Timeout)
+}
+
+// Equal compares all fields deeply.
 func (a *EndpointSource) Equal(b *EndpointSource) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Endpoint == b.Endpoint
+	return a.Endpoint == b.Endpoint &&
+		a.Ack.Equal(b.Ack)
 }
 
 // Equal compares all fields deeply.
@@ -1566,6 +1576,17 @@ func (a *EntryRoute) Equal(b *EntryRoute) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *GeneralRoute) Equal(b *GeneralRoute) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Relay == b.Relay &&
+		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
 func (a *Ingestor) Equal(b *Ingestor) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1579,7 +1600,8 @@ func (a *Ingestor) Equal(b *Ingestor) bool {
 		slices.EqualFunc(a.Routes, b.Routes, func(x, y EntryRoute) bool {
 			return x.Equal(&y)
 		}) &&
-		a.GeneralError == b.GeneralError
+		a.GeneralError == b.GeneralError &&
+		a.GeneralRoute.Equal(b.GeneralRoute)
 }
 
 // Equal compares all fields deeply.

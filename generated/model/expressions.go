@@ -405,12 +405,21 @@ func (v *EntryRoute) expressions(path string, visit func(path string, e Expressi
 	expressionsMessageError(v.MessageError, path+"message_error.", visit)
 }
 
+func (v *GeneralRoute) expressions(path string, visit func(path string, e Expression)) {
+	for i := range v.Set {
+		v.Set[i].expressions(path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 func (v *Ingestor) expressions(path string, visit func(path string, e Expression)) {
 	if v.Filter != nil {
 		visit(path+"filter", v.Filter)
 	}
 	for i := range v.Routes {
 		v.Routes[i].expressions(path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.GeneralRoute != nil {
+		v.GeneralRoute.expressions(path+"general_route.", visit)
 	}
 }
 

@@ -925,6 +925,20 @@ func (v *EntryRoute) references(path string, visit func(Reference)) {
 	referencesMessageError(v.MessageError, path+"message_error.", visit)
 }
 
+func (v *GeneralRoute) references(path string, visit func(Reference)) {
+	if v.Relay != "" {
+		visit(Reference{
+			Kind: KindRelay,
+			Name: v.Relay,
+			Path: path + "relay",
+			Role: "error route",
+		})
+	}
+	for i := range v.Set {
+		v.Set[i].references(path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 func (v *Ingestor) references(path string, visit func(Reference)) {
 	referencesSource(v.Source, path+"source.", visit)
 	if v.Codec != "" {
@@ -938,6 +952,9 @@ func (v *Ingestor) references(path string, visit func(Reference)) {
 	referencesExpression(v.Filter, path+"filter.", visit)
 	for i := range v.Routes {
 		v.Routes[i].references(path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.GeneralRoute != nil {
+		v.GeneralRoute.references(path+"general_route.", visit)
 	}
 }
 

@@ -1631,10 +1631,21 @@ type NoAckSequential struct{}
 // NoAckParallel: Records are taken without waiting.
 type NoAckParallel struct{}
 
-// EndpointSource: FROM ENDPOINT, NO_ACK SEQUENTIAL.
+// EndpointAck: MODE ACK PARALLEL of an endpoint. The answer waits until the records are safe; the
+// sender retries.
+type EndpointAck struct {
+	// Max: Records in flight. A larger piece of one body goes alone.
+	Max uint64
+	// Timeout: Longest wait for one piece of a body.
+	Timeout Duration
+}
+
+// EndpointSource: FROM ENDPOINT.
 type EndpointSource struct {
 	// Endpoint: The endpoint.
 	Endpoint string
+	// Ack: Absent for NO_ACK SEQUENTIAL.
+	Ack *EndpointAck
 }
 
 // NatsSource: FROM NATS, NO_ACK SEQUENTIAL.
@@ -1824,6 +1835,14 @@ type EntryRoute struct {
 	MessageError MessageError
 }
 
+// GeneralRoute: ON GENERAL ERROR SEND TO a relay.
+type GeneralRoute struct {
+	// Relay: The unbranched relay of refused records.
+	Relay string
+	// Set: Fields of the row; without any, they are taken from the scope error by name.
+	Set []Assignment
+}
+
 // Ingestor: A source with its routes.
 type Ingestor struct {
 	// Name: Name in the domain.
@@ -1842,6 +1861,8 @@ type Ingestor struct {
 	Routes []EntryRoute
 	// GeneralError: Policy for source failures.
 	GeneralError ErrorAction
+	// GeneralRoute: Takes refused records. Failures without a record are logged.
+	GeneralRoute *GeneralRoute
 }
 
 // ModelKind gives the kind of this Model.

@@ -1895,13 +1895,32 @@ func (*NoAckParallel) ToWire(w modelwire.NoAckParallel, e *canonical.Encoder) {}
 func (*NoAckParallel) FromWire(w modelwire.NoAckParallel, d *canonical.Decoder) {}
 
 // ToWire fills the wire form of the record.
+func (v *EndpointAck) ToWire(w modelwire.EndpointAck, e *canonical.Encoder) {
+	w.SetMax(v.Max)
+	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *EndpointAck) FromWire(w modelwire.EndpointAck, d *canonical.Decoder) {
+	v.Max = w.Max()
+	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *EndpointSource) ToWire(w modelwire.EndpointSource, e *canonical.Encoder) {
 	e.Text("endpoint", v.Endpoint, w.SetEndpoint)
+	if v.Ack != nil {
+		canonical.PutStruct(e, "ack", w.NewAck, v.Ack.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *EndpointSource) FromWire(w modelwire.EndpointSource, d *canonical.Decoder) {
 	v.Endpoint = d.Text("endpoint", w.Endpoint)
+	if w.HasAck() {
+		v.Ack = new(EndpointAck)
+		canonical.Struct(d, "ack", w.Ack, v.Ack.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -2179,6 +2198,18 @@ func (v *EntryRoute) FromWire(w modelwire.EntryRoute, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *GeneralRoute) ToWire(w modelwire.GeneralRoute, e *canonical.Encoder) {
+	e.Text("relay", v.Relay, w.SetRelay)
+	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *GeneralRoute) FromWire(w modelwire.GeneralRoute, d *canonical.Decoder) {
+	v.Relay = d.Text("relay", w.Relay)
+	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *Ingestor) ToWire(w modelwire.Ingestor, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	canonical.PutUnion(e, "source", v.Source, w.NewSource, SourceToWire)
@@ -2194,6 +2225,9 @@ func (v *Ingestor) ToWire(w modelwire.Ingestor, e *canonical.Encoder) {
 	}
 	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*EntryRoute).ToWire)
 	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
+	if v.GeneralRoute != nil {
+		canonical.PutStruct(e, "general_route", w.NewGeneralRoute, v.GeneralRoute.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -2212,6 +2246,10 @@ func (v *Ingestor) FromWire(w modelwire.Ingestor, d *canonical.Decoder) {
 	}
 	v.Routes = canonical.Structs(d, "routes", w.Routes, (*EntryRoute).FromWire)
 	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
+	if w.HasGeneralRoute() {
+		v.GeneralRoute = new(GeneralRoute)
+		canonical.Struct(d, "general_route", w.GeneralRoute, v.GeneralRoute.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -2597,7 +2635,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *UDF:
 		canonical.PutVariant(e, w.NewUdf, v.ToWire)
 	case *Ingestor:
-		canonical.PutVariant(e, w.NewIngestor, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetIngestor), v.ToWire)
 	case *Reingestor:
 		canonical.PutVariant(e, w.NewReingestor, v.ToWire)
 	case *Generator:
@@ -2985,7 +3023,7 @@ func SourceModeFromWire(w modelwire.SourceMode, d *canonical.Decoder) SourceMode
 func SourceToWire(value Source, w modelwire.Source, e *canonical.Encoder) {
 	switch v := value.(type) {
 	case *EndpointSource:
-		canonical.PutVariant(e, w.NewEndpointSource, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetEndpointSource), v.ToWire)
 	case *NatsSource:
 		canonical.PutVariant(e, w.NewNatsSource, v.ToWire)
 	case *KafkaSource:

@@ -563,6 +563,7 @@ type IngestorOperationVisitor[R any] interface {
 	VisitDropRouteTo(IIngestorOperationContext) R
 	VisitSetGeneralErrorIgnore(IIngestorOperationContext) R
 	VisitSetGeneralErrorLog(IIngestorOperationContext) R
+	VisitSetGeneralErrorGeneralRoute(IIngestorOperationContext) R
 	VisitSetQuiesce(IIngestorOperationContext) R
 }
 
@@ -594,6 +595,8 @@ func VisitIngestorOperation[R any](tree IIngestorOperationContext, visitor Inges
 		return visitor.VisitSetGeneralErrorIgnore(tree)
 	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserGENERAL) && hasToken(tree, NsplParserERROR) && hasToken(tree, NsplParserLOG):
 		return visitor.VisitSetGeneralErrorLog(tree)
+	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserGENERAL) && hasToken(tree, NsplParserERROR) && hasRule(tree, NsplParserRULE_generalRoute):
+		return visitor.VisitSetGeneralErrorGeneralRoute(tree)
 	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserQUIESCE) && hasRule(tree, NsplParserRULE_quiesceMode):
 		return visitor.VisitSetQuiesce(tree)
 	}

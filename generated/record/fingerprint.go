@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "b22ea115c9846970ad9d959d7dd620469c14f2ada6b29dfa7462e42200fdd88d"
+const Fingerprint = "16aeda231d19264f171a270fca63b932c29b4e63426d0cc60787485d03155a38"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

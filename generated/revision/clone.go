@@ -768,6 +768,7 @@ func (v *Ingestor) Clone() *Ingestor {
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
+	c.GeneralRoute = v.GeneralRoute.Clone()
 	return &c
 }
 

@@ -1339,9 +1339,19 @@ func (v *Quiesce) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Ingestor) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 6)
+	if v.GeneralRoute != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Ingestor) Encode() ([]byte, error) {
-	return canonical.Encode("Ingestor", revisionwire.NewRootIngestor, v.ToWire)
+	return canonical.Encode("Ingestor", canonical.Root[revisionwire.Ingestor](v.WireSize()), v.ToWire)
 }
 
 // DecodeIngestor reads canonical bytes and refuses any others with a *canonical.Error.

@@ -719,7 +719,8 @@ func (a *Ingestor) Equal(b *Ingestor) bool {
 		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
 			return x.Equal(&y)
 		}) &&
-		a.GeneralError == b.GeneralError
+		a.GeneralError == b.GeneralError &&
+		a.GeneralRoute.Equal(b.GeneralRoute)
 }
 
 // Equal compares all fields deeply.

@@ -672,6 +672,8 @@ type Ingestor struct {
 	Routes []Route
 	// GeneralError: Source failures.
 	GeneralError ErrorAction
+	// GeneralRoute: SEND for refused records; its construction reads ERROR as a refused record.
+	GeneralRoute *ErrorPolicy
 }
 
 // Junction: Processor plan of a junction.

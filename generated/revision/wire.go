@@ -1017,6 +1017,9 @@ func (v *Ingestor) ToWire(w revisionwire.Ingestor, e *canonical.Encoder) {
 	}
 	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
 	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
+	if v.GeneralRoute != nil {
+		canonical.PutStruct(e, "general_route", w.NewGeneralRoute, v.GeneralRoute.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1036,6 +1039,10 @@ func (v *Ingestor) FromWire(w revisionwire.Ingestor, d *canonical.Decoder) {
 	}
 	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
 	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
+	if w.HasGeneralRoute() {
+		v.GeneralRoute = new(ErrorPolicy)
+		canonical.Struct(d, "general_route", w.GeneralRoute, v.GeneralRoute.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1719,7 +1726,7 @@ func PlanToWire(value Plan, w revisionwire.Plan, e *canonical.Encoder) {
 	case *RelayNode:
 		canonical.PutVariant(e, w.NewRelayNode, v.ToWire)
 	case *Ingestor:
-		canonical.PutVariant(e, w.NewIngestor, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetIngestor), v.ToWire)
 	case *Processor:
 		canonical.PutVariant(e, w.NewProcessor, v.ToWire)
 	case *Emitter:

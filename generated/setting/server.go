@@ -68,17 +68,17 @@ type Server struct {
 	// counts as lost. Flag --session-idle-timeout, environment NERVIX_SESSION_IDLE_TIMEOUT, default
 	// 2m, at least 5s.
 	SessionIdleTimeout time.Duration
-	// HTTPMaxBodySize: size of one record: a request body, or one line of a body of lines; a larger
-	// one is refused. Flag --http-max-body-size, environment NERVIX_HTTP_MAX_BODY_SIZE, default 8MiB,
-	// at least 1KiB, at most 1GiB.
+	// HTTPMaxBodySize: size of one record: a request body, or one line, document or array element of
+	// it; a larger one is refused. Flag --http-max-body-size, environment NERVIX_HTTP_MAX_BODY_SIZE,
+	// default 8MiB, at least 1KiB, at most 1GiB.
 	HTTPMaxBodySize Bytes
-	// HTTPMaxStreamSize: size of a whole body of lines; lines beyond it are refused, earlier ones
-	// stay taken. Flag --http-max-stream-size, environment NERVIX_HTTP_MAX_STREAM_SIZE, default 4GiB,
-	// at least 1MiB.
+	// HTTPMaxStreamSize: size of a whole body of several records; records beyond it are refused,
+	// earlier ones stay taken. Flag --http-max-stream-size, environment NERVIX_HTTP_MAX_STREAM_SIZE,
+	// default 4GiB, at least 1MiB.
 	HTTPMaxStreamSize Bytes
-	// HTTPMaxConnections: connections each endpoint listener holds; further ones wait in the backlog
-	// of the operating system. Flag --http-max-connections, environment NERVIX_HTTP_MAX_CONNECTIONS,
-	// default 4096, at least 1, at most 1000000.
+	// HTTPMaxConnections: connections each endpoint listener holds. A further one displaces the
+	// idlest, or waits while all are busy. Flag --http-max-connections, environment
+	// NERVIX_HTTP_MAX_CONNECTIONS, default 4096, at least 1, at most 1000000.
 	HTTPMaxConnections int
 	// HTTPReadTimeout: time a client has for a TLS handshake and to send a request header, and the
 	// longest time without progress in its body. Flag --http-read-timeout, environment
@@ -281,9 +281,9 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits, a DROPPING one discards. Environment: NERVIX_SESSION_ROW_WINDOW")
 	flags.VarP(&s.SessionFrameLimit, "session-frame-limit", "", "Size of one frame of a session. Environment: NERVIX_SESSION_FRAME_LIMIT")
 	flags.DurationVarP(&s.SessionIdleTimeout, "session-idle-timeout", "", s.SessionIdleTimeout, "Silence after which a session without any frame, keep-alive included, counts as lost. Environment: NERVIX_SESSION_IDLE_TIMEOUT")
-	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Size of one record: a request body, or one line of a body of lines; a larger one is refused. Environment: NERVIX_HTTP_MAX_BODY_SIZE")
-	flags.VarP(&s.HTTPMaxStreamSize, "http-max-stream-size", "", "Size of a whole body of lines; lines beyond it are refused, earlier ones stay taken. Environment: NERVIX_HTTP_MAX_STREAM_SIZE")
-	flags.IntVarP(&s.HTTPMaxConnections, "http-max-connections", "", s.HTTPMaxConnections, "Connections each endpoint listener holds; further ones wait in the backlog of the operating system. Environment: NERVIX_HTTP_MAX_CONNECTIONS")
+	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Size of one record: a request body, or one line, document or array element of it; a larger one is refused. Environment: NERVIX_HTTP_MAX_BODY_SIZE")
+	flags.VarP(&s.HTTPMaxStreamSize, "http-max-stream-size", "", "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken. Environment: NERVIX_HTTP_MAX_STREAM_SIZE")
+	flags.IntVarP(&s.HTTPMaxConnections, "http-max-connections", "", s.HTTPMaxConnections, "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy. Environment: NERVIX_HTTP_MAX_CONNECTIONS")
 	flags.DurationVarP(&s.HTTPReadTimeout, "http-read-timeout", "", s.HTTPReadTimeout, "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body. Environment: NERVIX_HTTP_READ_TIMEOUT")
 	flags.DurationVarP(&s.HTTPIdleTimeout, "http-idle-timeout", "", s.HTTPIdleTimeout, "Time a kept connection may stay without a request. Environment: NERVIX_HTTP_IDLE_TIMEOUT")
 	flags.IntVarP(&s.ProposalQueue, "proposal-queue", "", s.ProposalQueue, "Changes that may wait for consensus on one node; further ones are refused as busy. Environment: NERVIX_PROPOSAL_QUEUE")

@@ -42,6 +42,40 @@ func ErrorRecord() *revision.Schema {
 	}}
 }
 
+// Places of the fields of RefusedRecord.
+const (
+	// RefusedRecordPayload: the record as text; bytes that are not UTF-8 become U+FFFD.
+	RefusedRecordPayload = 0
+	// RefusedRecordPayloadBase64: the exact bytes in standard Base64.
+	RefusedRecordPayloadBase64 = 1
+	// RefusedRecordBytes: the exact bytes.
+	RefusedRecordBytes = 2
+	// RefusedRecordSource: system and place, such as ENDPOINT /orders, KAFKA orders or NATS
+	// orders.new.
+	RefusedRecordSource = 3
+	// RefusedRecordReason: why the record was refused, without a value of it.
+	RefusedRecordReason = 4
+	// RefusedRecordPartition: partition of a Kafka record.
+	RefusedRecordPartition = 5
+	// RefusedRecordOffset: offset of a Kafka record.
+	RefusedRecordOffset = 6
+)
+
+// RefusedRecord gives what ON GENERAL ERROR SEND TO reads in the scope error, beside the fields
+// of the structured message error. The three forms of the payload are SENSITIVE if a field of the
+// codec's schema is.
+func RefusedRecord() *revision.Schema {
+	return &revision.Schema{Fields: []revision.Field{
+		{Name: "payload", Type: datatype.Type{Kind: datatype.KindString}},
+		{Name: "payload_base64", Type: datatype.Type{Kind: datatype.KindString}},
+		{Name: "bytes", Type: datatype.Type{Kind: datatype.KindVec, Element: &datatype.Type{Kind: datatype.KindU8}}},
+		{Name: "source", Type: datatype.Type{Kind: datatype.KindString}},
+		{Name: "reason", Type: datatype.Type{Kind: datatype.KindString}},
+		{Name: "partition", Type: datatype.Type{Kind: datatype.KindI32}, Nullable: true},
+		{Name: "offset", Type: datatype.Type{Kind: datatype.KindI64}, Nullable: true},
+	}}
+}
+
 // Places of the fields of SyslogRecord.
 const (
 	// SyslogRecordFacility: facility, 0 to 23.

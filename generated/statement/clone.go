@@ -205,6 +205,7 @@ func (v *SetGeneralError) Clone() *SetGeneralError {
 		return nil
 	}
 	c := *v
+	c.Route = v.Route.Clone()
 	return &c
 }
 

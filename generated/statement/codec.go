@@ -387,9 +387,19 @@ func (v *SetQuiesce) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *SetGeneralError) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 0)
+	if v.Route != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 1))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *SetGeneralError) Encode() ([]byte, error) {
-	return canonical.Encode("SetGeneralError", statementwire.NewRootSetGeneralError, v.ToWire)
+	return canonical.Encode("SetGeneralError", canonical.Root[statementwire.SetGeneralError](v.WireSize()), v.ToWire)
 }
 
 // DecodeSetGeneralError reads canonical bytes and refuses any others with a *canonical.Error.

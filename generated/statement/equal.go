@@ -180,7 +180,8 @@ func (a *SetGeneralError) Equal(b *SetGeneralError) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Action == b.Action
+	return a.Action == b.Action &&
+		a.Route.Equal(b.Route)
 }
 
 // Equal compares all fields deeply.

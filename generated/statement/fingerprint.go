@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d04cd595ed64a5b44f3137de230fc334759e7fd0e33cc3894f8a4ec2563267fd"
+const Fingerprint = "91f4e43bd51406f8ba630f22d12975d9d2e0059df04061d3065f13f931a9ff73"

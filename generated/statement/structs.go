@@ -145,6 +145,8 @@ type SetQuiesce struct {
 type SetGeneralError struct {
 	// Action: The new policy.
 	Action model.ErrorAction
+	// Route: SEND TO; the action is LOG then.
+	Route *model.GeneralRoute
 }
 
 // AddInput: ADD FROM.

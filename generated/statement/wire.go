@@ -235,11 +235,18 @@ func (v *SetQuiesce) FromWire(w statementwire.SetQuiesce, d *canonical.Decoder) 
 // ToWire fills the wire form of the record.
 func (v *SetGeneralError) ToWire(w statementwire.SetGeneralError, e *canonical.Encoder) {
 	canonical.PutEnum(e, "action", v.Action, w.SetAction)
+	if v.Route != nil {
+		canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *SetGeneralError) FromWire(w statementwire.SetGeneralError, d *canonical.Decoder) {
 	v.Action = canonical.Enum[model.ErrorAction](d, "action", w.Action())
+	if w.HasRoute() {
+		v.Route = new(model.GeneralRoute)
+		canonical.Struct(d, "route", w.Route, v.Route.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1280,7 +1287,7 @@ func OperationToWire(value Operation, w statementwire.Operation, e *canonical.En
 	case *SetQuiesce:
 		canonical.PutVariant(e, w.NewSetQuiesce, v.ToWire)
 	case *SetGeneralError:
-		canonical.PutVariant(e, w.NewSetGeneralError, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetSetGeneralError), v.ToWire)
 	case *AddInput:
 		canonical.PutVariant(e, w.NewAddInput, v.ToWire)
 	case *DropInput:

@@ -112,6 +112,8 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_timestamp:          {clause: true},
 		nspl.NsplParserRULE_quiesce:            {clause: true},
 		nspl.NsplParserRULE_filter:             {clause: true},
+		nspl.NsplParserRULE_ingestError:        {clause: true},
+		nspl.NsplParserRULE_generalRoute:       {group: true, list: true, words: []int{nspl.NsplParserSET}},
 		nspl.NsplParserRULE_generalError:       {clause: true},
 		nspl.NsplParserRULE_createReingestor:   {words: []int{nspl.NsplParserFROM}},
 		nspl.NsplParserRULE_createJunction:     {words: []int{nspl.NsplParserFROM}},

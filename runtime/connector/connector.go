@@ -24,6 +24,8 @@ type Payloads struct {
 	Headers [][]Header
 	// Arrived is the arrival instant in nanoseconds since the Unix epoch.
 	Arrived int64
+	// Piece is nil unless a sender waits for an answer about the records.
+	Piece *Piece
 }
 
 // Size returns the bytes of the records, without headers.
@@ -58,9 +60,9 @@ type Attempt interface {
 // Admission takes records into the graph. It is given to a source by its ingestor.
 type Admission interface {
 	// Admit decodes and enqueues a group. It blocks while the graph exerts backpressure. An error
-	// means that nothing of the group was admitted. With acknowledgement, a record that does not
-	// decode is a failed record of the returned attempt; without, the attempt is nil and such a
-	// record was reported and dropped. While a hold is active the error is a *Held. The payload
+	// means that nothing of the group was admitted. A record that does not decode goes to the
+	// error policy and is no failed record of the attempt. Without acknowledgement the attempt is
+	// nil. While a hold is active the error is a *Held. The payload
 	// memory may be reused after the return.
 	Admit(ctx context.Context, payloads Payloads) (Attempt, error)
 	// Unready reports why the source cannot deliver at present, with the delay until the next
@@ -89,6 +91,8 @@ type SourceConfig struct {
 	Endpoint         *revision.Endpoint // nil for clients
 	// Headers tells that the headers of records are read.
 	Headers bool
+	// Framing is what the codec allows.
+	Framing Framing
 	// Clock is that of the domain and Origin where its sources begin; nil without a START AT.
 	Clock  clock.Clock
 	Origin *revision.SourceOrigin

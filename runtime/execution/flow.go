@@ -31,7 +31,11 @@ type flowOf struct{ *Snapshot }
 func (flowOf) VisitRelayNode(*revision.RelayNode) *flow { return nil }
 
 func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
-	return &flow{to: s.targets(plan.Routes)}
+	f := &flow{to: s.targets(plan.Routes)}
+	if plan.GeneralRoute != nil {
+		f.to = append(f.to, s.Revision.Relays[plan.GeneralRoute.Relay].Name)
+	}
+	return f
 }
 
 func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {

@@ -5,10 +5,8 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
-	"nervix/generated/failure"
 	"nervix/runtime/ack"
 	"nervix/runtime/codec"
-	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
 	"nervix/runtime/header"
 )
@@ -16,9 +14,8 @@ import (
 // decoded is a group of decoded rows.
 type decoded struct {
 	decoder codec.Decoder
-	// bad are the records of the payloads in decoding that failed, broken their failures.
-	bad    []int
-	broken map[int]error
+	// bad are the records of the payloads in decoding that failed, in order.
+	bad []connector.Refusal
 	// note adds to them; it is made once.
 	note    func(record int, err error)
 	columns []arrow.Array
@@ -31,6 +28,21 @@ type decoded struct {
 	positions []connector.Position
 	// headers are those of the rows; nil unless a program reads them.
 	headers *header.Rows
+	// originals are those of the rows; empty unless a refusal for the event time would need them.
+	originals []original
+	refused   []refusedRecord
+	verdict   *timeVerdict // nil unless a sender waits for it
+}
+
+// size returns the number of records that wait for the task.
+func (d *decoded) size() int { return d.rows + len(d.refused) }
+
+// giveVerdict lets a waiting sender go on.
+func (d *decoded) giveVerdict() {
+	if d.verdict != nil {
+		close(d.verdict.given)
+		d.verdict = nil
+	}
 }
 
 // addHeaders gives the last rows the headers of a list.
@@ -81,11 +93,7 @@ func (n *ingestor) newGroup() *decoded {
 	} else {
 		group = new(decoded)
 		group.note = func(record int, err error) {
-			if group.broken == nil {
-				group.broken = map[int]error{}
-			}
-			group.bad = append(group.bad, record)
-			group.broken[record] = (&failure.DecodeFailed{Format: format.Name(n.codec), Ingestor: n.task.identity.Name}).WithCause(err)
+			group.bad = append(group.bad, connector.Refusal{Record: record, Err: err})
 		}
 	}
 	if last := len(n.spare) - 1; last >= 0 {
@@ -111,7 +119,7 @@ func (n *ingestor) forget(group *decoded) {
 	clear(group.acks)
 	clear(group.positions)
 	*group = decoded{
-		note: group.note, bad: group.bad, acks: group.acks[:0], counts: group.counts[:0], positions: group.positions[:0],
+		note: group.note, acks: group.acks[:0], counts: group.counts[:0], positions: group.positions[:0],
 	}
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -121,7 +129,7 @@ func (n *ingestor) forget(group *decoded) {
 }
 
 // forgive forgets the failures of the payloads before.
-func (d *decoded) forgive() { d.bad, d.broken = d.bad[:0], nil }
+func (d *decoded) forgive() { d.bad = nil }
 
 // abandon settles the rows of a group that was not admitted.
 func (n *ingestor) abandon(group *decoded, err error) {
@@ -131,5 +139,8 @@ func (n *ingestor) abandon(group *decoded, err error) {
 	n.discharge(group)
 	for _, set := range group.acks {
 		set.Resolve(err)
+	}
+	for i := range group.refused {
+		group.refused[i].share.Resolve(err)
 	}
 }

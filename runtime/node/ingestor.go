@@ -49,6 +49,9 @@ type ingestor struct {
 	positions bool
 	// headers tells that programs read the headers of records.
 	headers bool
+	// checksTime tells that a row can be refused for its event time.
+	checksTime bool
+	refusals   *refusalRoute // nil without ON GENERAL ERROR SEND TO
 
 	mu     sync.Mutex
 	shared *decoded      // the group that small payloads join
@@ -92,10 +95,24 @@ func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (conn
 		return nil, held
 	}
 	defer n.entering.Add(-1)
-	if payloads.Size() <= sharedBytes {
+	switch {
+	case n.checksTime && payloads.Piece != nil:
+		v := &timeVerdict{given: make(chan struct{})}
+		attempt, err := n.admitAlone(ctx, payloads, v)
+		if err == nil {
+			n.awaitVerdict(ctx, v, payloads.Piece)
+		}
+		return attempt, err
+	case payloads.Size() <= sharedBytes:
 		return n.admitShared(ctx, payloads)
 	}
+	return n.admitAlone(ctx, payloads, nil)
+}
+
+// admitAlone decodes a group beside others, and queues it as a batch of its own.
+func (n *ingestor) admitAlone(ctx context.Context, payloads connector.Payloads, v *timeVerdict) (connector.Attempt, error) {
 	group := n.takeGroup()
+	group.verdict = v
 	n.charge(group, payloads)
 	attempt := n.decode(group, payloads)
 	group.columns, _ = group.decoder.Finish()
@@ -106,11 +123,12 @@ func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (conn
 	defer n.mu.Unlock()
 	n.returnDecoder(group)
 	n.seal()
-	if group.rows > 0 {
+	if group.size() > 0 {
 		n.sealed = append(n.sealed, group)
-		n.queued, n.bytes = n.queued+group.rows, n.bytes+group.bytes
+		n.queued, n.bytes = n.queued+group.size(), n.bytes+group.bytes
 	} else {
 		n.discharge(group)
+		group.giveVerdict()
 	}
 	n.wake()
 	return attempt, nil
@@ -125,13 +143,13 @@ func (n *ingestor) admitShared(ctx context.Context, payloads connector.Payloads)
 	if n.shared == nil {
 		n.shared = n.newGroup()
 	}
-	rows, bytes := n.shared.rows, n.shared.bytes
+	rows, bytes := n.shared.size(), n.shared.bytes
 	attempt := n.decode(n.shared, payloads)
-	if n.shared.rows > rows {
+	if n.shared.size() > rows {
 		n.charge(n.shared, payloads)
 	}
-	n.queued, n.bytes = n.queued+n.shared.rows-rows, n.bytes+n.shared.bytes-bytes
-	if n.shared.rows >= groupRows {
+	n.queued, n.bytes = n.queued+n.shared.size()-rows, n.bytes+n.shared.bytes-bytes
+	if n.shared.size() >= groupRows {
 		n.seal()
 	}
 	n.wake()
@@ -170,7 +188,8 @@ func (n *ingestor) wake() {
 
 // decode appends the records of a group to a decoded group. The attempt is nil when the source
 // does not wait for its records.
-func (n *ingestor) decode(group *decoded, payloads connector.Payloads) connector.Attempt {
+func (n *ingestor) decode(group *decoded, arrived connector.Payloads) connector.Attempt {
+	payloads := n.arrivals(arrived)
 	before := group.decoder.Rows()
 	defer group.forgive()
 	records := len(payloads.Records)
@@ -182,6 +201,9 @@ func (n *ingestor) decode(group *decoded, payloads connector.Payloads) connector
 		if n.positions {
 			group.positions = append(group.positions, payloads.Positions[i])
 		}
+		if group.verdict != nil || n.checksTime && n.refusals != nil {
+			group.originals = append(group.originals, n.original(&payloads, i))
+		}
 		if n.headers && len(payloads.Headers) > 1 {
 			group.addHeaders(payloads.Headers[i], 1)
 		}
@@ -192,12 +214,20 @@ func (n *ingestor) decode(group *decoded, payloads connector.Payloads) connector
 	if rows := group.decoder.Rows() - before; n.headers && rows > 0 && len(payloads.Headers) <= 1 {
 		group.addHeaders(shared(payloads.Headers), rows)
 	}
-	n.received.arrive(records, payloads.Size())
-	for _, record := range group.bad {
-		n.general(n.failures.decode, group.broken[record])
+	n.received.arrive(records, arrived.Size())
+	if payloads.Piece != nil {
+		payloads.Piece.Records = records
 	}
-	count, arrived := group.decoder.Rows()-before, n.arrival(payloads)
+	return n.track(group, &payloads, records, group.decoder.Rows()-before)
+}
+
+// track gives shares to the last count rows of a group, and refuses the other records of the payloads.
+func (n *ingestor) track(group *decoded, payloads *arrivals, records, count int) connector.Attempt {
+	bad, arrived := group.bad, n.arrival(payloads.Payloads)
 	if !n.acknowledges() {
+		for _, refusal := range bad {
+			n.refuseUndecodable(group, payloads, refusal, ack.Share{})
+		}
 		if count > 0 {
 			group.add(ack.Uniform(ack.NewRoot(1, n.task.env.Tracker), count), count, arrived)
 		}
@@ -207,8 +237,9 @@ func (n *ingestor) decode(group *decoded, payloads connector.Payloads) connector
 	shares := make([]ack.Share, 0, count)
 	all := ack.Records(root)
 	for record := range records {
-		if _, broken := group.broken[record]; broken { // another delivery would fail in the same way
-			all.Row(record).Resolve(nil)
+		if len(bad) > 0 && bad[0].Record == record {
+			n.refuseUndecodable(group, payloads, bad[0], all.Row(record))
+			bad = bad[1:]
 			continue
 		}
 		shares = append(shares, all.Row(record))
@@ -246,7 +277,7 @@ func (n *ingestor) general(stage prometheus.Counter, err error) {
 
 // seal closes the shared group; the caller holds the lock.
 func (n *ingestor) seal() {
-	if n.shared == nil || n.shared.rows == 0 {
+	if n.shared == nil || n.shared.size() == 0 {
 		return
 	}
 	n.shared.columns, _ = n.shared.decoder.Finish()
@@ -267,13 +298,19 @@ func (n *ingestor) poll(ctx context.Context) bool {
 	}
 	group := n.sealed[0]
 	n.sealed = slices.Delete(n.sealed, 0, 1)
-	n.queued, n.bytes = n.queued-group.rows, n.bytes-group.bytes
+	n.queued, n.bytes = n.queued-group.size(), n.bytes-group.bytes
 	if n.space != nil {
 		close(n.space)
 		n.space = nil
 	}
 	n.mu.Unlock()
-	n.process(ctx, group)
+	if group.rows > 0 {
+		n.process(ctx, group)
+	}
+	group.giveVerdict()
+	if len(group.refused) > 0 {
+		n.refusals.send(ctx, group.refused)
+	}
 	n.discharge(group)
 	n.forget(group)
 	return true
@@ -298,7 +335,8 @@ func (n *ingestor) process(ctx context.Context, group *decoded) {
 		r.restrictRoutes(ctx, n.task, &result)
 	}
 	if n.plan.TimestampColumn != nil {
-		n.stamp(r, group.columns[*n.plan.TimestampColumn])
+		n.stamp(r, group)
+		group.giveVerdict()
 	}
 	if r.count() > 0 {
 		n.task.fanOut(ctx, r)
@@ -307,8 +345,8 @@ func (n *ingestor) process(ctx context.Context, group *decoded) {
 
 // stamp takes the event time from a column. A record fails when it has none, or one that the clock
 // of a paced domain does not admit.
-func (n *ingestor) stamp(r *rows, column arrow.Array) {
-	times := column.(*array.Timestamp)
+func (n *ingestor) stamp(r *rows, group *decoded) {
+	times := group.columns[*n.plan.TimestampColumn].(*array.Timestamp)
 	stamps := make([]int64, r.frame.Rows)
 	for row := range stamps {
 		stamps[row] = int64(times.Value(row))
@@ -329,8 +367,7 @@ func (n *ingestor) stamp(r *rows, column arrow.Array) {
 			row = r.frame.Selection[i]
 		}
 		if err := n.untimely(times, int(row), window); err != nil {
-			n.general(n.failures.timestamp, err)
-			r.acks.Remove(int(row)).Resolve(nil)
+			n.refuseUntimely(group, int(row), err, r.acks.Remove(int(row)))
 			continue
 		}
 		kept = append(kept, row)
@@ -407,6 +444,9 @@ func (n *ingestor) stop(err error) {
 		n.discharge(group)
 		for i, set := range group.acks {
 			n.task.giveUpRows(set, group.counts[i], err)
+		}
+		for i := range group.refused {
+			n.task.giveUpRows(ack.Shares([]ack.Share{group.refused[i].share}), 1, err)
 		}
 	}
 	for out := range n.task.buffered() {

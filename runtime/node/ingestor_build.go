@@ -40,6 +40,8 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	for i := range plan.Routes {
 		builder.output(&plan.Routes[i], program.Schemas{Input: builder.input, Metadata: builder.metadata}, env.Wall)
 	}
+	work.refusals = builder.refusalRoute(plan)
+	work.checksTime = plan.TimestampColumn != nil && (paced != nil || builder.input.Fields[*plan.TimestampColumn].Nullable)
 	if err := work.compileDecoder(builder.input); err != nil {
 		builder.fault(err)
 	}
@@ -62,6 +64,17 @@ func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 		n.first, n.spare = decoder, append(n.spare, decoder)
 	}
 	return err
+}
+
+// framing returns how a body may be cut into records of a codec.
+func framing(plan *revision.Codec) connector.Framing {
+	if wire, is := plan.Wire.(*revision.FieldWire); is && wire.Format == revision.FieldFormatJson {
+		return connector.FramingObjects
+	}
+	if wire, is := plan.Wire.(*revision.DocumentWire); is && wire.Format == revision.DocumentFormatJson {
+		return connector.FramingValues
+	}
+	return connector.FramingOpaque
 }
 
 // Assignment tells which consumer of the source takes which partitions; nil for other sources.

@@ -57,7 +57,7 @@ func makeSource(ctx context.Context, env *Environment, identity revision.Identit
 		return nil, err
 	}
 	if use.Endpoint != nil {
-		config.Endpoint = &env.Revision.Endpoints[*use.Endpoint]
+		config.Endpoint, config.Framing = &env.Revision.Endpoints[*use.Endpoint], framing(&env.Revision.Codecs[plan.Codec])
 	}
 	if use.OwnsOffsets {
 		config.Offsets = env.Offsets(identity)

@@ -33,9 +33,9 @@ settings:
   - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits, a DROPPING one discards."}
   - {flag: session-frame-limit, type: bytes, group: Sessions, default: 8MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one frame of a session."}
   - {flag: session-idle-timeout, type: duration, group: Sessions, default: 2m, minimum: 5s, doc: "Silence after which a session without any frame, keep-alive included, counts as lost."}
-  - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Size of one record: a request body, or one line of a body of lines; a larger one is refused."}
-  - {flag: http-max-stream-size, type: bytes, group: HTTP intake, default: 4GiB, minimum: 1MiB, doc: "Size of a whole body of lines; lines beyond it are refused, earlier ones stay taken."}
-  - {flag: http-max-connections, type: int, group: HTTP intake, default: "4096", minimum: "1", maximum: "1000000", doc: "Connections each endpoint listener holds; further ones wait in the backlog of the operating system."}
+  - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Size of one record: a request body, or one line, document or array element of it; a larger one is refused."}
+  - {flag: http-max-stream-size, type: bytes, group: HTTP intake, default: 4GiB, minimum: 1MiB, doc: "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken."}
+  - {flag: http-max-connections, type: int, group: HTTP intake, default: "4096", minimum: "1", maximum: "1000000", doc: "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy."}
   - {flag: http-read-timeout, type: duration, group: HTTP intake, default: 30s, minimum: 100ms, doc: "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body."}
   - {flag: http-idle-timeout, type: duration, group: HTTP intake, default: 2m, minimum: 1s, doc: "Time a kept connection may stay without a request."}
   - {flag: proposal-queue, type: int, group: Consensus and storage, default: "256", minimum: "1", maximum: "65536", doc: "Changes that may wait for consensus on one node; further ones are refused as busy."}

@@ -129,7 +129,7 @@ sources:
     endpoint: Endpoint
     doc: Requests or frames of the intake listener.
     entities: [HTTP_ENDPOINT, WEBSOCKETS_ENDPOINT]
-    mode: {offered: [NO_ACK SEQUENTIAL]}
+    mode: {offered: [NO_ACK SEQUENTIAL, ACK PARALLEL]}
     quiesce: [REJECT, BUFFER]
     headers: true
     codec: true

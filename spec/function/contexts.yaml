@@ -50,10 +50,11 @@ contexts:
   - {name: GroupKey, text: FIFO GROUP, doc: "Message group of a FIFO queue.", scopes: {bare: Input, message: Input, input: Input, relay_state: State}}
   - {name: Subscription, text: a subscription, doc: "WHERE of a session subscription.", scopes: {bare: Input, message: Input, input: Input}}
   - {name: ErrorSet, text: ON MESSAGE ERROR, doc: "SET of a message-error route; relay_state is the captured snapshot.", scopes: {bare: Built, input: Input, left: Left, right: Right, relay_state: State, error: Error, partial_output: Partial}}
+  - {name: GeneralErrorSet, text: ON GENERAL ERROR, doc: "SET of the route for records that an ingestor refuses.", scopes: {bare: Built, error: Error}}
   - {name: StateDefault, text: DEFAULT, doc: "DEFAULT record of a materialized dependency.", constant: true, scopes: {bare: Built, output: Built}}
   - {name: Invoke, text: INVOKE, doc: "A complete INVOKE call."}
 sets:
   - {name: everywhere, except: [Invoke]}
   - {name: not_in_defaults, except: [Invoke, StateDefault]}
   - {name: lookups, except: [Invoke, StateDefault, DeduplicateKey, OrderKey, AggregateArgument, Subscription]}
-  - {name: header_sources, contexts: [IngestorFilter, IngestorSet, IngestorWhere, ErrorSet]}
+  - {name: header_sources, contexts: [IngestorFilter, IngestorSet, IngestorWhere, ErrorSet, GeneralErrorSet]}

@@ -38,7 +38,7 @@ enums:
       - {name: PLACEMENT, text: placement, is: [], doc: A rule about where nodes run.}
   - name: ErrorAction
     doc: What a node-wide error policy does.
-    values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report and acknowledge negatively.}]
+    values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report. A record that fails by its content is acknowledged.}]
   - name: WireMode
     doc: Whether undeclared payload fields are refused.
     values: [{name: STRICT, doc: Undeclared fields reject the record.}, {name: LOOSE, doc: Undeclared fields are ignored.}]

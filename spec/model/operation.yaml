@@ -23,7 +23,7 @@ structs:
   - {name: SetDecoding, doc: SET DECODE USING of an ingestor., fields: [{name: Codec, type: string, pattern: name, doc: The new codec.}]}
   - {name: SetTimestamp, doc: SET or DROP TIMESTAMP of an ingestor., fields: [{name: Timestamp, type: "?model.Timestamp", doc: "The event time; absent for DROP."}]}
   - {name: SetQuiesce, doc: SET QUIESCE of an ingestor., fields: [{name: Quiesce, type: model.Quiesce, doc: The new mode.}]}
-  - {name: SetGeneralError, doc: SET GENERAL ERROR of an ingestor., fields: [{name: Action, type: model.ErrorAction, doc: The new policy.}]}
+  - {name: SetGeneralError, doc: SET GENERAL ERROR of an ingestor., fields: [{name: Action, type: model.ErrorAction, doc: The new policy.}, {name: Route, type: "?model.GeneralRoute", doc: "SEND TO; the action is LOG then."}]}
 
   - {name: AddInput, doc: ADD FROM., fields: [{name: Input, type: model.Input, doc: The new input.}]}
   - {name: DropInput, doc: DROP FROM., fields: [{name: Relay, type: string, pattern: relay, doc: The input.}]}

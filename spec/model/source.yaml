@@ -17,9 +17,16 @@ structs:
   - name: NoAckParallel
     doc: Records are taken without waiting.
     fields: []
+  - name: EndpointAck
+    doc: MODE ACK PARALLEL of an endpoint. The answer waits until the records are safe; the sender retries.
+    fields:
+      - {name: Max, type: u64, bound: Count, min: 1, doc: Records in flight. A larger piece of one body goes alone.}
+      - {name: Timeout, type: Duration, doc: Longest wait for one piece of a body.}
   - name: EndpointSource
-    doc: FROM ENDPOINT, NO_ACK SEQUENTIAL.
-    fields: [{name: Endpoint, type: string, ref: ENDPOINT, role: endpoint, doc: The endpoint.}]
+    doc: FROM ENDPOINT.
+    fields:
+      - {name: Endpoint, type: string, ref: ENDPOINT, role: endpoint, doc: The endpoint.}
+      - {name: Ack, type: "?EndpointAck", doc: Absent for NO_ACK SEQUENTIAL.}
   - name: NatsSource
     doc: FROM NATS, NO_ACK SEQUENTIAL.
     fields:
@@ -117,6 +124,11 @@ structs:
       - {name: Keys, type: "[]BranchAssignment", doc: Key fields in written order.}
       - {name: Flush, type: Flush, doc: When buffered rows leave.}
       - {name: MessageError, type: MessageError, doc: Policy for failed rows.}
+  - name: GeneralRoute
+    doc: ON GENERAL ERROR SEND TO a relay.
+    fields:
+      - {name: Relay, type: string, ref: RELAY, role: error route, doc: The unbranched relay of refused records.}
+      - {name: Set, type: "[]Assignment", with: {Scope: BARE}, doc: "Fields of the row; without any, they are taken from the scope error by name."}
   - name: Ingestor
     kind: INGESTOR
     doc: A source with its routes.
@@ -129,6 +141,7 @@ structs:
       - {name: Filter, type: "?Expression", quiesce: ENTITY_PAUSE, aspect: filter, doc: FILTER WHERE.}
       - {name: Routes, type: "[]EntryRoute", min: 1, quiesce: ENTITY_PAUSE, aspect: routes, doc: At least one.}
       - {name: GeneralError, type: ErrorAction, quiesce: ENTITY_PAUSE, aspect: general error, doc: Policy for source failures.}
+      - {name: GeneralRoute, type: "?GeneralRoute", when: {GeneralError: [LOG]}, quiesce: ENTITY_PAUSE, aspect: general error, doc: Takes refused records. Failures without a record are logged.}
   - name: Reingestor
     kind: REINGESTOR
     doc: Moves rows to other branches.

@@ -2,8 +2,10 @@
 parser grammar NsplLink;
 
 createIngestor
-    : ingestorEntity? INGESTOR freshName FROM ingestOrigin timestamp? filter? entryRoute+ generalError
+    : ingestorEntity? INGESTOR freshName FROM ingestOrigin timestamp? filter? entryRoute+ ingestError
     ;
+ingestError : ON GENERAL ERROR ( IGNORE | LOG | generalRoute ) ;
+generalRoute : SEND TO relayRef ( SET errorSet ( ',' errorSet )* )? ;
 ingestOrigin
     : ingestSource quiesce? DECODE USING codecRef
     | clientSource quiesce?
@@ -30,7 +32,7 @@ kafkaOffset : CONSUMER GROUP externalName | DOMAIN ;
 natsSource
     : NATS clientRef SUBJECT externalName QUEUE GROUP externalName instances MODE noAckSequential
     ;
-endpointSource : ENDPOINT endpointRef MODE noAckSequential ;
+endpointSource : ENDPOINT endpointRef MODE ( noAckSequential | ACK PARALLEL MAX count ackTimeout ) ;
 httpSource : HTTP clientRef EVERY duration ;
 prometheusSource : PROMETHEUS clientRef QUERY QUOTED EVERY duration ;
 pulsarSource : PULSAR clientRef TOPIC externalName SUBSCRIPTION externalName instances? MODE logMode ;
@@ -85,7 +87,7 @@ ingestorOperation
     | DROP FILTER WHERE
     | ( ADD | REPLACE ) ROUTE entryRoute
     | DROP ROUTE TO relayRef
-    | SET GENERAL ERROR ( IGNORE | LOG )
+    | SET GENERAL ERROR ( IGNORE | LOG | generalRoute )
     | SET QUIESCE quiesceMode
     ;
 

@@ -239,6 +239,7 @@ structs:
       - {name: Filter, type: "?Filter", doc: FILTER WHERE.}
       - {name: Routes, type: "[]Route", doc: Ordered routes.}
       - {name: GeneralError, type: ErrorAction, doc: Source failures.}
+      - {name: GeneralRoute, type: "?ErrorPolicy", doc: SEND for refused records; its construction reads ERROR as a refused record.}
   - name: Junction
     doc: Processor plan of a junction.
     fields: []

@@ -42,7 +42,7 @@ func (s *server) poster(body []byte) *poster {
 
 var (
 	accepted  = []byte("HTTP/1.1 202 ")
-	headerEnd = []byte("\r\n\r\n")
+	answerEnd = []byte("}\n")
 )
 
 // post sends the request and waits until it was accepted.
@@ -54,7 +54,7 @@ func (p *poster) post() error {
 		return err
 	}
 	read := 0
-	for !bytes.HasSuffix(p.answer[:read], headerEnd) {
+	for !bytes.HasSuffix(p.answer[:read], answerEnd) {
 		n, err := p.connection.Read(p.answer[read:])
 		if err != nil {
 			return err

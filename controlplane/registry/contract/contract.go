@@ -34,6 +34,8 @@ type Ingestor struct {
 	// Filter is nil without FILTER WHERE.
 	Filter typing.Expression
 	Routes []Route
+	// GeneralRoute is nil without ON GENERAL ERROR SEND TO.
+	GeneralRoute *ErrorPolicy
 }
 
 // Processor is the contract of a processor with one input list, or of a reingestor.

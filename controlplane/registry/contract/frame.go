@@ -1,6 +1,8 @@
 package contract
 
 import (
+	"cmp"
+
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/clause"
 	"nervix/generated/model"
@@ -15,6 +17,8 @@ type frame struct {
 	finished *typing.Shape
 	// partial is the unfinished output of a failed row.
 	partial *typing.Shape
+	// refused stands in place of the structured error; nil except in ON GENERAL ERROR.
+	refused *typing.Shape
 	// built is the row under construction.
 	built *typing.Output
 	// unbuilt tells that no row is constructed: the finished row is the input itself, and there is
@@ -75,7 +79,7 @@ func (f *frame) view(reading clause.Reading) typing.View {
 	case clause.Right:
 		return rows(f.right, revision.ColumnSourceRight, "right")
 	case clause.Error:
-		return rows(errorShape, revision.ColumnSourceError, "error")
+		return rows(cmp.Or(f.refused, errorShape), revision.ColumnSourceError, "error")
 	case clause.Partial:
 		return rows(f.partial, revision.ColumnSourcePartialOutput, "partial_output")
 	}

@@ -40,6 +40,7 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 	for i := range m.Routes {
 		resolved.Routes = append(resolved.Routes, r.entryRoute(at("", "routes", i), &m.Routes[i], start))
 	}
+	resolved.GeneralRoute = r.generalRoute(m.GeneralRoute, &around)
 	return resolved
 }
 

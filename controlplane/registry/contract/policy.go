@@ -73,13 +73,17 @@ func (r *resolver) policy(path string, m model.MessageError, f failing) ErrorPol
 	if f.output != nil {
 		around.partial = f.output.AllNullable("the partial output")
 	}
-	env := r.environment(clause.ErrorSet, &around)
+	context := clause.ErrorSet
+	if f.refused != nil {
+		context = clause.GeneralErrorSet
+	}
+	env := r.environment(context, &around)
 	built := &Construction{Output: relay.Shape}
 	for i, assignment := range send.Set {
 		path := at(path, ".set", i)
 		if assignment.Scope != model.ScopeBare {
 			r.report.Add(path, &failure.WrongStream{
-				Scope: scopeName(assignment.Scope), Context: "a SET target of ON MESSAGE ERROR", Available: []string{"bare field names"},
+				Scope: scopeName(assignment.Scope), Context: "a SET target of " + context.Text, Available: []string{"bare field names"},
 			})
 			meant(output, assignment.Target)
 			continue

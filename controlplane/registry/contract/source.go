@@ -29,6 +29,10 @@ func (r *resolver) source(m model.Source) *connector.SourceUse {
 	switch m := m.(type) {
 	case *model.EndpointSource:
 		lookup[*model.Endpoint](r, model.KindEndpoint, m.Endpoint)
+		if m.Ack != nil {
+			r.atLeastOne("source.ack.max", "PARALLEL MAX", m.Ack.Max)
+			r.positive("source.ack.timeout", "ACK TIMEOUT", m.Ack.Timeout.Nanoseconds)
+		}
 	case *model.HTTPSource:
 		r.positive("source.every", "EVERY", m.Every.Nanoseconds)
 	case *model.PrometheusSource:

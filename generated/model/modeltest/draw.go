@@ -2208,6 +2208,21 @@ func DrawNoAckParallel(*rapid.T, int) *model.NoAckParallel {
 	return &model.NoAckParallel{}
 }
 
+// EndpointAck draws values of any shape.
+func EndpointAck() *rapid.Generator[*model.EndpointAck] {
+	return rapid.Custom(func(t *rapid.T) *model.EndpointAck {
+		return DrawEndpointAck(t, canonicaltest.Depth)
+	})
+}
+
+// DrawEndpointAck draws a value that nests freely for depth levels.
+func DrawEndpointAck(t *rapid.T, depth int) *model.EndpointAck {
+	return &model.EndpointAck{
+		Max:     rapid.Uint64Min(1).Draw(t, "Max"),
+		Timeout: *DrawDuration(t, depth-1),
+	}
+}
+
 // EndpointSource draws values of any shape.
 func EndpointSource() *rapid.Generator[*model.EndpointSource] {
 	return rapid.Custom(func(t *rapid.T) *model.EndpointSource {
@@ -2216,9 +2231,12 @@ func EndpointSource() *rapid.Generator[*model.EndpointSource] {
 }
 
 // DrawEndpointSource draws a value that nests freely for depth levels.
-func DrawEndpointSource(t *rapid.T, _ int) *model.EndpointSource {
+func DrawEndpointSource(t *rapid.T, depth int) *model.EndpointSource {
 	return &model.EndpointSource{
 		Endpoint: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Endpoint"),
+		Ack: canonicaltest.Maybe(t, "Ack", depth > 0, func() *model.EndpointAck {
+			return DrawEndpointAck(t, depth-1)
+		}),
 	}
 }
 
@@ -2568,6 +2586,27 @@ func DrawEntryRoute(t *rapid.T, depth int) *model.EntryRoute {
 	}
 }
 
+// GeneralRoute draws values of any shape.
+func GeneralRoute() *rapid.Generator[*model.GeneralRoute] {
+	return rapid.Custom(func(t *rapid.T) *model.GeneralRoute {
+		return DrawGeneralRoute(t, canonicaltest.Depth)
+	})
+}
+
+// DrawGeneralRoute draws a value that nests freely for depth levels.
+func DrawGeneralRoute(t *rapid.T, depth int) *model.GeneralRoute {
+	return &model.GeneralRoute{
+		Relay: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|input|error|relay)").Draw(t, "Relay"),
+		Set: canonicaltest.List(t, "Set", 0, max(0, min(3, depth)), func() model.Assignment {
+			return func() model.Assignment {
+				v := DrawAssignment(t, depth-1)
+				v.Scope = model.ScopeBare
+				return *v
+			}()
+		}),
+	}
+}
+
 // Ingestor draws values of any shape.
 func Ingestor() *rapid.Generator[*model.Ingestor] {
 	return rapid.Custom(func(t *rapid.T) *model.Ingestor {
@@ -2577,7 +2616,7 @@ func Ingestor() *rapid.Generator[*model.Ingestor] {
 
 // DrawIngestor draws a value that nests freely for depth levels.
 func DrawIngestor(t *rapid.T, depth int) *model.Ingestor {
-	return &model.Ingestor{
+	v := &model.Ingestor{
 		Name:   rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
 		Source: DrawSource(t, depth-1),
 		Quiesce: canonicaltest.Maybe(t, "Quiesce", depth > 0, func() model.Quiesce {
@@ -2595,6 +2634,11 @@ func DrawIngestor(t *rapid.T, depth int) *model.Ingestor {
 		}),
 		GeneralError: model.ErrorAction(rapid.Uint8Range(0, 1).Draw(t, "GeneralError")),
 	}
+	switch v.GeneralError {
+	case model.ErrorActionLog:
+		v.GeneralRoute = DrawGeneralRoute(t, depth-1)
+	}
+	return v
 }
 
 // Reingestor draws values of any shape.

@@ -145,7 +145,7 @@ enum ErrorAction {
   ignore @0;
   # Acknowledge and record nothing.
   log @1;
-  # Report and acknowledge negatively.
+  # Report. A record that fails by its content is acknowledged.
 }
 
 enum WireMode {
@@ -1591,10 +1591,21 @@ struct NoAckParallel {
   # Records are taken without waiting.
 }
 
+struct EndpointAck {
+  # MODE ACK PARALLEL of an endpoint. The answer waits until the records are safe; the sender
+  # retries.
+  max @0 :UInt64;
+  # Records in flight. A larger piece of one body goes alone.
+  timeout @1 :Duration;
+  # Longest wait for one piece of a body.
+}
+
 struct EndpointSource {
-  # FROM ENDPOINT, NO_ACK SEQUENTIAL.
+  # FROM ENDPOINT.
   endpoint @0 :Text;
   # The endpoint.
+  ack @1 :EndpointAck;
+  # Absent for NO_ACK SEQUENTIAL.
 }
 
 struct NatsSource {
@@ -1789,6 +1800,14 @@ struct EntryRoute {
   # Policy for failed rows.
 }
 
+struct GeneralRoute {
+  # ON GENERAL ERROR SEND TO a relay.
+  relay @0 :Text;
+  # The unbranched relay of refused records.
+  set @1 :List(Assignment);
+  # Fields of the row; without any, they are taken from the scope error by name.
+}
+
 struct Ingestor {
   # A source with its routes.
   name @0 :Text;
@@ -1807,6 +1826,8 @@ struct Ingestor {
   # At least one.
   generalError @7 :ErrorAction;
   # Policy for source failures.
+  generalRoute @8 :GeneralRoute;
+  # Takes refused records. Failures without a record are logged.
 }
 
 struct Reingestor {

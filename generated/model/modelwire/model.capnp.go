@@ -14700,18 +14700,101 @@ func NewNoAckParallel_List(s *capnp.Segment, sz int32) (NoAckParallel_List, erro
 	return capnp.StructList[NoAckParallel](l), err
 }
 
+type EndpointAck capnp.Struct
+
+// EndpointAck_TypeID is the unique identifier for the type EndpointAck.
+const EndpointAck_TypeID = 0xb1620f272f702d8f
+
+func NewEndpointAck(s *capnp.Segment) (EndpointAck, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return EndpointAck(st), err
+}
+
+func NewRootEndpointAck(s *capnp.Segment) (EndpointAck, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return EndpointAck(st), err
+}
+
+func ReadRootEndpointAck(msg *capnp.Message) (EndpointAck, error) {
+	root, err := msg.Root()
+	return EndpointAck(root.Struct()), err
+}
+
+func (s EndpointAck) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (EndpointAck) DecodeFromPtr(p capnp.Ptr) EndpointAck {
+	return EndpointAck(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s EndpointAck) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s EndpointAck) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s EndpointAck) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s EndpointAck) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s EndpointAck) Max() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s EndpointAck) SetMax(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s EndpointAck) Timeout() (Duration, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Duration(p.Struct()), err
+}
+
+func (s EndpointAck) HasTimeout() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s EndpointAck) SetTimeout(v Duration) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewTimeout sets the timeout field to a newly
+// allocated Duration struct, preferring placement in s's segment.
+func (s EndpointAck) NewTimeout() (Duration, error) {
+	ss, err := NewDuration(capnp.Struct(s).Segment())
+	if err != nil {
+		return Duration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// EndpointAck_List is a list of EndpointAck.
+type EndpointAck_List = capnp.StructList[EndpointAck]
+
+// NewEndpointAck creates a new list of EndpointAck.
+func NewEndpointAck_List(s *capnp.Segment, sz int32) (EndpointAck_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[EndpointAck](l), err
+}
+
 type EndpointSource capnp.Struct
 
 // EndpointSource_TypeID is the unique identifier for the type EndpointSource.
 const EndpointSource_TypeID = 0xb6ef750874e6b125
 
 func NewEndpointSource(s *capnp.Segment) (EndpointSource, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
 	return EndpointSource(st), err
 }
 
 func NewRootEndpointSource(s *capnp.Segment) (EndpointSource, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
 	return EndpointSource(st), err
 }
 
@@ -14760,12 +14843,36 @@ func (s EndpointSource) SetEndpoint(v string) error {
 	return capnp.Struct(s).SetText(0, v)
 }
 
+func (s EndpointSource) Ack() (EndpointAck, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return EndpointAck(p.Struct()), err
+}
+
+func (s EndpointSource) HasAck() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s EndpointSource) SetAck(v EndpointAck) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewAck sets the ack field to a newly
+// allocated EndpointAck struct, preferring placement in s's segment.
+func (s EndpointSource) NewAck() (EndpointAck, error) {
+	ss, err := NewEndpointAck(capnp.Struct(s).Segment())
+	if err != nil {
+		return EndpointAck{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // EndpointSource_List is a list of EndpointSource.
 type EndpointSource_List = capnp.StructList[EndpointSource]
 
 // NewEndpointSource creates a new list of EndpointSource.
 func NewEndpointSource_List(s *capnp.Segment, sz int32) (EndpointSource_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
 	return capnp.StructList[EndpointSource](l), err
 }
 
@@ -16800,18 +16907,111 @@ func NewEntryRoute_List(s *capnp.Segment, sz int32) (EntryRoute_List, error) {
 	return capnp.StructList[EntryRoute](l), err
 }
 
+type GeneralRoute capnp.Struct
+
+// GeneralRoute_TypeID is the unique identifier for the type GeneralRoute.
+const GeneralRoute_TypeID = 0xa45c2091e1a69e32
+
+func NewGeneralRoute(s *capnp.Segment) (GeneralRoute, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return GeneralRoute(st), err
+}
+
+func NewRootGeneralRoute(s *capnp.Segment) (GeneralRoute, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return GeneralRoute(st), err
+}
+
+func ReadRootGeneralRoute(msg *capnp.Message) (GeneralRoute, error) {
+	root, err := msg.Root()
+	return GeneralRoute(root.Struct()), err
+}
+
+func (s GeneralRoute) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (GeneralRoute) DecodeFromPtr(p capnp.Ptr) GeneralRoute {
+	return GeneralRoute(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s GeneralRoute) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s GeneralRoute) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s GeneralRoute) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s GeneralRoute) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s GeneralRoute) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s GeneralRoute) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s GeneralRoute) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s GeneralRoute) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s GeneralRoute) Set() (Assignment_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Assignment_List(p.List()), err
+}
+
+func (s GeneralRoute) HasSet() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s GeneralRoute) SetSet(v Assignment_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewSet sets the set field to a newly
+// allocated Assignment_List, preferring placement in s's segment.
+func (s GeneralRoute) NewSet(n int32) (Assignment_List, error) {
+	l, err := NewAssignment_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Assignment_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// GeneralRoute_List is a list of GeneralRoute.
+type GeneralRoute_List = capnp.StructList[GeneralRoute]
+
+// NewGeneralRoute creates a new list of GeneralRoute.
+func NewGeneralRoute_List(s *capnp.Segment, sz int32) (GeneralRoute_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[GeneralRoute](l), err
+}
+
 type Ingestor capnp.Struct
 
 // Ingestor_TypeID is the unique identifier for the type Ingestor.
 const Ingestor_TypeID = 0xa4e7c1e428e13fd8
 
 func NewIngestor(s *capnp.Segment) (Ingestor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8})
 	return Ingestor(st), err
 }
 
 func NewRootIngestor(s *capnp.Segment) (Ingestor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8})
 	return Ingestor(st), err
 }
 
@@ -17005,12 +17205,36 @@ func (s Ingestor) SetGeneralError(v ErrorAction) {
 	capnp.Struct(s).SetUint16(0, uint16(v))
 }
 
+func (s Ingestor) GeneralRoute() (GeneralRoute, error) {
+	p, err := capnp.Struct(s).Ptr(7)
+	return GeneralRoute(p.Struct()), err
+}
+
+func (s Ingestor) HasGeneralRoute() bool {
+	return capnp.Struct(s).HasPtr(7)
+}
+
+func (s Ingestor) SetGeneralRoute(v GeneralRoute) error {
+	return capnp.Struct(s).SetPtr(7, capnp.Struct(v).ToPtr())
+}
+
+// NewGeneralRoute sets the generalRoute field to a newly
+// allocated GeneralRoute struct, preferring placement in s's segment.
+func (s Ingestor) NewGeneralRoute() (GeneralRoute, error) {
+	ss, err := NewGeneralRoute(capnp.Struct(s).Segment())
+	if err != nil {
+		return GeneralRoute{}, err
+	}
+	err = capnp.Struct(s).SetPtr(7, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Ingestor_List is a list of Ingestor.
 type Ingestor_List = capnp.StructList[Ingestor]
 
 // NewIngestor creates a new list of Ingestor.
 func NewIngestor_List(s *capnp.Segment, sz int32) (Ingestor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8}, sz)
 	return capnp.StructList[Ingestor](l), err
 }
 

@@ -1176,6 +1176,9 @@ func DrawIngestor(t *rapid.T, depth int) *revision.Ingestor {
 			return *DrawRoute(t, depth-1)
 		}),
 		GeneralError: revision.ErrorAction(rapid.Uint8Range(0, 2).Draw(t, "GeneralError")),
+		GeneralRoute: canonicaltest.Maybe(t, "GeneralRoute", depth > 0, func() *revision.ErrorPolicy {
+			return DrawErrorPolicy(t, depth-1)
+		}),
 	}
 }
 

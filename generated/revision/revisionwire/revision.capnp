@@ -924,6 +924,8 @@ struct Ingestor {
   # Ordered routes.
   generalError @9 :ErrorAction;
   # Source failures.
+  generalRoute @10 :ErrorPolicy;
+  # SEND for refused records; its construction reads ERROR as a refused record.
 }
 
 struct Junction {

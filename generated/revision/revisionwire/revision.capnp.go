@@ -7220,12 +7220,12 @@ type Ingestor capnp.Struct
 const Ingestor_TypeID = 0xec2836f13815057a
 
 func NewIngestor(s *capnp.Segment) (Ingestor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 7})
 	return Ingestor(st), err
 }
 
 func NewRootIngestor(s *capnp.Segment) (Ingestor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 7})
 	return Ingestor(st), err
 }
 
@@ -7430,12 +7430,36 @@ func (s Ingestor) SetGeneralError(v ErrorAction) {
 	capnp.Struct(s).SetUint16(6, uint16(v))
 }
 
+func (s Ingestor) GeneralRoute() (ErrorPolicy, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return ErrorPolicy(p.Struct()), err
+}
+
+func (s Ingestor) HasGeneralRoute() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s Ingestor) SetGeneralRoute(v ErrorPolicy) error {
+	return capnp.Struct(s).SetPtr(6, capnp.Struct(v).ToPtr())
+}
+
+// NewGeneralRoute sets the generalRoute field to a newly
+// allocated ErrorPolicy struct, preferring placement in s's segment.
+func (s Ingestor) NewGeneralRoute() (ErrorPolicy, error) {
+	ss, err := NewErrorPolicy(capnp.Struct(s).Segment())
+	if err != nil {
+		return ErrorPolicy{}, err
+	}
+	err = capnp.Struct(s).SetPtr(6, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Ingestor_List is a list of Ingestor.
 type Ingestor_List = capnp.StructList[Ingestor]
 
 // NewIngestor creates a new list of Ingestor.
 func NewIngestor_List(s *capnp.Segment, sz int32) (Ingestor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 7}, sz)
 	return capnp.StructList[Ingestor](l), err
 }
 

@@ -310,9 +310,12 @@ func SetGeneralError() *rapid.Generator[*statement.SetGeneralError] {
 }
 
 // DrawSetGeneralError draws a value that nests freely for depth levels.
-func DrawSetGeneralError(t *rapid.T, _ int) *statement.SetGeneralError {
+func DrawSetGeneralError(t *rapid.T, depth int) *statement.SetGeneralError {
 	return &statement.SetGeneralError{
 		Action: model.ErrorAction(rapid.Uint8Range(0, 1).Draw(t, "Action")),
+		Route: canonicaltest.Maybe(t, "Route", depth > 0, func() *model.GeneralRoute {
+			return modeltest.DrawGeneralRoute(t, depth-1)
+		}),
 	}
 }
 

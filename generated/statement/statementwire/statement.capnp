@@ -253,6 +253,8 @@ struct SetGeneralError {
   # SET GENERAL ERROR of an ingestor.
   action @0 :Model.ErrorAction;
   # The new policy.
+  route @1 :Model.GeneralRoute;
+  # SEND TO; the action is LOG then.
 }
 
 struct AddInput {

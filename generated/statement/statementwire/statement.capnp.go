@@ -1931,12 +1931,12 @@ type SetGeneralError capnp.Struct
 const SetGeneralError_TypeID = 0xcb58407193f18a55
 
 func NewSetGeneralError(s *capnp.Segment) (SetGeneralError, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return SetGeneralError(st), err
 }
 
 func NewRootSetGeneralError(s *capnp.Segment) (SetGeneralError, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return SetGeneralError(st), err
 }
 
@@ -1975,12 +1975,36 @@ func (s SetGeneralError) SetAction(v modelwire.ErrorAction) {
 	capnp.Struct(s).SetUint16(0, uint16(v))
 }
 
+func (s SetGeneralError) Route() (modelwire.GeneralRoute, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return modelwire.GeneralRoute(p.Struct()), err
+}
+
+func (s SetGeneralError) HasRoute() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s SetGeneralError) SetRoute(v modelwire.GeneralRoute) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRoute sets the route field to a newly
+// allocated modelwire.GeneralRoute struct, preferring placement in s's segment.
+func (s SetGeneralError) NewRoute() (modelwire.GeneralRoute, error) {
+	ss, err := modelwire.NewGeneralRoute(capnp.Struct(s).Segment())
+	if err != nil {
+		return modelwire.GeneralRoute{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // SetGeneralError_List is a list of SetGeneralError.
 type SetGeneralError_List = capnp.StructList[SetGeneralError]
 
 // NewSetGeneralError creates a new list of SetGeneralError.
 func NewSetGeneralError_List(s *capnp.Segment, sz int32) (SetGeneralError_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[SetGeneralError](l), err
 }
 

@@ -62,7 +62,7 @@ func post(ctx context.Context, url string, lines []byte, headers []connector.Hea
 	}
 	defer response.Body.Close()
 	switch {
-	case response.StatusCode == http.StatusAccepted:
+	case response.StatusCode == http.StatusAccepted, response.StatusCode == http.StatusOK:
 		return nil
 	case response.StatusCode == http.StatusServiceUnavailable && response.Header.Get("Retry-After") != "":
 		return ErrRejected

@@ -72,7 +72,7 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 	if declared.Backlog {
 		cases["passes its backlog on"] = (*sourceTest).backlog
 	}
-	if mode != revision.AckModeNoAck {
+	if mode != revision.AckModeNoAck && declared.Name != driver.Endpoint { // the sender repeats a request
 		cases["repeats a failed record"] = (*sourceTest).failed
 		cases["repeats after a timeout"] = (*sourceTest).silent
 		cases["leaves an unsettled record to its successor"] = (*sourceTest).unsettled
@@ -167,8 +167,8 @@ func (s *sourceTest) saturation() {
 	release()
 	require.NoError(s.t, sent())
 	s.expect(records...)
-	require.LessOrEqual(s.t, s.graph.MostInFlight(), bound)
-	if s.peer.Server != nil {
+	if s.peer.Server != nil { // the sender of a request chooses the size of its group
+		require.LessOrEqual(s.t, s.graph.MostInFlight(), bound)
 		require.LessOrEqual(s.t, slices.Max(s.graph.Groups()), bound)
 	}
 	if bound > 1 {

@@ -293,6 +293,8 @@ func TestConnectionsOutliveCertificates(t *testing.T) {
 			response, err := transport.RoundTrip(request)
 			require.NoError(t, err)
 			require.Equal(t, http.StatusAccepted, response.StatusCode)
+			_, err = io.Copy(io.Discard, response.Body)
+			require.NoError(t, err)
 			require.NoError(t, response.Body.Close())
 			serials = append(serials, response.TLS.PeerCertificates[0].SerialNumber.String())
 			s.present("d", wanted(s.version(version, "in.test")))
@@ -316,7 +318,7 @@ func TestSecureBodiesAreBounded(t *testing.T) {
 		require.NoError(t, err)
 		select {
 		case code := <-status:
-			require.Equal(t, http.StatusBadRequest, code)
+			require.Equal(t, http.StatusServiceUnavailable, code)
 		case <-time.After(patience):
 			t.Fatal("the body is awaited for ever")
 		}

@@ -4,9 +4,11 @@
 // (Certificates), the sources that bind to the table (Source) and the request handling (Server). Table
 // and certificates are immutable and swapped as a whole, so that a request or a handshake sees one
 // state. A virtual host with TLS is known on the HTTPS listener alone, any other one on the plain
-// listener alone. A body is one record; a body of type application/x-ndjson is one record per line and
-// goes on in bounded pieces of whole lines, straight from the socket. The answer to a known route
-// is 202 after everything was decoded and enqueued, whatever became of single records.
+// listener alone.
+//
+// A body is cut into records as its media type and the codecs allow (framing.go, splitter.go), and goes on in
+// bounded pieces, straight from the socket. The answer counts the records that every ingestor took and names
+// the refused ones (answer.go). In ACK mode it waits for the outcome of each piece (flight.go).
 //
 // A compressed body is unpacked while it is read, and the limits count what comes out.
 //

@@ -70,6 +70,7 @@ func (g *graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 		return nil, g.refusal
 	}
 	g.pieces++
+	before := len(g.records)
 	g.largest = max(g.largest, payloads.Size())
 	for _, record := range payloads.Records {
 		g.records = append(g.records, string(record))
@@ -81,6 +82,7 @@ func (g *graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 			}
 		}
 	}
+	payloads.Piece.Records = len(g.records) - before
 	return nil, nil
 }
 
@@ -183,7 +185,7 @@ func TestRouting(t *testing.T) {
 	stop := s.bind(g, revision.Quiesce{})
 	accepted := s.send("POST", "IN.Test:8080", "/in?query=1", "application/json", strings.NewReader(`{"a":1}`))
 	require.Equal(t, 202, accepted.status)
-	require.Empty(t, accepted.body)
+	require.JSONEq(t, `{"taken":1,"refused":0,"settled":1,"errors":[]}`, accepted.body)
 	require.Equal(t, 202, s.send("POST", "also.test", "/in", "", strings.NewReader("not json")).status)
 	require.Equal(t, 404, s.send("POST", "other.test", "/in", "", strings.NewReader("x")).status)
 	require.Equal(t, 404, s.send("POST", "in.test", "/in/", "", strings.NewReader("x")).status)
@@ -342,7 +344,7 @@ func TestSilentBodyTimesOut(t *testing.T) {
 	response, err := http.ReadResponse(bufio.NewReader(conn), nil)
 	require.NoError(t, err)
 	defer response.Body.Close()
-	require.Equal(t, 400, response.StatusCode)
+	require.Equal(t, 503, response.StatusCode, "the body may arrive at another try")
 }
 
 func TestHoldRejects(t *testing.T) {
@@ -449,7 +451,7 @@ func FuzzLines(f *testing.F) {
 			server: server, ctx: context.Background(), body: &dribble{bytes.NewReader(body), piece}, length: -1,
 			writer: http.NewResponseController(nil), sources: []slot{{Source: source}},
 		}
-		require.NoError(t, in.lines())
+		require.NoError(t, in.take(true))
 		var want []string
 		for line := range bytes.SplitSeq(body, []byte("\n")) {
 			if len(line) > 0 {

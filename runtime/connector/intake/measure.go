@@ -1,7 +1,6 @@
 package intake
 
 import (
-	"net"
 	"net/http"
 	"strconv"
 	"sync/atomic"
@@ -22,7 +21,7 @@ type measures struct {
 
 // statuses are all that a server answers with by itself.
 var statuses = []int{
-	http.StatusAccepted, http.StatusBadRequest, http.StatusNotFound, http.StatusMethodNotAllowed,
+	http.StatusOK, http.StatusAccepted, http.StatusBadRequest, http.StatusNotFound, http.StatusMethodNotAllowed,
 	http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusServiceUnavailable,
 }
 
@@ -42,7 +41,6 @@ func (m *measures) begin(w http.ResponseWriter) *answered {
 
 func (m *measures) end(a *answered) {
 	m.inFlight.Add(-1)
-	// A handler that writes no status answers with 200; none here does.
 	if counter := m.answers[a.status]; counter != nil {
 		counter.Inc()
 	}
@@ -50,7 +48,7 @@ func (m *measures) end(a *answered) {
 }
 
 // track follows the life of connections.
-func (m *measures) track(_ net.Conn, state http.ConnState) {
+func (m *measures) track(state http.ConnState) {
 	switch state {
 	case http.StateNew:
 		m.connections.Add(1)

@@ -1,15 +1,12 @@
 package intake
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"io"
-	"log/slog"
 	"maps"
 	"net/http"
 	"slices"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -18,14 +15,8 @@ import (
 	"nervix/runtime/header"
 )
 
-// errTooLarge tells that a record or body is above its limit.
-var errTooLarge = errors.New("the body is too large")
-
-// errUnreadable wraps failures of the connection while a body is read.
-var errUnreadable = errors.New("the body cannot be read")
-
-// errNoMemory tells that the process has no memory for a body at present.
-var errNoMemory = errors.New("there is no memory for the body")
+// errNotAdmitted stands for a failure of an ingestor that only the log explains.
+var errNotAdmitted = errors.New("the ingestor cannot take records at present")
 
 // request is one accepted POST on its way to the sources of its entry.
 type request struct {
@@ -42,6 +33,18 @@ type request struct {
 	admitted bool  // a part of the body was admitted to at least one source
 	from     *http.Request
 	headers  [][]connector.Header // those of the request as the only list; nil until a source reads them
+
+	*buffer
+	total, limit int64 // the bytes that were read, and their bound
+	ended        bool  // the whole body was read
+
+	// piece is the part of the body that is being admitted. It has at most count records.
+	piece   connector.Piece
+	count   int
+	flights []flight
+
+	tally       tally
+	unconfirmed bool // an ingestor without ACK mode took records
 }
 
 // ServeHTTP routes and answers one request.
@@ -55,12 +58,12 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	found := s.table.await(r.Context(), r.Host, r.URL.EscapedPath(), r.TLS != nil)
 	switch {
 	case found == nil:
-		w.WriteHeader(http.StatusNotFound)
+		tally{}.notFound(w, s.table, r)
 	case r.Method != http.MethodPost:
 		w.Header().Set("Allow", http.MethodPost)
-		w.WriteHeader(http.StatusMethodNotAllowed)
+		tally{Reason: "the method must be POST"}.write(w, http.StatusMethodNotAllowed)
 	case found.missing:
-		unavailable(w, time.Second)
+		tally{}.unavailable(w, time.Second, found.reason())
 	default:
 		s.post(w, r, found.sources)
 	}
@@ -75,77 +78,20 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 	defer in.end()
 	if codings := r.Header["Content-Encoding"]; codings != nil && !in.unpack(codings) {
 		w.Header().Set("Accept-Encoding", acceptedCodings)
-		http.Error(w, "the Content-Encoding must be one of: "+acceptedCodings, http.StatusUnsupportedMediaType)
+		tally{Reason: "the Content-Encoding must be one of: " + acceptedCodings}.write(w, http.StatusUnsupportedMediaType)
 		return
 	}
 	if !in.sit(candidates) {
-		s.gone(w, r)
+		in.gone(w)
 		return
 	}
 	for _, source := range in.sources {
 		if source.turnsAway() {
-			unavailable(w, time.Duration(source.quiesce.RetryAfter))
+			in.answer(w, errRejected)
 			return
 		}
 	}
-	var err error
-	if isLines(r.Header.Get("Content-Type")) {
-		err = in.lines()
-	} else {
-		err = in.record()
-	}
-	s.answer(w, r, in, err)
-}
-
-// gone answers a request whose sources have stopped. While its endpoint is declared they are only
-// exchanged.
-func (s *Server) gone(w http.ResponseWriter, r *http.Request) {
-	if found := s.table.find(r.Host, r.URL.EscapedPath(), r.TLS != nil); found != nil && found.declared {
-		unavailable(w, time.Second)
-		return
-	}
-	w.WriteHeader(http.StatusNotFound)
-}
-
-func (s *Server) answer(w http.ResponseWriter, r *http.Request, in *request, err error) {
-	switch {
-	case err == nil:
-		w.WriteHeader(http.StatusAccepted)
-	case errors.Is(err, errTooLarge):
-		w.WriteHeader(http.StatusRequestEntityTooLarge)
-	case errors.Is(err, errUnreadable):
-		w.WriteHeader(http.StatusBadRequest)
-	case errors.Is(err, errNoMemory):
-		unavailable(w, time.Second)
-	case errors.Is(err, errRejected):
-		unavailable(w, in.retryAfter())
-	case errors.Is(err, errStopped) || len(in.sources) == 0 || in.sources[0].stopping.Err() != nil:
-		s.gone(w, r)
-	default:
-		if in.ctx.Err() == nil {
-			s.options.Logger.Warn("intake refused a request", slog.String("domain", in.sources[0].domain),
-				slog.String("path", in.sources[0].path), slog.Any("error", err))
-		}
-		unavailable(w, time.Second)
-	}
-}
-
-// unavailable asks the client to try again; the delay is rounded up to whole seconds.
-func unavailable(w http.ResponseWriter, after time.Duration) {
-	seconds := (after + time.Second - 1) / time.Second
-	w.Header().Set("Retry-After", strconv.FormatInt(int64(seconds), 10))
-	w.WriteHeader(http.StatusServiceUnavailable)
-}
-
-// retryAfter is the longest delay that a holding source asks for.
-func (r *request) retryAfter() time.Duration {
-	longest := int64(0)
-	for _, source := range r.sources {
-		if source.turnsAway() {
-			longest = max(longest, source.quiesce.RetryAfter)
-		}
-	}
-	return max(time.Duration(longest), time.Second)
+	in.answer(w, in.take(isLines(r.Header.Get("Content-Type"))))
 }
 
 // headers returns the headers of a request with lower-case names.
@@ -172,9 +118,22 @@ func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) erro
 	return r.bring(i, payloads, mayReject)
 }
 
-// admit passes a part of the body to every source.
-func (r *request) admit(payloads connector.Payloads) error {
-	payloads.Arrived = r.arrived
+// admit passes a piece of the body to every source and counts its records. count is their weight in the
+// window of ACK mode.
+func (r *request) admit(payloads connector.Payloads, count int) error {
+	payloads.Arrived, payloads.Piece = r.arrived, &r.piece
+	r.count, r.piece.Refused, r.flights = count, nil, nil
+	err := r.offerAll(payloads)
+	if r.land(); err != nil {
+		return err
+	}
+	if err := r.tally.add(&r.piece, r.flights); err != nil {
+		return unconfirmed(err)
+	}
+	return nil
+}
+
+func (r *request) offerAll(payloads connector.Payloads) error {
 	for i, moved := 0, false; i < len(r.sources); {
 		// What was kept stays kept: the pause goes on as the mode of its beginning says.
 		if err := r.offer(i, payloads, !r.admitted && !moved); err == nil {
@@ -185,184 +144,4 @@ func (r *request) admit(payloads connector.Payloads) error {
 		}
 	}
 	return nil
-}
-
-// record reads the whole body as one record.
-func (r *request) record() error {
-	limit := r.server.options.MaximumRecord
-	if r.length > int64(limit) {
-		return errTooLarge
-	}
-	buffer, err := r.takeBuffer()
-	if err != nil {
-		return err
-	}
-	defer r.giveBuffer(buffer)
-	for {
-		if len(*buffer) > limit {
-			return errTooLarge
-		}
-		end, err := r.read(buffer)
-		if err != nil {
-			return err
-		}
-		if end {
-			break
-		}
-	}
-	if len(*buffer) > limit {
-		return errTooLarge
-	}
-	return r.admit(connector.Payloads{Records: [][]byte{*buffer}})
-}
-
-// lines passes the body on in pieces of whole lines. A body of known length fills its pieces; a
-// stream goes on as soon as a line is complete.
-func (r *request) lines() error {
-	options, total, searched := &r.server.options, int64(0), 0
-	if r.length > options.MaximumLines {
-		return errTooLarge
-	}
-	buffer, err := r.takeBuffer()
-	if err != nil {
-		return err
-	}
-	defer r.giveBuffer(buffer)
-	for {
-		before := len(*buffer)
-		end, err := r.read(buffer)
-		if err != nil {
-			return err
-		}
-		if total += int64(len(*buffer) - before); total > options.MaximumLines {
-			return errTooLarge
-		}
-		if !end && r.length >= 0 && len(*buffer) < options.Piece {
-			continue
-		}
-		cut := len(*buffer)
-		if !end {
-			cut = searched + bytes.LastIndexByte((*buffer)[searched:], '\n') + 1
-			if cut == searched {
-				cut = 0
-			}
-		}
-		if r.oversized(*buffer, cut) {
-			return errTooLarge
-		}
-		if cut > 0 {
-			if err := r.admit(connector.Payloads{Lines: (*buffer)[:cut]}); err != nil {
-				return err
-			}
-			*buffer = append((*buffer)[:0], (*buffer)[cut:]...)
-		}
-		if end {
-			return nil
-		}
-		searched = len(*buffer)
-	}
-}
-
-// oversized reports whether the buffer holds a line above the limit: complete ones before the cut,
-// an open one behind it.
-func (r *request) oversized(buffer []byte, cut int) bool {
-	limit := r.server.options.MaximumRecord
-	if len(buffer) <= limit {
-		return false
-	}
-	for line := range bytes.SplitSeq(buffer[:cut], []byte("\n")) {
-		if len(line) > limit {
-			return true
-		}
-	}
-	return len(buffer)-cut > limit
-}
-
-// read appends what arrived and reports the end of the body. It waits for room in the buffers of
-// held sources first, so that a hold stops the reading.
-func (r *request) read(buffer *[]byte) (end bool, err error) {
-	for i := 0; i < len(r.sources); {
-		if err := r.awaitRoom(r.sources[i].Source); err == nil {
-			i++
-		} else if !r.move(i, err) {
-			return false, err
-		}
-	}
-	if len(*buffer) == cap(*buffer) {
-		size := max(2*cap(*buffer), r.firstBuffer())
-		if err := r.charge(size - cap(*buffer)); err != nil {
-			return false, err
-		}
-		*buffer = append(make([]byte, 0, size), *buffer...)
-	}
-	// Not every response writer has deadlines; a connection has.
-	_ = r.writer.SetReadDeadline(time.Now().Add(r.server.options.BodyTimeout))
-	// An abort that comes after this look also comes after the deadline, and replaces it.
-	if err := r.ctx.Err(); err != nil {
-		return false, err
-	}
-	n, err := r.body.Read((*buffer)[len(*buffer):cap(*buffer)])
-	*buffer = (*buffer)[:len(*buffer)+n]
-	switch {
-	case errors.Is(err, io.EOF):
-		_ = r.writer.SetReadDeadline(time.Time{})
-		return true, nil
-	case err != nil && slices.ContainsFunc(r.sources, func(s slot) bool { return s.aborted.Err() != nil }):
-		return false, errStopped
-	case errors.Is(err, errNoMemory):
-		return false, err
-	case err != nil:
-		return false, errors.Join(errUnreadable, err)
-	}
-	return false, nil
-}
-
-// charge accounts memory for the body.
-func (r *request) charge(bytes int) error {
-	if !r.server.bodies.Take(int64(bytes)) {
-		return errNoMemory
-	}
-	r.charged += int64(bytes)
-	return nil
-}
-
-// A body gets a buffer of its announced length at first, within these bounds: most bodies are small, and
-// one buffer per request that is being read adds up.
-const (
-	smallestBuffer = 1 << 10
-	largestFirst   = 32 << 10
-)
-
-// firstBuffer is the size of a buffer before the body turns out to be larger. It has room behind the
-// body, so that its end is read without another one.
-func (r *request) firstBuffer() int {
-	first := largestFirst
-	if r.length >= 0 && r.length < largestFirst {
-		first = max(int(r.length)+1, smallestBuffer)
-	}
-	return min(first, r.server.options.Piece)
-}
-
-// takeBuffer takes an empty buffer from the pool.
-func (r *request) takeBuffer() (*[]byte, error) {
-	buffer, _ := r.server.buffers.Get().(*[]byte)
-	if buffer == nil {
-		fresh := make([]byte, 0, r.firstBuffer())
-		buffer = &fresh
-	}
-	err := r.charge(cap(*buffer))
-	if err != nil {
-		r.giveBuffer(buffer)
-	}
-	return buffer, err
-}
-
-// giveBuffer ends the use of a buffer. One that grew far above a piece is not kept.
-func (r *request) giveBuffer(buffer *[]byte) {
-	if cap(*buffer) <= 4*r.server.options.Piece {
-		*buffer = (*buffer)[:0]
-		r.server.buffers.Put(buffer)
-	}
-	r.server.bodies.Add(-r.charged)
-	r.charged = 0
 }

@@ -15,11 +15,11 @@ import (
 
 // Options bound what clients may do. The zero value of a field means its default.
 type Options struct {
-	// MaximumRecord bounds one record: a body, or one line of a body of lines. Default 16 MiB.
+	// MaximumRecord bounds one record: a body, or one line, value or array element of it. Default 16 MiB.
 	MaximumRecord int
-	// MaximumLines bounds a whole body of lines. Default 4 GiB.
+	// MaximumLines bounds a whole body of several records. Default 4 GiB.
 	MaximumLines int64
-	// Piece is the target size in which a body of lines goes on. Default 256 KiB.
+	// Piece is the target size in which such a body goes on. Default 256 KiB.
 	Piece int
 	// HeaderTimeout bounds a TLS handshake and the reading of a request header. Default 10 s.
 	HeaderTimeout time.Duration
@@ -31,6 +31,8 @@ type Options struct {
 	DrainTimeout time.Duration
 	// MaximumHeader bounds a request header in bytes. Default 64 KiB.
 	MaximumHeader int
+	// Connections bounds the connections of each listener. Default 4096.
+	Connections int
 	// Metrics count requests and connections; nil exposes nothing.
 	Metrics *metric.Families
 	// Budget counts the memory of bodies; those that it has no room for are refused. Nil has room.
@@ -48,6 +50,7 @@ func (o Options) withDefaults() Options {
 	o.IdleTimeout = orDefault(o.IdleTimeout, 2*time.Minute)
 	o.DrainTimeout = orDefault(o.DrainTimeout, 10*time.Second)
 	o.MaximumHeader = orDefault(o.MaximumHeader, 64<<10)
+	o.Connections = orDefault(o.Connections, 4096)
 	if o.Metrics == nil {
 		o.Metrics = unexposed()
 	}
@@ -68,7 +71,7 @@ func orDefault[T int | int64 | time.Duration](value, fallback T) T {
 type Server struct {
 	table   *Table
 	options Options
-	buffers sync.Pool // *[]byte
+	buffers sync.Pool // *buffer
 	bodies  *budget.Account
 	measures
 }
@@ -84,24 +87,29 @@ func NewServer(table *Table, options Options) *Server {
 // Serve accepts connections until the context ends, then lets requests in flight finish within
 // DrainTimeout. It takes the listener over. The error is nil after an orderly stop.
 func (s *Server) Serve(ctx context.Context, listener net.Listener) error {
-	return s.serve(ctx, func(server *http.Server) error { return server.Serve(listener) })
+	return s.serve(ctx, listener, (*http.Server).Serve)
 }
 
 // ServeTLS is Serve for the HTTPS listener, which speaks HTTP/1.1 and HTTP/2 behind the certificates.
 func (s *Server) ServeTLS(ctx context.Context, listener net.Listener, certificates *Certificates) error {
-	return s.serve(ctx, func(server *http.Server) error {
+	return s.serve(ctx, listener, func(server *http.Server, listener net.Listener) error {
 		server.TLSConfig = certificates.config()
 		return server.ServeTLS(listener, "", "")
 	})
 }
 
-func (s *Server) serve(ctx context.Context, accept func(*http.Server) error) error {
+func (s *Server) serve(ctx context.Context, listener net.Listener, accept func(*http.Server, net.Listener) error) error {
+	bounded := newBoundedListener(listener, s.options.Connections)
+	track := func(conn net.Conn, state http.ConnState) {
+		bounded.track(conn, state)
+		s.track(state)
+	}
 	server := &http.Server{
-		Handler: s, ConnState: s.track, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
+		Handler: s, ConnState: track, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
 		MaxHeaderBytes: s.options.MaximumHeader, ErrorLog: slog.NewLogLogger(s.options.Logger.Handler(), slog.LevelDebug),
 	}
 	served := make(chan error, 1)
-	go func() { served <- accept(server) }()
+	go func() { served <- accept(server, bounded) }()
 	select {
 	case err := <-served:
 		return err

@@ -122,9 +122,9 @@ func (r *request) awaitRoom(s *Source) error {
 // a part of the request was admitted.
 func (r *request) bring(i int, payloads connector.Payloads, mayReject bool) error {
 	for s := r.sources[i].Source; r.attend(i); {
-		_, err := s.admission.Admit(r.ctx, payloads)
-		var held *connector.Held
-		if !errors.As(err, &held) {
+		err := r.launch(s, payloads)
+		held, is := errors.AsType[*connector.Held](err)
+		if !is {
 			return err
 		}
 		s.held.Store(held)

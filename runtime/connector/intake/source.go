@@ -7,6 +7,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/sync/semaphore"
+
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -26,8 +28,14 @@ type Source struct {
 	secure   bool // requests arrive on the HTTPS listener
 	quiesce  revision.Quiesce
 	headers  bool // those of requests are read
+	framing  connector.Framing
 	ready    chan struct{}
 	slots    chan struct{} // bounds the requests at a time; a held domain must not starve others
+
+	// window bounds the records in flight in ACK mode; nil in the other mode.
+	window     *semaphore.Weighted
+	windowSize int64
+	timeout    time.Duration
 
 	admission connector.Admission
 	stopping  context.Context // ends when the source stops; waiting requests give up
@@ -51,11 +59,16 @@ func System(table *Table) connector.System {
 			if config.Endpoint == nil {
 				return nil, &failure.Internal{Detail: "an endpoint source has no endpoint"}
 			}
-			return &Source{
+			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
-				secure:  config.Endpoint.Secure,
+				secure: config.Endpoint.Secure, framing: config.Framing,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
-			}, nil
+			}
+			if config.Delivery.Mode == revision.AckModeParallel {
+				size, _ := connector.GroupBounds(config.Delivery)
+				s.window, s.windowSize, s.timeout = semaphore.NewWeighted(int64(size)), int64(size), time.Duration(config.Delivery.AckTimeout)
+			}
+			return s, nil
 		},
 	}
 }
@@ -114,7 +127,10 @@ func (s *Source) leave() { <-s.slots }
 var errRejected = errors.New("the endpoint is held")
 
 // errStopped tells that the source stopped before the records were admitted.
-var errStopped = errors.New("the endpoint is stopped")
+var errStopped = errors.New("an ingestor of the endpoint is not running")
+
+// errDomainStopped tells that the endpoint belongs to a domain that does not run.
+var errDomainStopped = errors.New("the domain is stopped")
 
 // turnsAway reports whether the source is known to refuse requests at present.
 func (s *Source) turnsAway() bool {

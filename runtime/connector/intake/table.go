@@ -12,7 +12,7 @@ import (
 	"nervix/generated/metric"
 )
 
-// Route is one endpoint of a running domain.
+// Route is one endpoint of a domain.
 type Route struct {
 	Hosts  []string // lower case, without port
 	Path   string
@@ -23,7 +23,7 @@ type Route struct {
 
 // Table maps hosts and paths to sources. Lookups never block.
 type Table struct {
-	current    atomic.Pointer[map[target]*entry]
+	current    atomic.Pointer[routes]
 	concurrent int           // requests that one source handles at a time
 	exchange   time.Duration // that kept requests wait for the source that replaces theirs
 	metrics    *metric.Families
@@ -40,15 +40,25 @@ type target struct {
 
 // domain is what one domain contributes to the table.
 type domain struct {
-	declared []Route
+	defined  []Route // by the installed revision, running or not
+	declared []Route // by the running revision
 	bound    []*Source
 }
 
 // entry is a known host and path. Sources may be missing while they are exchanged.
 type entry struct {
 	sources  []*Source
-	declared bool // by the running revision of a domain
+	declared bool // by a revision of a domain
 	missing  bool // a declared ingestor has no source
+	stopped  bool // the domain does not run
+}
+
+// reason returns why a declared entry takes no records.
+func (e *entry) reason() error {
+	if e.stopped {
+		return errDomainStopped
+	}
+	return errStopped
 }
 
 // DefaultConcurrent is the number of requests that one source handles at a time; more of them wait.
@@ -64,7 +74,7 @@ const openingTimeout = time.Second
 // 0 means DefaultConcurrent.
 func NewTable(concurrent int) *Table {
 	table := &Table{domains: map[string]*domain{}, changed: make(chan struct{}), concurrent: orDefault(concurrent, DefaultConcurrent), exchange: exchangeTimeout, metrics: unexposed()}
-	table.current.Store(&map[target]*entry{})
+	table.current.Store(&routes{})
 	return table
 }
 
@@ -80,6 +90,12 @@ func (t *Table) Replace(name string, routes []Route) {
 			d.bound = nil // the sources end one by one, and the last must not accept alone
 		}
 	})
+}
+
+// Define sets the endpoints that a domain has, whether it runs or not. They lead to no source. While the
+// routes of the domain are withdrawn they answer 503, so that senders keep their records.
+func (t *Table) Define(name string, routes []Route) {
+	t.update(name, func(d *domain) { d.defined = slices.Clone(routes) })
 }
 
 func (t *Table) bind(source *Source) {
@@ -102,14 +118,18 @@ func (t *Table) update(name string, change func(*domain)) {
 		t.domains[name] = d
 	}
 	change(d)
-	if len(d.declared) == 0 && len(d.bound) == 0 {
+	if len(d.defined) == 0 && len(d.declared) == 0 && len(d.bound) == 0 {
 		delete(t.domains, name)
 	}
-	next := map[target]*entry{}
+	next := &routes{exact: map[target]*entry{}, hosts: map[target]bool{}}
 	for _, name := range slices.Sorted(maps.Keys(t.domains)) {
-		t.domains[name].add(next)
+		t.domains[name].add(next.exact)
 	}
-	t.current.Store(&next)
+	for _, d := range t.domains {
+		d.addDefined(next)
+	}
+	next.index()
+	t.current.Store(next)
 	close(t.changed)
 	t.changed = make(chan struct{})
 }
@@ -173,9 +193,20 @@ func (d *domain) add(to map[target]*entry) {
 	}
 }
 
+func (d *domain) addDefined(to *routes) {
+	for _, route := range d.defined {
+		for _, host := range route.Hosts {
+			to.hosts[target{host: host, secure: route.Secure}] = true
+			if key := (target{host, route.Path, route.Secure}); len(d.declared) == 0 && to.exact[key] == nil {
+				to.exact[key] = &entry{declared: true, missing: true, stopped: true}
+			}
+		}
+	}
+}
+
 // find returns the entry of a request; host is the Host header, secure tells which listener took it.
 func (t *Table) find(host, path string, secure bool) *entry {
-	return (*t.current.Load())[target{bareHost(host), path, secure}]
+	return t.current.Load().find(bareHost(host), path, secure)
 }
 
 // await is find for a request. Where only some ingestors are open it waits a moment for the others, so that

@@ -1,0 +1,187 @@
+package intake
+
+import (
+	"bytes"
+	"io"
+	"slices"
+
+	"nervix/generated/failure"
+	"nervix/runtime/charset"
+	"nervix/runtime/connector"
+)
+
+// pieceRecords bounds the records of a piece that the splitter cuts.
+const pieceRecords = 4096
+
+var newline = []byte("\n")
+
+// take cuts the body into records and admits them. All ingestors get the same records, so only cuts that
+// every codec allows are made.
+func (r *request) take(declaredLines bool) error {
+	framing := connector.FramingObjects
+	for _, source := range r.sources {
+		framing = min(framing, source.framing)
+	}
+	whole := framing == connector.FramingOpaque && !declaredLines
+	if r.limit = r.server.options.MaximumLines; whole {
+		r.limit = int64(r.server.options.MaximumRecord)
+	}
+	if r.length > r.limit {
+		return tooLarge(r.limit)
+	}
+	if err := r.takeBuffer(); err != nil {
+		return err
+	}
+	defer r.giveBuffer()
+	if whole {
+		return r.record()
+	}
+	if err := r.fill(); err != nil {
+		return err
+	}
+	if framing == connector.FramingOpaque {
+		return r.lines()
+	}
+	if err := r.readAsUTF8(); err != nil {
+		return err
+	}
+	return r.values(splitter{elements: framing == connector.FramingObjects}, declaredLines)
+}
+
+// record admits the whole body as one record.
+func (r *request) record() error {
+	for !r.ended {
+		if err := r.read(); err != nil {
+			return err
+		}
+	}
+	err := r.admit(connector.Payloads{Records: [][]byte{r.text}}, 1)
+	if len(r.text) == 0 && r.tally.Refused > 0 {
+		r.tally = tally{} // an empty body is a record only where the codec reads one, as Protobuf does
+	}
+	return err
+}
+
+// readAsUTF8 converts a body that begins with the byte order mark of UTF-16.
+func (r *request) readAsUTF8() error {
+	for len(r.text) < 2 && !r.ended {
+		if err := r.read(); err != nil {
+			return err
+		}
+	}
+	if !charset.Wide(r.text) || !charset.Marked(r.text) {
+		return nil
+	}
+	if err := r.charge(len(r.text)); err != nil {
+		return err
+	}
+	r.body = charset.Reader(io.MultiReader(bytes.NewReader(slices.Clone(r.text)), r.body))
+	r.text, r.total, r.ended = r.text[:0], 0, false
+	return r.fill()
+}
+
+// values admits the JSON records of the body. A body that is declared as lines and begins with an object on
+// a line of its own goes on as lines, which the decoder finds without a second pass.
+func (r *request) values(split splitter, declaredLines bool) error {
+	limit := r.server.options.MaximumRecord
+	for first := true; ; {
+		record, start := split.next(r.text, r.ended)
+		if record != nil && len(record) <= limit {
+			if first && declaredLines && record[0] == '{' && split.tookLine(r.text) {
+				r.piece.LinesBefore = start.Lines - bytes.Count(r.text[:split.at], newline)
+				return r.lines()
+			}
+			first, r.records, r.starts = false, append(r.records, record), append(r.starts, start)
+			if len(r.records) < pieceRecords {
+				continue
+			}
+		}
+		switch err := r.admitRecords(); {
+		case err != nil:
+			return err
+		case len(record) > limit:
+			return tooLarge(limit)
+		case record != nil:
+			continue
+		case r.ended:
+			if split.inArray {
+				unclosed := &failure.MalformedPayload{Format: "JSON", Reason: "the array has no end"}
+				r.tally.refuseRest((&failure.InPayload{Line: start.Lines + 1, Column: start.Characters + 1}).WithCause(unclosed))
+			}
+			return nil
+		}
+		if r.discard(split.discard()); len(r.text) > limit {
+			return tooLarge(limit)
+		}
+		if err := r.fill(); err != nil {
+			return err
+		}
+	}
+}
+
+// admitRecords admits what the splitter has found.
+func (r *request) admitRecords() error {
+	if len(r.records) == 0 {
+		return nil
+	}
+	r.piece.Starts = r.starts
+	err := r.admit(connector.Payloads{Records: r.records}, len(r.records))
+	clear(r.records)
+	r.records, r.starts = r.records[:0], r.starts[:0]
+	return err
+}
+
+// lines admits the body in pieces of whole lines.
+func (r *request) lines() error {
+	limit := r.server.options.MaximumRecord
+	for searched := 0; ; {
+		cut := 0
+		if r.ended {
+			cut = len(r.text)
+		} else if last := bytes.LastIndexByte(r.text[searched:], '\n'); last >= 0 {
+			cut = searched + last + 1
+		}
+		fitting := fittingLines(r.text, limit)
+		if err := r.admitLines(r.text[:min(cut, fitting)]); err != nil {
+			return err
+		}
+		if fitting < len(r.text) {
+			return tooLarge(limit)
+		}
+		if r.ended {
+			return nil
+		}
+		r.discard(cut)
+		searched = len(r.text)
+		if err := r.fill(); err != nil {
+			return err
+		}
+	}
+}
+
+func (r *request) admitLines(lines []byte) error {
+	if len(lines) == 0 {
+		return nil
+	}
+	count := 0
+	if !r.ended || r.awaits() { // nobody else needs the count
+		count = bytes.Count(lines[:len(lines)-1], newline) + 1
+	}
+	err := r.admit(connector.Payloads{Lines: lines}, count)
+	r.piece.LinesBefore += count
+	return err
+}
+
+// fittingLines returns the bytes of a text before its first line above the limit.
+func fittingLines(text []byte, limit int) (size int) {
+	if len(text) <= limit {
+		return len(text)
+	}
+	for line := range bytes.Lines(text) {
+		if len(bytes.TrimSuffix(line, newline)) > limit {
+			break
+		}
+		size += len(line)
+	}
+	return size
+}

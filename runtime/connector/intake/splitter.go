@@ -1,0 +1,185 @@
+package intake
+
+import (
+	"bytes"
+	"strings"
+
+	"nervix/runtime/charset"
+	"nervix/runtime/connector"
+)
+
+// splitter finds the records of a JSON text that arrives in parts: values one behind the other, and the
+// elements of arrays at the top. It follows brackets and strings; the decoder judges the rest.
+//
+// A valid value is never cut. A damaged one ends before the first line that looks like the next record, so
+// that it costs no neighbour. No byte is scanned more than twice.
+type splitter struct {
+	elements bool // an array at the top holds records
+	inArray  bool
+	cursor
+	// damaged is the index up to which a damaged value was scanned.
+	damaged int
+	// open tells that the cursor is inside of value.
+	open  bool
+	value value
+}
+
+// cursor is an index in the text, with its place in the body.
+type cursor struct {
+	at int
+	connector.Start
+}
+
+// value is the state of the record that is being scanned.
+type value struct {
+	begin cursor
+	// restart is the first later line that looks like a record; its index is 0 without one.
+	restart cursor
+	depth   int
+	objects uint64 // a bit for each open bracket, the innermost lowest; set for an object
+	last    byte   // the last byte outside of strings that is not blank
+	line    int    // the line of last
+	quoted  bool
+	escaped bool
+	plain   bool // no JSON container: it ends with its line
+}
+
+const blanks = " \t\r\n"
+
+func isBlank(b byte) bool { return b == ' ' || b == '\n' || b == '\r' || b == '\t' }
+
+func (c *cursor) step(b byte) {
+	c.at++
+	if b == '\n' {
+		c.Lines, c.Characters = c.Lines+1, 0
+	} else if b&0xc0 != 0x80 {
+		c.Characters++
+	}
+}
+
+// next returns the next record, or nil when the text holds no complete one. The text may have grown since
+// the last call; end tells that it is complete.
+func (s *splitter) next(text []byte, end bool) ([]byte, connector.Start) {
+	if !s.open && !s.begin(text, end) {
+		return nil, s.Start
+	}
+	v := &s.value
+	if !s.scan(text) {
+		if !end {
+			return nil, s.Start
+		}
+		if v.depth > 0 && v.restart.at > 0 {
+			s.rewind()
+		} else if v.depth > 0 {
+			s.inArray = false // the failure of this record tells that the body is cut short
+		}
+	}
+	s.open = false
+	return bytes.TrimRight(text[v.begin.at:s.at], blanks), v.begin.Start
+}
+
+// begin skips what lies between records, and reports whether one begins.
+func (s *splitter) begin(text []byte, end bool) bool {
+	for s.at < len(text) {
+		b := text[s.at]
+		switch {
+		case isBlank(b), s.inArray && b == ',':
+		case s.inArray && b == ']', !s.inArray && s.elements && b == '[':
+			s.inArray = !s.inArray
+		case b == charset.Mark[0] && !end && len(text)-s.at < len(charset.Mark):
+			return false
+		case bytes.HasPrefix(text[s.at:], []byte(charset.Mark)):
+			s.at += len(charset.Mark)
+			continue
+		default:
+			s.open, s.value = true, value{begin: s.cursor, line: s.Lines}
+			return true
+		}
+		s.step(b)
+	}
+	return false
+}
+
+// scan moves to the end of the open record, and reports whether the text holds it.
+func (s *splitter) scan(text []byte) bool {
+	v := &s.value
+	for _, b := range text[s.at:] {
+		switch {
+		case b == '\n':
+			if v.quoted, v.escaped = false, false; v.depth == 0 {
+				return true
+			}
+		case v.quoted:
+			v.quoted, v.escaped = v.escaped || b != '"', !v.escaped && b == '\\'
+		case v.plain || isBlank(b):
+		case v.depth == 0 && s.endsBefore(b):
+			return true
+		case v.line != s.Lines && s.breaksAt(b):
+			s.rewind()
+			return true
+		case v.depth == 0 && !s.inArray && b != '{' && b != '[':
+			v.plain = true
+		default:
+			v.follow(b)
+			v.line = s.Lines
+		}
+		s.step(b)
+	}
+	return false
+}
+
+// endsBefore reports whether a byte outside of all brackets is no part of the open record.
+func (s *splitter) endsBefore(b byte) bool {
+	if s.inArray {
+		return b == ',' || b == ']'
+	}
+	return s.at > s.value.begin.at && (b == '{' || b == '[')
+}
+
+// breaksAt looks at the first byte of a line inside of brackets. It reports whether the line looks like a
+// record and cannot continue the open one.
+func (s *splitter) breaksAt(b byte) bool {
+	v := &s.value
+	if s.Characters > v.begin.Characters || strings.IndexByte(`"}],:`, b) >= 0 {
+		return false
+	}
+	if v.restart.at == 0 {
+		v.restart = s.cursor
+	}
+	valueIsDue := v.last == ':' || v.last == '[' || v.last == ',' && v.objects&1 == 0
+	return !valueIsDue || s.at < s.damaged
+}
+
+// rewind ends a damaged record at its restart.
+func (s *splitter) rewind() { s.damaged, s.cursor = max(s.damaged, s.at), s.value.restart }
+
+func (v *value) follow(b byte) {
+	switch v.last = b; b {
+	case '"':
+		v.quoted = true
+	case '{':
+		v.depth, v.objects = v.depth+1, v.objects<<1|1
+	case '[':
+		v.depth, v.objects = v.depth+1, v.objects<<1
+	case '}', ']':
+		v.depth, v.objects = max(v.depth-1, 0), v.objects>>1
+	}
+}
+
+// discard returns how many leading bytes are done with. The caller removes them from the text.
+func (s *splitter) discard() int {
+	done := s.at
+	if v := &s.value; s.open {
+		done = v.begin.at
+		v.begin.at, v.restart.at = 0, max(v.restart.at-done, 0)
+	}
+	s.at, s.damaged = s.at-done, max(s.damaged-done, 0)
+	return done
+}
+
+// tookLine reports whether the last record had a line to itself, with no array before it.
+func (s *splitter) tookLine(text []byte) bool {
+	begin := s.value.begin
+	return !s.inArray && begin.Characters == 0 && begin.Lines == s.Lines && (s.at == len(text) || text[s.at] == '\n') &&
+		bytes.IndexByte(text[:begin.at], ']') < 0
+}

@@ -1,0 +1,38 @@
+package connector
+
+// Framing tells how a codec lets a body be cut into records. Each value allows the cuts of those before it.
+type Framing uint8
+
+// The framings.
+const (
+	// FramingOpaque keeps a body whole, unless its sender says that it holds lines.
+	FramingOpaque Framing = iota
+	// FramingValues makes a record of each JSON value. An array stays whole: a program may read it.
+	FramingValues
+	// FramingObjects also makes a record of each element of a JSON array.
+	FramingObjects
+)
+
+// Piece accompanies a group that is part of a body whose sender waits for an answer. The source says where
+// the records lie; an Admit that succeeds fills in Records and Refused.
+type Piece struct {
+	// LinesBefore counts the lines of the body before Payloads.Lines.
+	LinesBefore int
+	// Starts tells where each of Payloads.Records begins; nil for a body that is one record.
+	Starts []Start
+
+	// Records counts the records of the group, refused ones included.
+	Records int
+	// Refused lists the records that can never be taken, in any order.
+	Refused []Refusal
+}
+
+// Start counts the lines before a record, and the characters before it on its line.
+type Start struct{ Lines, Characters int }
+
+// Refusal is the final failure of a record, which is counted from 0 in its group. A failure.InPayload in Err
+// has line and column of the whole body.
+type Refusal struct {
+	Record int
+	Err    error
+}

@@ -1,0 +1,149 @@
+package node
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"slices"
+
+	"nervix/generated/failure"
+	"nervix/runtime/ack"
+	"nervix/runtime/charset"
+	"nervix/runtime/codec/format"
+	"nervix/runtime/connector"
+)
+
+// original is a record as it arrived. It is kept as long as the ingestor may still refuse the record.
+type original struct {
+	record   int // among the payloads of its admission
+	start    connector.Start
+	payload  []byte // nil without SEND TO
+	position *connector.Position
+	headers  []connector.Header
+}
+
+// refusedRecord waits for ON GENERAL ERROR SEND TO.
+type refusedRecord struct {
+	original
+	operation string
+	reason    error
+	arrived   int64
+	share     ack.Share
+}
+
+// arrivals are payloads with the place of each record in the sender's body.
+type arrivals struct {
+	connector.Payloads
+	starts []connector.Start // nil for Lines, and for records that are no part of a body
+}
+
+// arrivals returns the payloads for decoding. Lines become single records where originals are needed.
+func (n *ingestor) arrivals(payloads connector.Payloads) arrivals {
+	a := arrivals{Payloads: payloads}
+	if a.Lines == nil && a.Piece != nil {
+		a.starts = a.Piece.Starts
+	}
+	if a.Lines == nil || n.refusals == nil && !n.checksTime {
+		return a
+	}
+	start := a.start(0)
+	for line := range bytes.Lines(a.Lines) {
+		if len(bytes.Trim(charset.TrimMark(line), " \t\r\n")) > 0 {
+			a.Records, a.starts = append(a.Records, bytes.TrimSuffix(line, []byte("\n"))), append(a.starts, start)
+		}
+		start.Lines++
+	}
+	a.Lines = nil
+	return a
+}
+
+// start returns the place from which the decoder counted the lines of a record.
+func (a *arrivals) start(record int) connector.Start {
+	switch {
+	case a.starts != nil:
+		return a.starts[record]
+	case a.Piece != nil:
+		return connector.Start{Lines: a.Piece.LinesBefore}
+	}
+	return connector.Start{}
+}
+
+// locate returns a failure with its line and column in the whole body.
+func locate(err error, start connector.Start) error {
+	if start == (connector.Start{}) {
+		return err
+	}
+	located, is := errors.AsType[*failure.InPayload](err)
+	if !is {
+		return (&failure.InPayload{Line: start.Lines + 1, Column: start.Characters + 1}).WithCause(err)
+	}
+	if located.Line == 1 && located.Column > 0 {
+		located.Column += start.Characters
+	}
+	located.Line += start.Lines
+	return err
+}
+
+// original copies what a refusal needs: the source reuses the memory of its payloads.
+func (n *ingestor) original(a *arrivals, record int) original {
+	kept := original{record: record, start: a.start(record)}
+	if n.refusals == nil {
+		return kept
+	}
+	kept.payload = slices.Clone(a.Records[record])
+	if a.Positions != nil {
+		kept.position = new(a.Positions[record])
+	}
+	if len(a.Headers) > 0 {
+		kept.headers = a.Headers[min(record, len(a.Headers)-1)]
+	}
+	return kept
+}
+
+// refuseUndecodable applies the policy to a record that did not decode. Its share is settled under every
+// policy, because another delivery would fail in the same way.
+func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.Refusal, share ack.Share) {
+	bad.Err = locate(bad.Err, a.start(bad.Record))
+	if a.Piece != nil {
+		a.Piece.Refused = append(a.Piece.Refused, bad)
+	}
+	if n.refusals == nil {
+		n.general(n.failures.decode, (&failure.DecodeFailed{Format: format.Name(n.codec), Ingestor: n.task.identity.Name}).WithCause(bad.Err))
+		share.Resolve(nil)
+		return
+	}
+	n.failures.decode.Inc()
+	group.refused = append(group.refused, refusedRecord{n.original(a, bad.Record), "decode", bad.Err, n.arrival(a.Payloads), share})
+}
+
+// refuseUntimely applies the policy to a row without a usable event time.
+func (n *ingestor) refuseUntimely(group *decoded, row int, err error, share ack.Share) {
+	if v := group.verdict; v != nil {
+		kept := &group.originals[row]
+		v.refused = append(v.refused, connector.Refusal{Record: kept.record, Err: locate(err, kept.start)})
+	}
+	if n.refusals == nil {
+		n.general(n.failures.timestamp, err)
+		share.Resolve(nil)
+		return
+	}
+	n.failures.timestamp.Inc()
+	group.refused = append(group.refused, refusedRecord{group.originals[row], "timestamp", err, group.arrived[row], share})
+}
+
+// timeVerdict tells a waiting sender which rows the task refused for their event time. The task checks them,
+// because rows that FILTER WHERE drops need no time.
+type timeVerdict struct {
+	refused []connector.Refusal
+	given   chan struct{} // closed when refused is complete
+}
+
+// awaitVerdict adds the refusals of a queued group to its piece.
+func (n *ingestor) awaitVerdict(ctx context.Context, v *timeVerdict, piece *connector.Piece) {
+	select {
+	case <-v.given:
+		piece.Refused = append(piece.Refused, v.refused...)
+	case <-ctx.Done():
+	case <-n.task.ended:
+	}
+}
