@@ -8,8 +8,11 @@
 // exchanged, the domain stops and starts. With -overload the HTTP side sends as fast as the server
 // takes it, ten times and more of what the sink may take.
 //
+// Bodies are plain, gzip, deflate and zstd in turn. Bad records lie among the good ones over HTTP and Kafka,
+// and tombstones in Kafka. An answer with wrong counts or lines ends the run.
+//
 // At the end
-//   - every record that was acknowledged (202 over HTTP, a confirmed one in Kafka) has been delivered
+//   - every record that was acknowledged (taken over HTTP, a confirmed one in Kafka) has been delivered
 //     at least once;
 //   - no memory is reserved but for state, and no goroutine of the running domain is left;
 //   - resident memory stayed below the limit of the server; from two minutes on neither it nor the live
@@ -20,6 +23,6 @@
 // of that holds, 1 when not or when something could not be done, and 2 for wrong flags. Standard output
 // gets the result, standard error the progress.
 //
-// The brokers run in this process. Files: graph.nspl (what runs), brokers.go and feed.go (the outside),
+// The brokers run in this process. Files: graph.nspl (what runs), brokers.go, feed.go and body.go (the outside),
 // disturb.go, watch.go (metrics), ledger.go (which records), main.go and result.go.
 package main

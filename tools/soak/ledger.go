@@ -3,6 +3,7 @@ package main
 import (
 	bits64 "math/bits"
 	"sync"
+	"sync/atomic"
 )
 
 // Sources of records, in the order in which they are reported.
@@ -23,6 +24,8 @@ type ledger struct {
 	acknowledged, delivered bits
 	// next is the number of the next record; repeated counts second deliveries.
 	next, repeated int64
+	// bad and tombstones count the records among them that have no number and must not come out.
+	bad, tombstones atomic.Int64
 }
 
 type bits []uint64
@@ -75,6 +78,8 @@ type Account struct {
 	Delivered    int64   `json:"delivered"`
 	Repeated     int64   `json:"repeated"`
 	Missing      int64   `json:"missing"`
+	Bad          int64   `json:"bad"`
+	Tombstones   int64   `json:"tombstones"`
 	First        []int64 `json:"first_missing,omitempty"`
 }
 
@@ -85,7 +90,7 @@ const mostMissing = 20
 func (l *ledger) balance() Account {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	account := Account{Sent: l.next, Repeated: l.repeated}
+	account := Account{Sent: l.next, Repeated: l.repeated, Bad: l.bad.Load(), Tombstones: l.tombstones.Load()}
 	for n := range l.next {
 		acknowledged, delivered := l.acknowledged.has(n), l.delivered.has(n)
 		if acknowledged {

@@ -75,14 +75,14 @@ func (r *Result) show(out io.Writer, asJSON bool) error {
 	}
 	t := table.NewWriter()
 	t.SetStyle(table.StyleLight)
-	t.AppendHeader(table.Row{"source", "sent", "acknowledged", "delivered", "repeated", "missing"})
+	t.AppendHeader(table.Row{"source", "sent", "acknowledged", "delivered", "repeated", "missing", "bad", "tombstones"})
 	for _, name := range names {
 		a := r.Records[name]
 		missing := any(a.Missing)
 		if name == names[overNATS] {
 			missing = "-"
 		}
-		t.AppendRow(table.Row{name, a.Sent, a.Acknowledged, a.Delivered, a.Repeated, missing})
+		t.AppendRow(table.Row{name, a.Sent, a.Acknowledged, a.Delivered, a.Repeated, missing, a.Bad, a.Tombstones})
 	}
 	fmt.Fprintln(out, t.Render())
 	disturbed := 0

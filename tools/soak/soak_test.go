@@ -30,6 +30,7 @@ func TestShortSoak(t *testing.T) {
 	require.Empty(t, result.Faults, &out)
 	require.GreaterOrEqual(t, len(result.Disturbances), 5, &out)
 	require.Positive(t, result.Records["nats"].Delivered, &out)
+	require.Positive(t, min(result.Records["http"].Bad, result.Records["kafka"].Bad, result.Records["kafka"].Tombstones), &out)
 	require.Contains(t, progress.String(), "10s of 20s")
 	t.Log(&out)
 }
@@ -90,4 +91,14 @@ func TestResultForPrograms(t *testing.T) {
 	require.NoError(t, json.Unmarshal(out.Bytes(), &read))
 	require.Equal(t, *r, read)
 	require.Contains(t, out.String(), `"faults": []`)
+}
+
+func TestWrongAnswersAreNoticed(t *testing.T) {
+	bad, second := []bool{false, true, false}, []struct{ Line int }{{2}}
+	require.NoError(t, (&answer{2, 1, 3, second}).check(202, bad))
+	require.NoError(t, (&answer{1, 0, 1, nil}).check(503, bad))
+	require.Error(t, (&answer{}).check(404, bad))
+	for _, wrong := range []answer{{3, 0, 3, nil}, {1, 1, 2, second}, {1, 1, 3, second}, {2, 1, 3, nil}, {2, 1, 3, []struct{ Line int }{{1}}}} {
+		require.Error(t, wrong.check(202, bad), wrong)
+	}
 }
