@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"time"
 
@@ -136,4 +137,21 @@ func (r *request) giveBuffer() {
 	}
 	r.server.bodies.Add(-r.charged)
 	r.charged = 0
+}
+
+const (
+	// skippedByServer is the largest rest of a body that net/http reads by itself.
+	skippedByServer = 256 << 10
+	skipTimeout     = 2 * time.Second
+)
+
+// skipRest discards the rest of a large body for a short time. Many clients read the answer only after their
+// last byte, and would see a reset instead. Those that send Expect read it at once, and a stream may never end.
+func skipRest(w http.ResponseWriter, r *http.Request) {
+	if r.ProtoMajor != 1 || r.ContentLength < skippedByServer || r.Header.Get("Expect") != "" {
+		return
+	}
+	if http.NewResponseController(w).SetReadDeadline(time.Now().Add(skipTimeout)) == nil {
+		_, _ = io.Copy(io.Discard, r.Body) // the server closes the connection if a part is left
+	}
 }

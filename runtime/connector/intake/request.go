@@ -52,6 +52,9 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	measured := s.begin(w)
 	defer s.end(measured)
 	s.route(measured, r)
+	if measured.status >= http.StatusBadRequest {
+		skipRest(w, r)
+	}
 }
 
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {

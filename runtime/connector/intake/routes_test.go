@@ -1,6 +1,10 @@
 package intake
 
 import (
+	"bufio"
+	"bytes"
+	"net"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -33,4 +37,19 @@ func TestStoppedDomainAsksToRetry(t *testing.T) {
 	require.Equal(t, "1", answer.header.Get("Retry-After"))
 	s.table.Define("d", nil)
 	require.Equal(t, 404, s.post("", "x"))
+}
+
+func TestEarlyAnswerReachesAClientThatWritesFirst(t *testing.T) {
+	s := serve(t, Options{})
+	s.table.Define("d", []Route{{Hosts: []string{"in.test"}, Path: "/in"}})
+	conn, err := net.Dial("tcp", strings.TrimPrefix(s.url, "http://"))
+	require.NoError(t, err)
+	defer conn.Close()
+	request, err := http.NewRequest(http.MethodPost, "http://in.test/in", bytes.NewReader(make([]byte, 8<<20)))
+	require.NoError(t, err)
+	require.NoError(t, request.Write(conn))
+	response, err := http.ReadResponse(bufio.NewReader(conn), request)
+	require.NoError(t, err)
+	defer response.Body.Close()
+	require.Equal(t, 503, response.StatusCode)
 }
