@@ -26,6 +26,11 @@ func (t *tables) construction(m *contract.Construction, aggregates *accumulators
 			Name: p.block(header.Name), Value: p.block(header.Value), Fields: paths(header.Name, header.Value),
 		})
 	}
+	for _, written := range m.Attributes {
+		lowered.Attributes = append(lowered.Attributes, revision.AttributeWrite{
+			Attribute: written.Kind, Position: uint32(written.Position), Value: p.block(written.Value), Fields: paths(written.Value),
+		})
+	}
 	lowered.Registers = p.registers
 	return lowered
 }

@@ -113,6 +113,7 @@ type Sink struct {
 	Common       `yaml:",inline"`
 	Retry        bool   `yaml:"retry"`   // RETRY POLICY stands in the sink itself
 	Batched      bool   `yaml:"batched"` // WITH MAX BATCH
+	Keyed        bool   `yaml:"keyed"`   // records have keys and timestamps, and may be tombstones
 	Codec        string `yaml:"codec"`
 	Construction string `yaml:"construction"`
 }

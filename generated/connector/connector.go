@@ -101,6 +101,8 @@ type Sink struct {
 	Values bool
 	// Headers tells whether write_header may be invoked.
 	Headers bool
+	// Keyed tells whether write_key, write_timestamp and write_tombstone may be invoked.
+	Keyed bool
 	// Batched tells that WITH MAX BATCH is stored.
 	Batched bool
 }
@@ -245,7 +247,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	kafkaSink = Sink{
-		Name: "KAFKA", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "KAFKA", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false, Keyed: true,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	pulsarSink = Sink{
@@ -677,8 +679,8 @@ type Setting struct {
 // Most has the largest value of each numeric setting.
 var Most = map[Setting]uint64{
 	{model.ClientTypeKafka, "request.timeout.ms"}:                 2147483647,
-	{model.ClientTypeKafka, "metadata.max.age.ms"}:                3600000,
-	{model.ClientTypeKafka, "connections.max.idle.ms"}:            900000,
+	{model.ClientTypeKafka, "metadata.max.age.ms"}:                86400000,
+	{model.ClientTypeKafka, "connections.max.idle.ms"}:            2147483647,
 	{model.ClientTypeKafka, "socket.connection.setup.timeout.ms"}: 2147483647,
 	{model.ClientTypeKafka, "session.timeout.ms"}:                 2147483647,
 	{model.ClientTypeKafka, "heartbeat.interval.ms"}:              2147483647,

@@ -148,6 +148,13 @@ const (
 	StartsWith
 	// EndsWith: whether the first text ends with the second.
 	EndsWith
+	// WriteKey: sets the key of the emitted Kafka record; null is no key.
+	WriteKey
+	// WriteTimestamp: sets the timestamp of the emitted Kafka record, in whole milliseconds; null is
+	// the time of publication.
+	WriteTimestamp
+	// WriteTombstone: emits the Kafka record without a value when the argument is true.
+	WriteTombstone
 )
 
 // The clauses in which expressions stand.
@@ -1417,6 +1424,54 @@ var functions = []Function{
 		Supported:  true,
 		Volatility: Immutable,
 	},
+	{
+		Contexts: ContextInvoke,
+		Group:    "record_attributes",
+		ID:       WriteKey,
+		Name:     "write_key",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{None: true},
+				Text:       "(STRING) -> none",
+			},
+		},
+		Supported:  true,
+		Volatility: Volatile,
+	},
+	{
+		Contexts: ContextInvoke,
+		Group:    "record_attributes",
+		ID:       WriteTimestamp,
+		Name:     "write_timestamp",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}},
+				Result:     Result{None: true},
+				Text:       "(DATETIME) -> none",
+			},
+		},
+		Supported:  true,
+		Volatility: Volatile,
+	},
+	{
+		Contexts: ContextInvoke,
+		Group:    "record_attributes",
+		ID:       WriteTombstone,
+		Name:     "write_tombstone",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindBool}},
+				Result:     Result{None: true},
+				Text:       "(BOOL) -> none",
+			},
+		},
+		Supported:  true,
+		Volatility: Volatile,
+	},
 }
 
 // scalarNames finds scalar functions by all their names.
@@ -1485,6 +1540,9 @@ var scalarNames = map[string]ID{
 	"uuid_v4":         UUIDV4,
 	"uuid_v7":         UUIDV7,
 	"write_header":    WriteHeader,
+	"write_key":       WriteKey,
+	"write_timestamp": WriteTimestamp,
+	"write_tombstone": WriteTombstone,
 }
 
 // aggregateNames finds aggregates by all their names.

@@ -319,6 +319,21 @@ func (v *Construction) Clone() *Construction {
 	for i := range c.Headers {
 		c.Headers[i] = *v.Headers[i].Clone()
 	}
+	c.Attributes = slices.Clone(v.Attributes)
+	for i := range c.Attributes {
+		c.Attributes[i] = *v.Attributes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *AttributeWrite) Clone() *AttributeWrite {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Value = *v.Value.Clone()
+	c.Fields = slices.Clone(v.Fields)
 	return &c
 }
 

@@ -539,9 +539,19 @@ func (v *AssignColumn) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Construction) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 3)
+	if len(v.Attributes) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Construction) Encode() ([]byte, error) {
-	return canonical.Encode("Construction", revisionwire.NewRootConstruction, v.ToWire)
+	return canonical.Encode("Construction", canonical.Root[revisionwire.Construction](v.WireSize()), v.ToWire)
 }
 
 // DecodeConstruction reads canonical bytes and refuses any others with a *canonical.Error.
@@ -555,6 +565,25 @@ func DecodeConstruction(data []byte) (*Construction, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Construction) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *AttributeWrite) Encode() ([]byte, error) {
+	return canonical.Encode("AttributeWrite", revisionwire.NewRootAttributeWrite, v.ToWire)
+}
+
+// DecodeAttributeWrite reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAttributeWrite(data []byte) (*AttributeWrite, error) {
+	v := new(AttributeWrite)
+	if err := canonical.Decode("AttributeWrite", data, revisionwire.ReadRootAttributeWrite, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *AttributeWrite) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -271,6 +271,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Construction).Equal,
 		})
 	})
+	t.Run("AttributeWrite", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.AttributeWrite]{
+			Clone:  (*revision.AttributeWrite).Clone,
+			Decode: revision.DecodeAttributeWrite,
+			Draw:   revisiontest.AttributeWrite(),
+			Encode: (*revision.AttributeWrite).Encode,
+			Equal:  (*revision.AttributeWrite).Equal,
+		})
+	})
 	t.Run("HeaderWrite", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HeaderWrite]{
 			Clone:  (*revision.HeaderWrite).Clone,

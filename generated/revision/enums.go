@@ -4,6 +4,64 @@ package revision
 
 import "fmt"
 
+// RecordAttribute: What a record of a keyed log has beside its payload and headers.
+type RecordAttribute uint8
+
+// Values of RecordAttribute.
+const (
+	// A STRING.
+	RecordAttributeKey RecordAttribute = iota
+	// A DATETIME.
+	RecordAttributeTimestamp
+	// A BOOL; true drops the payload.
+	RecordAttributeTombstone
+)
+
+// recordAttributeTotal is the number of values of RecordAttribute.
+const recordAttributeTotal = 3
+
+var recordAttributeNames = [recordAttributeTotal]string{
+	"KEY",
+	"TIMESTAMP",
+	"TOMBSTONE",
+}
+var recordAttributeTexts = [recordAttributeTotal]string{
+	"KEY",
+	"TIMESTAMP",
+	"TOMBSTONE",
+}
+
+// Valid tells whether v is a declared value.
+func (v RecordAttribute) Valid() bool {
+	return int(v) < recordAttributeTotal
+}
+
+// String gives the name in the spec.
+func (v RecordAttribute) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("RecordAttribute(%d)", uint8(v))
+	}
+	return recordAttributeNames[v]
+}
+
+// Text gives the form that people read.
+func (v RecordAttribute) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("RecordAttribute(%d)", uint8(v))
+	}
+	return recordAttributeTexts[v]
+}
+
+// ParseRecordAttribute finds a value by the name in the spec.
+func ParseRecordAttribute(name string) (RecordAttribute, bool) {
+	for i, candidate := range recordAttributeNames {
+		if candidate == name {
+			return RecordAttribute(i), true
+		}
+	}
+	return 0, false
+}
+
 // ColumnSource: Where a program reads a column from.
 type ColumnSource uint8
 

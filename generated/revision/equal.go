@@ -287,7 +287,21 @@ func (a *Construction) Equal(b *Construction) bool {
 		a.Where.Equal(b.Where) &&
 		slices.EqualFunc(a.Headers, b.Headers, func(x, y HeaderWrite) bool {
 			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Attributes, b.Attributes, func(x, y AttributeWrite) bool {
+			return x.Equal(&y)
 		})
+}
+
+// Equal compares all fields deeply.
+func (a *AttributeWrite) Equal(b *AttributeWrite) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Attribute == b.Attribute &&
+		a.Position == b.Position &&
+		a.Value.Equal(&b.Value) &&
+		slices.Equal(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.

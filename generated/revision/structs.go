@@ -230,6 +230,20 @@ type Construction struct {
 	Where *Predicate
 	// Headers: Header writes in order; emitters only.
 	Headers []HeaderWrite
+	// Attributes: In the order of the INVOKE list; emitters only.
+	Attributes []AttributeWrite
+}
+
+// AttributeWrite: One write_key, write_timestamp or write_tombstone of an INVOKE list.
+type AttributeWrite struct {
+	// Attribute: What is written.
+	Attribute RecordAttribute
+	// Position: Index in the INVOKE list; header writes have the remaining ones.
+	Position uint32
+	// Value: Null writes nothing.
+	Value Block
+	// Fields: Paths that it reads.
+	Fields []string
 }
 
 // HeaderWrite: One write_header of an INVOKE list.

@@ -337,6 +337,7 @@ func (v *Construction) ToWire(w revisionwire.Construction, e *canonical.Encoder)
 		canonical.PutStruct(e, "where", w.NewWhere, v.Where.ToWire)
 	}
 	canonical.PutStructs(e, "headers", v.Headers, w.NewHeaders, (*HeaderWrite).ToWire)
+	canonical.PutStructs(e, "attributes", v.Attributes, w.NewAttributes, (*AttributeWrite).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -348,6 +349,23 @@ func (v *Construction) FromWire(w revisionwire.Construction, d *canonical.Decode
 		canonical.Struct(d, "where", w.Where, v.Where.FromWire)
 	}
 	v.Headers = canonical.Structs(d, "headers", w.Headers, (*HeaderWrite).FromWire)
+	v.Attributes = canonical.Structs(d, "attributes", w.Attributes, (*AttributeWrite).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *AttributeWrite) ToWire(w revisionwire.AttributeWrite, e *canonical.Encoder) {
+	canonical.PutEnum(e, "attribute", v.Attribute, w.SetAttribute)
+	w.SetPosition(v.Position)
+	canonical.PutStruct(e, "value", w.NewValue, v.Value.ToWire)
+	canonical.PutTexts(e, "fields", v.Fields, w.NewFields)
+}
+
+// FromWire reads the wire form of the record.
+func (v *AttributeWrite) FromWire(w revisionwire.AttributeWrite, d *canonical.Decoder) {
+	v.Attribute = canonical.Enum[RecordAttribute](d, "attribute", w.Attribute())
+	v.Position = w.Position()
+	canonical.Struct(d, "value", w.Value, v.Value.FromWire)
+	v.Fields = canonical.Texts(d, "fields", w.Fields)
 }
 
 // ToWire fills the wire form of the record.
@@ -785,7 +803,7 @@ func (v *ErrorPolicy) ToWire(w revisionwire.ErrorPolicy, e *canonical.Encoder) {
 	canonical.PutEnum(e, "action", v.Action, w.SetAction)
 	w.SetRelay(v.Relay)
 	if v.Construction != nil {
-		canonical.PutStruct(e, "construction", w.NewConstruction, v.Construction.ToWire)
+		canonical.PutStruct(e, "construction", canonical.Sized(w.Segment(), v.Construction.WireSize(), w.SetConstruction), v.Construction.ToWire)
 	}
 }
 
@@ -865,7 +883,7 @@ func (v *StateDependency) ToWire(w revisionwire.StateDependency, e *canonical.En
 	w.SetRelay(v.Relay)
 	canonical.PutEnum(e, "absent", v.Absent, w.SetAbsent)
 	if v.Default != nil {
-		canonical.PutStruct(e, "default", w.NewDefault, v.Default.ToWire)
+		canonical.PutStruct(e, "default", canonical.Sized(w.Segment(), v.Default.WireSize(), w.SetDefault), v.Default.ToWire)
 	}
 }
 
@@ -882,9 +900,9 @@ func (v *StateDependency) FromWire(w revisionwire.StateDependency, d *canonical.
 // ToWire fills the wire form of the record.
 func (v *Route) ToWire(w revisionwire.Route, e *canonical.Encoder) {
 	w.SetRelay(v.Relay)
-	canonical.PutStruct(e, "construction", w.NewConstruction, v.Construction.ToWire)
+	canonical.PutStruct(e, "construction", canonical.Sized(w.Segment(), v.Construction.WireSize(), w.SetConstruction), v.Construction.ToWire)
 	if v.Keys != nil {
-		canonical.PutStruct(e, "keys", w.NewKeys, v.Keys.ToWire)
+		canonical.PutStruct(e, "keys", canonical.Sized(w.Segment(), v.Keys.WireSize(), w.SetKeys), v.Keys.ToWire)
 	}
 	if v.Flush != nil {
 		canonical.PutStruct(e, "flush", w.NewFlush, v.Flush.ToWire)
@@ -1260,7 +1278,7 @@ func (v *Emitter) ToWire(w revisionwire.Emitter, e *canonical.Encoder) {
 	canonical.PutUnion(e, "sink", v.Sink, w.NewSink, SinkToWire)
 	canonical.PutStruct(e, "delivery", w.NewDelivery, v.Delivery.ToWire)
 	w.SetCodec(v.Codec)
-	canonical.PutStruct(e, "construction", w.NewConstruction, v.Construction.ToWire)
+	canonical.PutStruct(e, "construction", canonical.Sized(w.Segment(), v.Construction.WireSize(), w.SetConstruction), v.Construction.ToWire)
 	canonical.PutStruct(e, "flush", w.NewFlush, v.Flush.ToWire)
 	canonical.PutStruct(e, "on_error", w.NewOnError, v.OnError.ToWire)
 	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)

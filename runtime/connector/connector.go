@@ -123,6 +123,17 @@ type Header = header.Field
 type Message struct {
 	Payload []byte
 	Headers []Header
+	// Attributes is nil unless the emitter writes one of them.
+	Attributes *Attributes
+}
+
+// Attributes are what a record of a keyed log has beside its payload and headers.
+type Attributes struct {
+	Key                  string
+	Timestamp            int64 // nanoseconds since the Unix epoch
+	HasKey, HasTimestamp bool
+	// Tombstone tells that the record has no value, whatever the payload is.
+	Tombstone bool
 }
 
 // Sink publishes records to one destination.
@@ -140,6 +151,12 @@ type Sink interface {
 type LossySink interface {
 	// Undelivered returns, after Close, how many of its successes the other side never confirmed.
 	Undelivered() uint64
+}
+
+// TroubledSink is a Sink that learns of failures after Publish has returned.
+type TroubledSink interface {
+	// Trouble returns why the latest records did not arrive; nil when they did. Any goroutine may call it.
+	Trouble() error
 }
 
 // SinkConfig is everything a sink is opened with.

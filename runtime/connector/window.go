@@ -2,7 +2,6 @@ package connector
 
 import (
 	"cmp"
-	"context"
 	"math"
 	"time"
 
@@ -28,29 +27,6 @@ func windowSize(delivery revision.Delivery) int {
 		return 1
 	}
 	return int(min(max(delivery.Window, 1), math.MaxInt32))
-}
-
-// Callbacks publishes through a library that calls back. send starts a record and arranges for one call of
-// settle, from any goroutine. After Timeout, or when the context ends, giveUp must discard what the library still
-// queues, so that it is not sent beside its repetition. Its error is the outcome of all records that have none.
-func (w Window) Callbacks(ctx context.Context, outcomes []error, send func(record int, settle func(record int, outcome error)), giveUp func() error) {
-	c, sent := newConfirmations(len(outcomes)), 0
-	settle := c.settle
-	for ; sent < len(outcomes) && c.await(ctx, w.Size-1, true, w.Timeout) && c.failure() == nil; sent++ {
-		c.expect(sent)
-		send(sent, settle)
-	}
-	complete := c.await(ctx, 0, false, w.Timeout)
-	open, broken := c.result(outcomes[:sent])
-	if !complete || broken == nil && sent < len(outcomes) {
-		broken = giveUp()
-		for i := range open {
-			if open[i] {
-				outcomes[i] = broken
-			}
-		}
-	}
-	Fill(outcomes[sent:], broken)
 }
 
 // Futures publishes through a library whose confirmations are awaited. send starts a record. await is called in

@@ -55,8 +55,10 @@ type emitter struct {
 	diversion  diversion
 }
 
-// recordWidth returns the number of buffered columns that are published: the fields and the headers.
-func (e *emitter) recordWidth() int { return e.width + 2*len(e.plan.Construction.Headers) }
+// recordWidth returns the number of buffered columns that are published: fields, headers and attributes.
+func (e *emitter) recordWidth() int {
+	return e.width + 2*len(e.plan.Construction.Headers) + len(e.plan.Construction.Attributes)
+}
 
 func (e *emitter) consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	if e.diversion.active() {
@@ -91,6 +93,7 @@ func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []ar
 	for _, header := range result.Headers {
 		columns = append(columns, header.Name, header.Value)
 	}
+	columns = append(columns, result.Attributes...)
 	if e.keepsInput {
 		inputs := r.frame.Input
 		if result.Selected != nil {
@@ -136,17 +139,21 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 	text, ends, broken := e.encoder.Encode(b.Columns[:e.width], b.Rows, nil)
 	e.messages, e.headers, e.outcomes, e.open = e.messages[:0], e.headers[:0], e.outcomes[:0], e.open[:0]
 	var failed []failedRow
-	start := int32(0)
+	start, attributes := int32(0), e.attributes(b)
 	for row := range b.Rows {
-		payload := text[start:ends[row]:ends[row]]
+		message := connector.Message{Payload: text[start:ends[row]:ends[row]], Headers: e.written(b, row)}
+		if attributes != nil {
+			message.Attributes = &attributes[row]
+		}
 		start = ends[row]
 		if len(broken) > 0 && broken[0].Row == row { // in row order
 			cause := (&failure.EncodeFailed{Format: e.format, Emitter: e.task.identity.Name}).WithCause(broken[0].Err)
-			failed = append(failed, e.fail(b, int32(row), "encode", cause))
-			broken = broken[1:]
-			continue
+			if broken = broken[1:]; attributes == nil || !attributes[row].Tombstone { // a tombstone needs no payload
+				failed = append(failed, e.fail(b, int32(row), "encode", cause))
+				continue
+			}
 		}
-		e.messages = append(e.messages, connector.Message{Payload: payload, Headers: e.written(b, row)})
+		e.messages = append(e.messages, message)
 		e.open = append(e.open, int32(row))
 	}
 	e.outcomes = append(e.outcomes, make([]error, len(e.messages))...)
@@ -271,6 +278,35 @@ func (e *emitter) written(b *batch.Batch, row int) []connector.Header {
 		e.headers = append(e.headers, connector.Header{Name: name.Value(row), Value: value.Value(row)})
 	}
 	return e.headers[start:len(e.headers):len(e.headers)]
+}
+
+// attributes returns what is written beside the payload of each row; nil when the emitter writes none.
+func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
+	writes := e.plan.Construction.Attributes
+	if len(writes) == 0 {
+		return nil
+	}
+	all := make([]connector.Attributes, b.Rows)
+	for i, column := range b.Columns[e.recordWidth()-len(writes) : e.recordWidth()] {
+		switch writes[i].Attribute {
+		case revision.RecordAttributeKey:
+			keys := column.(*array.String)
+			for row := range all {
+				all[row].Key, all[row].HasKey = keys.Value(row), keys.IsValid(row)
+			}
+		case revision.RecordAttributeTimestamp:
+			times := column.(*array.Timestamp)
+			for row := range all {
+				all[row].Timestamp, all[row].HasTimestamp = int64(times.Value(row)), times.IsValid(row)
+			}
+		case revision.RecordAttributeTombstone:
+			marks := column.(*array.Boolean)
+			for row := range all {
+				all[row].Tombstone = marks.IsValid(row) && marks.Value(row)
+			}
+		}
+	}
+	return all
 }
 
 // inputRows returns the original rows of a buffered batch for the error route.

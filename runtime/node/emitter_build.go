@@ -71,7 +71,15 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 }
 
 // Readiness returns the state of the connection; nil before the first publication.
-func (e *Emitter) Readiness() *Readiness { return e.work.status.Load() }
+func (e *Emitter) Readiness() *Readiness {
+	status := e.work.status.Load()
+	if sink, is := e.work.sink.(connector.TroubledSink); is && status != nil && status.Ready {
+		if err := sink.Trouble(); err != nil {
+			return &Readiness{Err: err, Since: status.Since}
+		}
+	}
+	return status
+}
 
 // AdoptFlush applies a new flush policy; pending rows stay. Like Adopt it does not wait.
 func (e *Emitter) AdoptFlush(plan *revision.Emitter) {

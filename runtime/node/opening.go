@@ -144,6 +144,7 @@ type unopenedSink struct {
 
 	mu     sync.Mutex // Publish and Close exclude each other
 	opened connector.Sink
+	shown  atomic.Value // opened, for those who must not wait for Publish
 }
 
 func (s *unopenedSink) because(err error) error {
@@ -161,8 +162,17 @@ func (s *unopenedSink) Publish(ctx context.Context, messages []connector.Message
 			return
 		}
 		s.opened = opened
+		s.shown.Store(opened)
 	}
 	s.opened.Publish(ctx, messages, outcomes)
+}
+
+// Trouble implements connector.TroubledSink.
+func (s *unopenedSink) Trouble() error {
+	if sink, is := s.shown.Load().(connector.TroubledSink); is {
+		return sink.Trouble()
+	}
+	return nil
 }
 
 // Close closes the sink if it was opened.

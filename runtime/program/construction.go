@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
@@ -36,13 +35,13 @@ func BranchKeys(schema *revision.Schema) Target {
 
 // Construction is a compiled revision.Construction. It is immutable.
 type Construction struct {
-	program    program
-	target     Target
-	shape      *columnar.Shape
-	operations []operation
-	where      *predicate
-	headers    []headerWrite
-	finalize   int32
+	program     program
+	target      Target
+	shape       *columnar.Shape
+	operations  []operation
+	where       *predicate
+	invocations []invocation
+	finalize    int32
 	// paths are the names of the output fields in row errors.
 	paths []string
 }
@@ -59,11 +58,6 @@ type operation struct {
 type predicate struct {
 	condition block
 	site      int32
-}
-
-type headerWrite struct {
-	name, value block
-	site        int32
 }
 
 // CompileConstruction compiles a construction that calls nothing of a library.
@@ -126,19 +120,7 @@ func (p *Construction) compile(c *compiler, source *revision.Construction) error
 		}
 		p.where = &where
 	}
-	for i := range source.Headers {
-		header := &source.Headers[i]
-		compiled := headerWrite{site: c.site(OperationInvoke, i, header.Fields)}
-		var err error
-		if compiled.name, _, err = c.block(&header.Name, &stringType); err != nil {
-			return fmt.Errorf("name of header %d: %w", i, err)
-		}
-		if compiled.value, _, err = c.block(&header.Value, &stringType); err != nil {
-			return fmt.Errorf("value of header %d: %w", i, err)
-		}
-		p.headers = append(p.headers, compiled)
-	}
-	return nil
+	return p.compileInvocations(c, source)
 }
 
 func (p *Construction) operation(c *compiler, index int, step revision.ConstructionOperation) (operation, error) {
@@ -201,13 +183,13 @@ func (p *Construction) Run(m *Machine, frame *Frame) (Result, error) {
 	}
 	p.requireValues(m)
 	passed := m.where(p.where)
-	headers := p.writeHeaders(m)
+	arguments := p.invoke(m)
 	if m.defect != nil {
 		return Result{}, m.defect
 	}
 	var result Result
 	result.Selected, result.Errors = m.settle(&p.program, passed, p.where)
-	p.collect(m, &result, headers)
+	p.collect(m, &result, arguments)
 	return result, nil
 }
 
@@ -285,26 +267,10 @@ func (p *Construction) requireValues(m *Machine) {
 	}
 }
 
-func (p *Construction) writeHeaders(m *Machine) [][2]*vector {
-	var written [][2]*vector
-	for i := range p.headers {
-		header := &p.headers[i]
-		mark := len(m.faults)
-		written = append(written, [2]*vector{m.run(&header.name), m.run(&header.value)})
-		m.attribute(mark, header.site)
-	}
-	return written
-}
-
 // collect makes the columns of the result.
-func (p *Construction) collect(m *Machine, result *Result, headers [][2]*vector) {
+func (p *Construction) collect(m *Machine, result *Result, arguments [][2]*vector) {
 	result.Columns = m.columns(p.shape, result.Selected)
-	for _, header := range headers {
-		result.Headers = append(result.Headers, Header{
-			Name:  m.finish(header[0], arrow.BinaryTypes.String, result.Selected).(*array.String),
-			Value: m.finish(header[1], arrow.BinaryTypes.String, result.Selected).(*array.String),
-		})
-	}
+	p.collectInvocations(m, result, arguments)
 	if len(result.Errors) == 0 {
 		return
 	}

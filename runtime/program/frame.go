@@ -73,6 +73,8 @@ type Result struct {
 	Columns []arrow.Array
 	// Headers are the header writes of a Construction in order.
 	Headers []Header
+	// Attributes has a column for each attribute write of a Construction.
+	Attributes []arrow.Array
 	// Selected lists the rows of the frame that passed, ascending; nil means that every row of
 	// the frame passed.
 	Selected []int32

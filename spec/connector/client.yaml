@@ -12,7 +12,7 @@ clients:
     settings:
       - {name: bootstrap.servers, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
-      - {name: ssl.ca.location, doc: "File with certificates of trusted authorities; those of the system without one."}
+      - {name: ssl.ca.location, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
       - {name: ssl.ca.pem, doc: Certificates of trusted authorities as text.}
       - {name: ssl.certificate.location, doc: File with the own certificate; only with a key.}
       - {name: ssl.certificate.pem, doc: Own certificate as text.}
@@ -25,8 +25,8 @@ clients:
       - {name: sasl.username, doc: User of the mechanism.}
       - {name: sasl.password, doc: Password of the mechanism.}
       - {name: request.timeout.ms, most: 2147483647, doc: Longest wait of a broker for its replicas.}
-      - {name: metadata.max.age.ms, most: 3600000, doc: Time between refreshes of metadata.}
-      - {name: connections.max.idle.ms, most: 900000, doc: Idle time that closes a connection.}
+      - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; no more than an hour is used.}
+      - {name: connections.max.idle.ms, most: 2147483647, doc: "Idle time that closes a connection; 15 minutes for 0, and at most."}
       - {name: socket.connection.setup.timeout.ms, most: 2147483647, doc: Longest connection attempt.}
       - {name: session.timeout.ms, most: 2147483647, doc: Silence that removes a member from its group.}
       - {name: heartbeat.interval.ms, most: 2147483647, doc: Time between heartbeats; at most the session timeout.}
@@ -36,13 +36,15 @@ clients:
       - {name: fetch.max.bytes, most: 2147483647, doc: Bytes of one fetch; no more than 100 MiB are used.}
       - {name: max.partition.fetch.bytes, most: 2147483647, doc: Bytes of one fetch for each partition.}
       - {name: fetch.message.max.bytes, most: 2147483647, doc: Another name of max.partition.fetch.bytes.}
-      - {name: linger.ms, most: 2147483647, doc: Wait for further records of a batch; no more than a minute is used.}
+      - {name: linger.ms, most: 2147483647, doc: Wait for further records of a NO_ACK batch; no more than a minute is used.}
       - {name: queue.buffering.max.ms, most: 2147483647, doc: Another name of linger.ms.}
-      - {name: message.timeout.ms, most: 2147483647, doc: Longest delivery of a record.}
+      - {name: message.timeout.ms, most: 2147483647, doc: Longest wait for a confirmation; 0 is no limit. A shorter ACK TIMEOUT wins.}
       - {name: delivery.timeout.ms, most: 2147483647, doc: Another name of message.timeout.ms.}
       - {name: message.max.bytes, most: 2147483647, doc: Bytes of one batch; no more than 100 MiB are used.}
       - {name: queue.buffering.max.kbytes, most: 2147483647, doc: KiB that a producer queues.}
-      - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues.}
+      - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues; 0 stands for 1048576.}
+      - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
+      - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
   - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}]}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, required: true, doc: Address and key of the project.}]}

@@ -12,6 +12,7 @@ sinks:
     codec: REQUIRED
     construction: FULL
     headers: true
+    keyed: true
   - variant: PulsarSink
     name: PULSAR
     doc: A Pulsar topic.

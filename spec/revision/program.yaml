@@ -4,6 +4,9 @@ doc: |
   Typed execution revisions: the complete in-memory plan that the data plane executes. A revision
   is derived from one committed schedule and holds no Model and no NSPL text (Execution Plans).
 enums:
+  - name: RecordAttribute
+    doc: What a record of a keyed log has beside its payload and headers.
+    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}]
   - name: ColumnSource
     doc: Where a program reads a column from.
     values:
@@ -114,6 +117,14 @@ structs:
       - {name: Operations, type: "[]ConstructionOperation", doc: In order; positions are the operation_index of errors.}
       - {name: Where, type: "?Predicate", doc: Route predicate on the finished output.}
       - {name: Headers, type: "[]HeaderWrite", doc: Header writes in order; emitters only.}
+      - {name: Attributes, type: "[]AttributeWrite", doc: In the order of the INVOKE list; emitters only.}
+  - name: AttributeWrite
+    doc: One write_key, write_timestamp or write_tombstone of an INVOKE list.
+    fields:
+      - {name: Attribute, type: RecordAttribute, doc: What is written.}
+      - {name: Position, type: u32, doc: Index in the INVOKE list; header writes have the remaining ones.}
+      - {name: Value, type: Block, doc: Null writes nothing.}
+      - {name: Fields, type: "[]string", doc: Paths that it reads.}
   - name: HeaderWrite
     doc: One write_header of an INVOKE list.
     fields: [{name: Name, type: Block, doc: A STRING.}, {name: Value, type: Block, doc: A STRING.}, {name: Fields, type: "[]string", doc: Paths that it reads.}]

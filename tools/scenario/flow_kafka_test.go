@@ -221,6 +221,12 @@ func (b *kafkaBroker) record(ts *testscript.TestScript, topic, file string) erro
 				for _, header := range r.Headers {
 					headers = append(headers, [2]string{header.Key, string(header.Value)})
 				}
+				if r.Key != nil {
+					headers = append(headers, [2]string{"@key", string(r.Key)}, [2]string{"@time", r.Timestamp.UTC().Format(time.RFC3339Nano)})
+				}
+				if r.Value == nil {
+					r.Value = []byte("@tombstone")
+				}
 				to.write(r.Value, headers)
 				copied.Add(1)
 			})

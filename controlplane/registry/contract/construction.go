@@ -1,6 +1,8 @@
 package contract
 
 import (
+	"slices"
+
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/clause"
 	"nervix/generated/datatype"
@@ -23,6 +25,8 @@ type site struct {
 	external bool
 	// writes tells whether headers can be written.
 	writes bool
+	// keyed tells whether keys, timestamps and tombstones can be written.
+	keyed bool
 	// filled outputs get every field that no assignment sets from the node itself.
 	filled bool
 }
@@ -51,7 +55,7 @@ func (r *resolver) construct(path string, m *model.Construction, s *site) Constr
 	r.finalize(path, s, output)
 	around.finished = s.output
 	built.Where = r.predicate(path+".where", s.where, &around, m.Where)
-	built.Headers = r.headers(path, m.Invoke, s, &around)
+	r.invoke(path, m.Invoke, s, &around, &built)
 	return built
 }
 
@@ -197,33 +201,64 @@ func (r *resolver) set(path, name string, value model.Expression, env *typing.En
 	return Step{Output: index, Value: typed, Target: output.Prefix + "." + name}, true
 }
 
-// headers checks the INVOKE list: complete write_header calls with two STRING arguments that are
-// never null and not sensitive.
-func (r *resolver) headers(path string, invocations []model.Invocation, s *site, around *frame) []Header {
+// invoke checks the INVOKE list. No argument may be sensitive, and those of write_header are never null.
+func (r *resolver) invoke(path string, invocations []model.Invocation, s *site, around *frame, built *Construction) {
 	if len(invocations) == 0 {
-		return nil
+		return
 	}
 	if !s.writes {
 		r.report.Add(at(path, ".invoke", 0), &failure.UnsupportedInvokeContext{Sink: s.node})
-		return nil
+		return
 	}
 	env := r.environment(clause.HeaderArgument, around)
-	var headers []Header
 	for i, call := range invocations {
 		path := at(path, ".invoke", i)
 		called, known := function.Lookup(call.Function)
 		switch {
 		case !known || called.Contexts != function.ContextInvoke:
 			r.report.Add(path, &failure.UnsupportedInvocation{Function: call.Function})
-		case len(call.Arguments) != 2:
+		case !called.Headers && !s.keyed:
+			r.report.Add(path, &failure.UnsupportedFunctionContext{Function: call.Function, Context: "an emitter " + s.node})
+		case !called.Headers && len(call.Arguments) == 1:
+			r.attribute(path, i, called.ID, call, env, built)
+		case !called.Headers || len(call.Arguments) != 2:
 			r.report.Add(path, &failure.InvalidFunctionArity{Function: call.Function, Expected: called.Arity(), Found: len(call.Arguments)})
 		default:
 			name := r.headerArgument(at(path, ".arguments", 0), "name", call.Arguments[0], env)
 			value := r.headerArgument(at(path, ".arguments", 1), "value", call.Arguments[1], env)
-			headers = append(headers, Header{name, value})
+			built.Headers = append(built.Headers, Header{name, value})
 		}
 	}
-	return headers
+}
+
+// attributes tells what each function writes, and from which type.
+var attributes = map[function.ID]struct {
+	kind revision.RecordAttribute
+	from datatype.Kind
+}{
+	function.WriteKey:       {revision.RecordAttributeKey, datatype.KindString},
+	function.WriteTimestamp: {revision.RecordAttributeTimestamp, datatype.KindDatetime},
+	function.WriteTombstone: {revision.RecordAttributeTombstone, datatype.KindBool},
+}
+
+func (r *resolver) attribute(path string, position int, id function.ID, call model.Invocation, env *typing.Environment, built *Construction) {
+	written := attributes[id]
+	if slices.ContainsFunc(built.Attributes, func(earlier Attribute) bool { return earlier.Kind == written.kind }) {
+		r.report.Add(path, &failure.MisplacedClause{Clause: call.Function, Requirement: "may be invoked only once"})
+	}
+	path = at(path, ".arguments", 0)
+	typed := typing.Check(r.report, env, path, call.Arguments[0])
+	if typed == nil {
+		return
+	}
+	known := typed.Facts()
+	if known.Type.Kind != written.from {
+		r.report.Add(path, &failure.TypeMismatch{Expected: written.from.String(), Found: typing.TypeText(known.Type)})
+	}
+	if known.Sensitive {
+		r.report.Add(path, &failure.SensitiveLeak{Target: "the argument of " + call.Function})
+	}
+	built.Attributes = append(built.Attributes, Attribute{written.kind, position, typed})
 }
 
 func (r *resolver) headerArgument(path, argument string, e model.Expression, env *typing.Environment) typing.Expression {

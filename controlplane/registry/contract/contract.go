@@ -183,6 +183,8 @@ type Construction struct {
 	Where typing.Expression
 	// Headers are written in order.
 	Headers []Header
+	// Attributes has each attribute at most once.
+	Attributes []Attribute
 }
 
 // Step gives one output column a value: that of an input column, or that of an expression.
@@ -198,6 +200,14 @@ type Step struct {
 // Header is one header write.
 type Header struct {
 	Name, Value typing.Expression
+}
+
+// Attribute writes the key, the timestamp or the tombstone mark of a record.
+type Attribute struct {
+	Kind revision.RecordAttribute
+	// Position is the index in the INVOKE list.
+	Position int
+	Value    typing.Expression
 }
 
 // ErrorPolicy is what happens to failed rows.

@@ -42,7 +42,7 @@ func (r *resolver) VisitEmitter(m *model.Emitter) Contract {
 	if payload != nil {
 		resolved.Construction = r.construct("construction", &m.Construction, &site{
 			frame: *around, node: node, output: payload, set: clause.EmitterSet, where: clause.EmitterWhere,
-			external: true, writes: use.Headers,
+			external: true, writes: use.Headers, keyed: use.Keyed,
 		})
 		around.finished = payload
 	} else {
@@ -142,10 +142,9 @@ func (r *resolver) direct(node string, m *model.Construction, around *frame, use
 	if len(m.Set) > 0 {
 		r.report.Add("construction.set[0]", &failure.MisplacedClause{Clause: "SET", Requirement: "is not available for " + without})
 	}
-	return Construction{
-		Where:   r.predicate("construction.where", clause.DirectWhere, around, m.Where),
-		Headers: r.headers("construction", m.Invoke, &site{frame: *around, node: node, writes: use.Headers}, around),
-	}
+	built := Construction{Where: r.predicate("construction.where", clause.DirectWhere, around, m.Where)}
+	r.invoke("construction", m.Invoke, &site{frame: *around, node: node, writes: use.Headers}, around, &built)
+	return built
 }
 
 // publish checks the expressions that belong to the sink itself.

@@ -460,6 +460,28 @@ func DrawConstruction(t *rapid.T, depth int) *revision.Construction {
 		Headers: canonicaltest.List(t, "Headers", 0, max(0, min(3, depth)), func() revision.HeaderWrite {
 			return *DrawHeaderWrite(t, depth-1)
 		}),
+		Attributes: canonicaltest.List(t, "Attributes", 0, max(0, min(3, depth)), func() revision.AttributeWrite {
+			return *DrawAttributeWrite(t, depth-1)
+		}),
+	}
+}
+
+// AttributeWrite draws values of any shape.
+func AttributeWrite() *rapid.Generator[*revision.AttributeWrite] {
+	return rapid.Custom(func(t *rapid.T) *revision.AttributeWrite {
+		return DrawAttributeWrite(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAttributeWrite draws a value that nests freely for depth levels.
+func DrawAttributeWrite(t *rapid.T, depth int) *revision.AttributeWrite {
+	return &revision.AttributeWrite{
+		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 2).Draw(t, "Attribute")),
+		Position:  rapid.Uint32().Draw(t, "Position"),
+		Value:     *DrawBlock(t, depth-1),
+		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Fields")
+		}),
 	}
 }
 

@@ -9,6 +9,16 @@ $Go.package("revisionwire");
 $Go.import("nervix/generated/revision/revisionwire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
+enum RecordAttribute {
+  # What a record of a keyed log has beside its payload and headers.
+  key @0;
+  # A STRING.
+  timestamp @1;
+  # A DATETIME.
+  tombstone @2;
+  # A BOOL; true drops the payload.
+}
+
 enum ColumnSource {
   # Where a program reads a column from.
   input @0;
@@ -469,6 +479,20 @@ struct Construction {
   # Route predicate on the finished output.
   headers @3 :List(HeaderWrite);
   # Header writes in order; emitters only.
+  attributes @4 :List(AttributeWrite);
+  # In the order of the INVOKE list; emitters only.
+}
+
+struct AttributeWrite {
+  # One write_key, write_timestamp or write_tombstone of an INVOKE list.
+  attribute @0 :RecordAttribute;
+  # What is written.
+  position @1 :UInt32;
+  # Index in the INVOKE list; header writes have the remaining ones.
+  value @2 :Block;
+  # Null writes nothing.
+  fields @3 :List(Text);
+  # Paths that it reads.
 }
 
 struct HeaderWrite {

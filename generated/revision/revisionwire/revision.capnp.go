@@ -9,6 +9,55 @@ import (
 	strconv "strconv"
 )
 
+type RecordAttribute uint16
+
+// RecordAttribute_TypeID is the unique identifier for the type RecordAttribute.
+const RecordAttribute_TypeID = 0x9a54f61f0e6ae44e
+
+// Values of RecordAttribute.
+const (
+	RecordAttribute_key       RecordAttribute = 0
+	RecordAttribute_timestamp RecordAttribute = 1
+	RecordAttribute_tombstone RecordAttribute = 2
+)
+
+// String returns the enum's constant name.
+func (c RecordAttribute) String() string {
+	switch c {
+	case RecordAttribute_key:
+		return "key"
+	case RecordAttribute_timestamp:
+		return "timestamp"
+	case RecordAttribute_tombstone:
+		return "tombstone"
+
+	default:
+		return ""
+	}
+}
+
+// RecordAttributeFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func RecordAttributeFromString(c string) RecordAttribute {
+	switch c {
+	case "key":
+		return RecordAttribute_key
+	case "timestamp":
+		return RecordAttribute_timestamp
+	case "tombstone":
+		return RecordAttribute_tombstone
+
+	default:
+		return 0
+	}
+}
+
+type RecordAttribute_List = capnp.EnumList[RecordAttribute]
+
+func NewRecordAttribute_List(s *capnp.Segment, sz int32) (RecordAttribute_List, error) {
+	return capnp.NewEnumList[RecordAttribute](s, sz)
+}
+
 type ColumnSource uint16
 
 // ColumnSource_TypeID is the unique identifier for the type ColumnSource.
@@ -3191,12 +3240,12 @@ type Construction capnp.Struct
 const Construction_TypeID = 0xfcf3f51873a62700
 
 func NewConstruction(s *capnp.Segment) (Construction, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return Construction(st), err
 }
 
 func NewRootConstruction(s *capnp.Segment) (Construction, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return Construction(st), err
 }
 
@@ -3305,14 +3354,152 @@ func (s Construction) NewHeaders(n int32) (HeaderWrite_List, error) {
 	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
 	return l, err
 }
+func (s Construction) Attributes() (AttributeWrite_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return AttributeWrite_List(p.List()), err
+}
+
+func (s Construction) HasAttributes() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Construction) SetAttributes(v AttributeWrite_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewAttributes sets the attributes field to a newly
+// allocated AttributeWrite_List, preferring placement in s's segment.
+func (s Construction) NewAttributes(n int32) (AttributeWrite_List, error) {
+	l, err := NewAttributeWrite_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return AttributeWrite_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
 
 // Construction_List is a list of Construction.
 type Construction_List = capnp.StructList[Construction]
 
 // NewConstruction creates a new list of Construction.
 func NewConstruction_List(s *capnp.Segment, sz int32) (Construction_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
 	return capnp.StructList[Construction](l), err
+}
+
+type AttributeWrite capnp.Struct
+
+// AttributeWrite_TypeID is the unique identifier for the type AttributeWrite.
+const AttributeWrite_TypeID = 0xa0b2745ec9c84a1a
+
+func NewAttributeWrite(s *capnp.Segment) (AttributeWrite, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return AttributeWrite(st), err
+}
+
+func NewRootAttributeWrite(s *capnp.Segment) (AttributeWrite, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return AttributeWrite(st), err
+}
+
+func ReadRootAttributeWrite(msg *capnp.Message) (AttributeWrite, error) {
+	root, err := msg.Root()
+	return AttributeWrite(root.Struct()), err
+}
+
+func (s AttributeWrite) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (AttributeWrite) DecodeFromPtr(p capnp.Ptr) AttributeWrite {
+	return AttributeWrite(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s AttributeWrite) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s AttributeWrite) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s AttributeWrite) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s AttributeWrite) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s AttributeWrite) Attribute() RecordAttribute {
+	return RecordAttribute(capnp.Struct(s).Uint16(0))
+}
+
+func (s AttributeWrite) SetAttribute(v RecordAttribute) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s AttributeWrite) Position() uint32 {
+	return capnp.Struct(s).Uint32(4)
+}
+
+func (s AttributeWrite) SetPosition(v uint32) {
+	capnp.Struct(s).SetUint32(4, v)
+}
+
+func (s AttributeWrite) Value() (Block, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Block(p.Struct()), err
+}
+
+func (s AttributeWrite) HasValue() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s AttributeWrite) SetValue(v Block) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewValue sets the value field to a newly
+// allocated Block struct, preferring placement in s's segment.
+func (s AttributeWrite) NewValue() (Block, error) {
+	ss, err := NewBlock(capnp.Struct(s).Segment())
+	if err != nil {
+		return Block{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s AttributeWrite) Fields() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s AttributeWrite) HasFields() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s AttributeWrite) SetFields(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewFields sets the fields field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s AttributeWrite) NewFields(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// AttributeWrite_List is a list of AttributeWrite.
+type AttributeWrite_List = capnp.StructList[AttributeWrite]
+
+// NewAttributeWrite creates a new list of AttributeWrite.
+func NewAttributeWrite_List(s *capnp.Segment, sz int32) (AttributeWrite_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[AttributeWrite](l), err
 }
 
 type HeaderWrite capnp.Struct

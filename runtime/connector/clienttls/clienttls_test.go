@@ -94,6 +94,17 @@ func TestConfigTrustsTheAuthorityAndShowsTheCertificate(t *testing.T) {
 	require.ErrorContains(t, greet(t, server, without, "broker.example"), "certificate required")
 }
 
+func TestConfigTrustsADirectoryOfAuthorities(t *testing.T) {
+	made, directory := certificatetest.Mounted(t)
+	server, err := made.Server(false, "broker.example")
+	require.NoError(t, err)
+	config, err := Config(settings("ca.file", directory), all)
+	require.NoError(t, err)
+	require.NoError(t, greet(t, server, config, "broker.example"))
+	_, err = Config(settings("ca.file", t.TempDir()), all)
+	require.ErrorContains(t, err, "holds no certificate")
+}
+
 func TestConfigTrustsNobodyElse(t *testing.T) {
 	made, directory := certificatetest.Mounted(t)
 	_, other := certificatetest.Mounted(t)
@@ -157,7 +168,7 @@ func TestUnusableSettingsAreNamedWithoutTheirValues(t *testing.T) {
 	ca, certificate, key := directory+"/ca.crt", directory+"/tls.crt", directory+"/tls.key"
 	for want, from := range map[string]connector.Settings{
 		"setting 'ca.file' names a file that cannot be read: no such file or directory":                 settings("ca.file", directory+"/secrets"),
-		"setting 'ca.file' names a file that cannot be read: it is no regular file":                     settings("ca.file", directory),
+		"setting 'key.file' names a file that cannot be read: it is no regular file":                    settings("key.file", directory),
 		"setting 'ca.file' names a file that cannot be read: it is too large for certificates and keys": settings("ca.file", secret),
 		"setting 'ca' and ca.file exclude each other":                                                   settings("ca.file", ca, "ca", "secret"),
 		"setting 'ca' holds no certificate in PEM form":                                                 settings("ca", "secret"),

@@ -3,6 +3,8 @@ package clienttls
 import (
 	"crypto/tls"
 	"crypto/x509"
+	"os"
+	"path/filepath"
 	"strings"
 
 	"nervix/runtime/connector"
@@ -44,7 +46,7 @@ func part(settings connector.Settings, name string) string {
 // system. It fails with failure.ConnectorSetting.
 func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	authorities, from, err := text(settings, names.AuthoritiesFile, names.Authorities)
+	authorities, from, err := trusted(settings, names)
 	if err != nil {
 		return nil, err
 	}
@@ -62,6 +64,22 @@ func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 		config.Certificates = []tls.Certificate{*own}
 	}
 	return config, nil
+}
+
+// trusted returns the text of the authorities and its setting. The file may be a directory of files.
+func trusted(settings connector.Settings, names Names) (authorities []byte, from string, err error) {
+	directory := part(settings, names.AuthoritiesFile)
+	entries, err := os.ReadDir(directory)
+	if err != nil || part(settings, names.Authorities) != "" {
+		return text(settings, names.AuthoritiesFile, names.Authorities)
+	}
+	for _, entry := range entries {
+		// Such directories also hold other directories, dangling links and keys that only their owner may read.
+		if content, err := read(filepath.Join(directory, entry.Name())); err == nil {
+			authorities = append(append(authorities, content...), '\n')
+		}
+	}
+	return authorities, names.AuthoritiesFile, nil
 }
 
 // certificate returns the own certificate; nil when there is none.

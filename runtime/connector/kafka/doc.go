@@ -6,7 +6,7 @@
 // that is not settled is ever committed, whatever a rebalance does. Where the domain owns the offsets
 // there is no group: the source divides the partitions over its consumers itself, follows the topic,
 // and saves through connector.OffsetStore what a group would commit. A sink produces with a bounded
-// window of unconfirmed records. Topics are never created.
+// window of unconfirmed records, in rounds that keep the order of each key. Only a broker creates topics.
 //
 // Client settings are librdkafka property names; settings.go and security.go map them.
 package kafka

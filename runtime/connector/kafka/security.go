@@ -60,11 +60,21 @@ func known(settings connector.Settings, family string) error {
 		if alias, ok := aliases[key]; ok {
 			name = alias
 		}
-		if strings.HasPrefix(name, family) && !slices.Contains(securing, name) {
+		if strings.HasPrefix(name, family) && !slices.Contains(securing, name) && !asksNothing(name, settings.Get(key)) {
 			return settings.Invalid(key, "is not supported")
 		}
 	}
 	return nil
+}
+
+// asksNothing reports whether a property is empty or at librdkafka's default.
+func asksNothing(name, value string) bool {
+	defaults := map[string]string{
+		"ssl.engine.id": "dynamic", "ssl.ca.certificate.stores": "Root", "sasl.kerberos.service.name": "kafka",
+		"sasl.kerberos.principal": "kafkaclient", "sasl.kerberos.min.time.before.relogin": "60000", "sasl.oauthbearer.method": "default",
+	}
+	value = strings.TrimSpace(value)
+	return value == "" || value == defaults[name]
 }
 
 // encryption maps the properties of TLS.
@@ -72,7 +82,11 @@ func encryption(settings connector.Settings, values map[string]string) (kgo.Opt,
 	if err := known(settings, "ssl."); err != nil {
 		return nil, err
 	}
-	config, err := clienttls.Config(settings, certificates)
+	names := certificates
+	if values["ssl.ca.location"] == "probe" { // the authorities of the system
+		names.AuthoritiesFile = ""
+	}
+	config, err := clienttls.Config(settings, names)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +97,7 @@ func encryption(settings connector.Settings, values map[string]string) (kgo.Opt,
 	default:
 		return nil, settings.Invalid("ssl.endpoint.identification.algorithm", "must be https or none")
 	}
-	switch strings.ToLower(values["enable.ssl.certificate.verification"]) {
+	switch truth(values["enable.ssl.certificate.verification"]) {
 	case "", "true":
 	case "false":
 		clienttls.WithoutVerification(config)

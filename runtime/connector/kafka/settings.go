@@ -1,11 +1,14 @@
 package kafka
 
 import (
+	"cmp"
 	"log/slog"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -43,43 +46,107 @@ var aliases = map[string]string{
 // handled are the properties that options and not the table below deal with.
 var handled = []string{"bootstrap.servers", "acks", "enable.idempotence", "enable.auto.commit", "enable.auto.offset.store"}
 
+// producerDefaults are the defaults of librdkafka's producer that the client library does not share.
+var producerDefaults = map[string]string{"partitioner": "consistent_random", "allow.auto.create.topics": "true"}
+
+// shortest is the least that the client library takes for most timeouts.
+const shortest = 100 * time.Millisecond
+
+// forever stands for a wait without a limit.
+const forever = time.Duration(math.MaxInt64)
+
+// mostQueued bounds the records of a queue that has no limit of its own: empty records count no bytes.
+const mostQueued = 1 << 20
+
+// properties take what librdkafka takes. A value beyond the range of the client library becomes the nearest within.
 var properties = map[string]property{
-	"client.id":                          {both, func(v string) ([]kgo.Opt, bool) { return opts(kgo.ClientID(v)), v != "" }},
-	"request.timeout.ms":                 {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProduceRequestTimeout(d) })},
-	"metadata.max.age.ms":                {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.MetadataMaxAge(max(d, time.Second)) })},
-	"connections.max.idle.ms":            {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ConnIdleTimeout(d) })},
+	"client.id":                          {both, func(v string) ([]kgo.Opt, bool) { return opts(kgo.ClientID(v)), true }},
+	"request.timeout.ms":                 {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProduceRequestTimeout(max(d, shortest)) })},
+	"metadata.max.age.ms":                {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.MetadataMaxAge(min(max(d, time.Second), time.Hour)) })},
+	"connections.max.idle.ms":            {both, milliseconds(idleTimeout)},
 	"socket.connection.setup.timeout.ms": {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.DialTimeout(d) })},
 
 	"auto.offset.reset":             {consuming, offsetReset},
-	"session.timeout.ms":            {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.SessionTimeout(d) })},
+	"session.timeout.ms":            {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.SessionTimeout(max(d, shortest)) })},
 	"heartbeat.interval.ms":         {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.HeartbeatInterval(d) })},
-	"max.poll.interval.ms":          {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.RebalanceTimeout(d) })},
-	"fetch.wait.max.ms":             {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.FetchMaxWait(d) })},
+	"max.poll.interval.ms":          {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.RebalanceTimeout(max(d, shortest)) })},
+	"fetch.wait.max.ms":             {consuming, milliseconds(func(d time.Duration) kgo.Opt { return kgo.FetchMaxWait(max(d, 10*time.Millisecond)) })},
 	"fetch.min.bytes":               {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMinBytes(n) })},
-	"fetch.max.bytes":               {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMaxBytes(min(n, frameBytes)) })},
+	"fetch.max.bytes":               {consuming, zeroIs(1e6, bytes(func(n int32) kgo.Opt { return kgo.FetchMaxBytes(min(n, frameBytes)) }))},
 	"max.partition.fetch.bytes":     {consuming, bytes(func(n int32) kgo.Opt { return kgo.FetchMaxPartitionBytes(n) })},
 	"isolation.level":               {consuming, isolation},
 	"partition.assignment.strategy": {consuming, balancers},
 
-	"linger.ms":                    {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProducerLinger(min(d, time.Minute)) })},
-	"message.timeout.ms":           {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.RecordDeliveryTimeout(d) })},
+	"linger.ms":                    {producing, ownWait},
+	"message.timeout.ms":           {producing, ownWait},
 	"message.max.bytes":            {producing, bytes(func(n int32) kgo.Opt { return kgo.ProducerBatchMaxBytes(min(n, frameBytes)) })},
 	"compression.type":             {producing, compression},
 	"queue.buffering.max.kbytes":   {producing, bytes(func(n int32) kgo.Opt { return kgo.MaxBufferedBytes(int(n) << 10) })},
-	"queue.buffering.max.messages": {producing, bytes(func(n int32) kgo.Opt { return kgo.MaxBufferedRecords(int(n)) })},
+	"queue.buffering.max.messages": {producing, zeroIs(mostQueued, bytes(func(n int32) kgo.Opt { return kgo.MaxBufferedRecords(int(n)) }))},
+	"partitioner":                  {producing, partitioning},
+	"allow.auto.create.topics":     {producing, topicsOnDemand},
 }
 
 func opts(opt ...kgo.Opt) []kgo.Opt { return opt }
 
-// milliseconds reads a number that may have a fraction, as linger.ms may.
+// duration reads milliseconds that may have a fraction, as linger.ms may.
+func duration(value string) (time.Duration, bool) {
+	n, err := strconv.ParseFloat(value, 64)
+	return time.Duration(n * float64(time.Millisecond)), err == nil && n >= 0 && n <= math.MaxInt32
+}
+
 func milliseconds(option func(time.Duration) kgo.Opt) func(string) ([]kgo.Opt, bool) {
 	return func(value string) ([]kgo.Opt, bool) {
-		n, err := strconv.ParseFloat(value, 64)
-		if err != nil || n < 0 || n > math.MaxInt32 || n != n {
-			return nil, false
-		}
-		return opts(option(time.Duration(n * float64(time.Millisecond)))), true
+		d, ok := duration(value)
+		return opts(option(d)), ok
 	}
+}
+
+// ownWait checks a property that waitsOf reads.
+func ownWait(value string) ([]kgo.Opt, bool) {
+	_, ok := duration(value)
+	return nil, ok
+}
+
+// waitsOf returns linger.ms and message.timeout.ms of a checked client; zero for one that is not given.
+func waitsOf(client *revision.Client) (linger, timeout time.Duration) {
+	values, _ := valuesOf(connector.SettingsOf(client))
+	linger, _ = duration(values["linger.ms"])
+	if given, ok := duration(values["message.timeout.ms"]); ok {
+		timeout = cmp.Or(given, forever)
+	}
+	return min(linger, time.Minute), timeout
+}
+
+// idleTimeout takes zero, which is never, for the longest time that the client library allows.
+func idleTimeout(d time.Duration) kgo.Opt {
+	return kgo.ConnIdleTimeout(min(max(cmp.Or(d, forever), shortest), 15*time.Minute))
+}
+
+// zeroIs gives the value 0 of a property the meaning of another.
+func zeroIs(meaning int, apply func(string) ([]kgo.Opt, bool)) func(string) ([]kgo.Opt, bool) {
+	return func(value string) ([]kgo.Opt, bool) {
+		if value == "0" {
+			value = strconv.Itoa(meaning)
+		}
+		return apply(value)
+	}
+}
+
+// truth returns "true" or "false" for each spelling of a boolean, and any other value as it is.
+func truth(value string) string {
+	if is, err := strconv.ParseBool(strings.ToLower(value)); err == nil {
+		return strconv.FormatBool(is)
+	}
+	return value
+}
+
+// topicsOnDemand leaves it to the broker whether asking for a missing topic makes it.
+func topicsOnDemand(value string) ([]kgo.Opt, bool) {
+	if truth(value) == "true" {
+		return opts(kgo.AllowAutoTopicCreation()), true
+	}
+	return nil, truth(value) == "false"
 }
 
 func bytes(option func(int32) kgo.Opt) func(string) ([]kgo.Opt, bool) {
@@ -145,20 +212,15 @@ func balancers(value string) ([]kgo.Opt, bool) {
 func compression(value string) ([]kgo.Opt, bool) {
 	codecs := map[string]kgo.CompressionCodec{
 		"none": kgo.NoCompression(), "gzip": kgo.GzipCompression(), "snappy": kgo.SnappyCompression(),
-		"lz4": kgo.Lz4Compression(), "zstd": kgo.ZstdCompression(),
+		"lz4": kgo.Lz4Compression(), "zstd": kgo.ZstdCompression(), "inherit": kgo.NoCompression(),
 	}
-	codec, known := codecs[value]
+	codec, known := codecs[strings.ToLower(value)]
 	return opts(kgo.ProducerBatchCompression(codec)), known
 }
 
-// clientOptions maps the settings of a client for one use. Unknown properties are named in one log
-// line and ignored.
-func clientOptions(client *revision.Client, use use) ([]kgo.Opt, error) {
-	if client == nil {
-		return nil, &failure.Internal{Detail: "a Kafka connector has no client"}
-	}
-	settings := connector.SettingsOf(client)
-	values, unknown := map[string]string{}, []string(nil)
+// valuesOf returns the known properties under their main names, and the names of the others.
+func valuesOf(settings connector.Settings) (values map[string]string, unknown []string) {
+	values = maps.Clone(producerDefaults)
 	for _, key := range settings.Keys() {
 		name := key
 		if alias, ok := aliases[key]; ok {
@@ -170,10 +232,45 @@ func clientOptions(client *revision.Client, use use) ([]kgo.Opt, error) {
 		}
 		values[name] = strings.TrimSpace(settings.Get(key))
 	}
-	if len(unknown) > 0 {
-		slices.Sort(unknown)
-		slog.Info("Kafka client settings without effect", slog.String("client", client.Name), slog.Any("settings", unknown))
+	return values, unknown
+}
+
+// ignoredSettings remembers what the log has said: a connector is opened anew for each attempt.
+type ignoredSettings struct {
+	mu   sync.Mutex
+	told map[string]bool
+}
+
+// mostTold bounds that memory.
+const mostTold = 4096
+
+var ignored = ignoredSettings{told: map[string]bool{}}
+
+// tell logs the settings of a client that have no effect, once.
+func (s *ignoredSettings) tell(client string, names []string) {
+	slices.Sort(names)
+	line := client + " " + strings.Join(names, " ")
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(names) == 0 || s.told[line] {
+		return
 	}
+	if len(s.told) == mostTold {
+		clear(s.told)
+	}
+	s.told[line] = true
+	slog.Info("Kafka client settings without effect", slog.String("client", client), slog.Any("settings", names))
+}
+
+// clientOptions maps the settings of a client for one use. Unknown properties are named in one log
+// line and ignored.
+func clientOptions(client *revision.Client, use use) ([]kgo.Opt, error) {
+	if client == nil {
+		return nil, &failure.Internal{Detail: "a Kafka connector has no client"}
+	}
+	settings := connector.SettingsOf(client)
+	values, unknown := valuesOf(settings)
+	ignored.tell(client.Name, unknown)
 	options, err := connection(settings, values)
 	if err != nil {
 		return nil, err
@@ -239,7 +336,7 @@ func confirmation(settings connector.Settings, values map[string]string) ([]kgo.
 	default:
 		return nil, settings.Invalid("acks", "must be all, -1, 1 or 0")
 	}
-	switch idempotence := strings.ToLower(values["enable.idempotence"]); {
+	switch idempotence := truth(values["enable.idempotence"]); {
 	case idempotence != "" && idempotence != "true" && idempotence != "false":
 		return nil, settings.Invalid("enable.idempotence", "must be true or false")
 	case idempotence == "true" && !all:

@@ -1,14 +1,12 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"log/slog"
+	"math"
 	"sync"
-	"sync/atomic"
 	"time"
 
-	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/generated/failure"
@@ -22,24 +20,10 @@ const queueBytes = 64 << 20
 // produceTimeout bounds a confirmation where the delivery declares no timeout.
 const produceTimeout = 30 * time.Second
 
+// sink publishes with acknowledgement.
 type sink struct {
-	options  []kgo.Opt
-	topic    string
-	emitter  string
-	client   string
-	delivery revision.Delivery
-	window   connector.Window
-	watch    *watch
-	losses   atomic.Uint64
-	logged   atomic.Int64 // Unix nanoseconds of the last log line about losses
-	// accepted counts the records that entered the local queue without acknowledgement, delivered those that arrived.
-	accepted  uint64
-	delivered atomic.Uint64
-
 	mu       sync.Mutex // Publish and Close exclude each other
-	producer *kgo.Client
-	holding  connector.Holding
-	released func() // tells that nobody holds anything for the producer any more
+	producer *producer
 }
 
 func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
@@ -51,173 +35,80 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if err != nil {
 		return nil, err
 	}
-	s := &sink{
-		options: options, topic: plan.Topic, emitter: config.Emitter, client: config.Client.Name, delivery: config.Delivery,
-		watch: &watch{}, holding: config.Holding, window: connector.NewWindow(config.Delivery, produceTimeout),
+	linger, timeout := waitsOf(config.Client)
+	p := &producer{config: config, topic: plan.Topic, options: options}
+	if config.Delivery.Mode == revision.AckModeNoAck {
+		p.window, p.size, p.timeout = math.MaxInt32, math.MaxInt32, cmp.Or(timeout, produceTimeout)
+		return openQueue(p, linger)
 	}
-	return s, s.open()
-}
-
-// open prepares a producer; it does not connect.
-func (s *sink) open() error {
-	options := []kgo.Opt{
-		kgo.RetryBackoffFn(retryDelay), kgo.ProducerLinger(0), kgo.UnknownTopicRetries(1), kgo.MetadataMinAge(probeAge),
-		// The client library takes no timeout below a second; the wait for confirmations keeps a shorter one.
-		kgo.RecordDeliveryTimeout(max(s.window.Timeout, time.Second)), kgo.MaxBufferedBytes(queueBytes),
-	}
-	options = append(append(options, s.options...), kgo.WithHooks(s.watch), kgo.DefaultProduceTopic(s.topic))
-	producer, err := kgo.NewClient(options...)
-	if err != nil {
-		return (&failure.InvalidClientConfiguration{Client: s.client}).WithCause(err)
-	}
-	s.producer, s.released = producer, s.holding.Watch(producer.BufferedProduceBytes)
-	return nil
-}
-
-// end drops the producer with what it still has queued.
-func (s *sink) end() {
-	s.released()
-	s.producer.Close()
-	s.producer = nil
+	window := connector.NewWindow(config.Delivery, produceTimeout)
+	p.window, p.size, p.timeout = window.Size, window.Size, min(window.Timeout, cmp.Or(timeout, forever))
+	return &sink{producer: p}, p.open()
 }
 
 // Publish produces the messages.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.producer == nil {
-		if err := s.open(); err != nil {
-			connector.Fill(outcomes, err)
-			return
+	records := toRecords(messages, s.producer.config.Emitter)
+	open := make([]*outgoing, 0, len(records))
+	for i := range records {
+		if records[i].outcome == nil {
+			open = append(open, &records[i])
 		}
 	}
-	records := toRecords(messages)
-	if s.delivery.Mode == revision.AckModeNoAck {
-		s.handOver(ctx, records, outcomes)
-		return
+	s.producer.deliver(ctx, open)
+	for i := range records {
+		outcomes[i] = records[i].outcome
 	}
-	send := func(record int, settle func(int, error)) {
-		s.producer.Produce(ctx, &records[record], func(_ *kgo.Record, err error) { settle(record, s.outcome(err)) })
-	}
-	s.window.Callbacks(ctx, outcomes, send, func() error { return s.giveUp(ctx) })
 }
 
-// toRecords copies the messages: the client may hold a record longer than Publish runs.
-func toRecords(messages []connector.Message) []kgo.Record {
+// Close disconnects.
+func (s *sink) Close(context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.producer.close()
+	return nil
+}
+
+// toRecords copies the messages: the client may hold a record longer than Publish runs. A record that Kafka cannot
+// store has its outcome already.
+func toRecords(messages []connector.Message, emitter string) []outgoing {
 	size := 0
 	for _, message := range messages {
-		size += len(message.Payload)
+		if size += len(message.Payload); message.Attributes != nil {
+			size += len(message.Attributes.Key)
+		}
 	}
-	arena, records := make([]byte, 0, size), make([]kgo.Record, len(messages))
+	arena, records := make([]byte, 0, size), make([]outgoing, len(messages))
 	now := time.Now() // the client would ask for each record
 	for i, message := range messages {
-		start := len(arena)
-		arena = append(arena, message.Payload...)
-		records[i].Value, records[i].Timestamp = arena[start:len(arena):len(arena)], now
+		record, attributes := &records[i], message.Attributes
+		record.Value, record.Timestamp = keep(&arena, message.Payload), now
 		for _, header := range message.Headers {
-			records[i].Headers = append(records[i].Headers, kgo.RecordHeader{Key: header.Name, Value: []byte(header.Value)})
+			record.Headers = append(record.Headers, kgo.RecordHeader{Key: header.Name, Value: []byte(header.Value)})
+		}
+		if attributes == nil {
+			continue
+		}
+		if attributes.HasKey {
+			record.Key = keep(&arena, attributes.Key)
+		}
+		if attributes.Tombstone {
+			record.Value = nil
+		}
+		if attributes.HasTimestamp {
+			if record.Timestamp = time.Unix(0, attributes.Timestamp); attributes.Timestamp < 0 {
+				record.outcome = &connector.RecordError{Cause: &failure.SinkRejected{Emitter: emitter, Reason: "Kafka has no timestamps before 1970"}}
+			}
 		}
 	}
 	return records
 }
 
-// handOver gives the records to the local queue: its acceptance is what success means. What is
-// lost later is only logged.
-func (s *sink) handOver(ctx context.Context, records []kgo.Record, outcomes []error) {
-	background := context.WithoutCancel(ctx)
-	queue, _ := s.producer.OptValue(kgo.MaxBufferedRecords).(int64)
-	space, _ := s.producer.OptValue(kgo.MaxBufferedBytes).(int64)
-	largest, _ := s.producer.OptValue(kgo.ProducerBatchMaxBytes).(int32)
-	for i := range records {
-		switch {
-		case queue > 0 && s.producer.BufferedProduceRecords() >= queue || s.producer.BufferedProduceBytes()+bytesOf(&records[i]) > space:
-			connector.Fill(outcomes[i:], s.outcome(kgo.ErrMaxBuffered))
-			return
-		case largest > 0 && footprint(&records[i]) > int(largest):
-			outcomes[i] = s.outcome(kerr.MessageTooLarge)
-		default:
-			s.producer.TryProduce(background, &records[i], s.lost)
-			outcomes[i] = nil
-			s.accepted++
-		}
-	}
+// keep returns a copy within an arena. It is never nil, which Kafka tells from empty.
+func keep[T string | []byte](arena *[]byte, content T) []byte {
+	start := len(*arena)
+	*arena = append(*arena, content...)
+	return (*arena)[start:len(*arena):len(*arena)]
 }
-
-// batchOverhead is what a batch of one record needs beside its contents.
-const batchOverhead = 96
-
-// footprint is about the size of a batch with one record.
-func footprint(record *kgo.Record) int {
-	size := batchOverhead + len(record.Value)
-	for _, header := range record.Headers {
-		size += len(header.Key) + len(header.Value)
-	}
-	return size
-}
-
-// lost logs records that failed after their acceptance, at most once a second.
-func (s *sink) lost(_ *kgo.Record, err error) {
-	if err == nil {
-		s.delivered.Add(1)
-		return
-	}
-	total, now := s.losses.Add(1), time.Now().UnixNano()
-	if last := s.logged.Load(); now-last >= int64(time.Second) && s.logged.CompareAndSwap(last, now) {
-		slog.Warn("Kafka records were not delivered", slog.String("emitter", s.emitter),
-			slog.Uint64("total", total), slog.Any("error", err))
-	}
-}
-
-// giveUp drops the producer with its queue, and returns why records stay unconfirmed.
-func (s *sink) giveUp(ctx context.Context) error {
-	late := s.watch.cause(context.DeadlineExceeded)
-	if errors.Is(late, context.DeadlineExceeded) {
-		late = &failure.Unconfirmed{Waited: s.window.Timeout}
-	}
-	if ctx.Err() != nil {
-		late = context.Cause(ctx)
-	}
-	s.end()
-	return s.unavailable(late)
-}
-
-func (s *sink) unavailable(err error) error {
-	return (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err)
-}
-
-// outcome tells definitive rejections of one record from failures that a repetition may cure.
-func (s *sink) outcome(err error) error {
-	switch {
-	case err == nil:
-		return nil
-	case errors.Is(err, kerr.MessageTooLarge) || errors.Is(err, kerr.RecordListTooLarge):
-		return &connector.RecordError{Cause: (&failure.MessageTooLarge{}).WithCause(err)}
-	case errors.Is(err, kerr.InvalidRecord) || errors.Is(err, kerr.InvalidTimestamp):
-		return &connector.RecordError{Cause: (&failure.SinkRejected{Emitter: s.emitter, Reason: "the broker calls it invalid"}).WithCause(err)}
-	case errors.Is(err, kgo.ErrRecordTimeout):
-		err = s.watch.cause(context.DeadlineExceeded)
-		if errors.Is(err, context.DeadlineExceeded) {
-			err = &failure.Unconfirmed{Waited: s.window.Timeout}
-		}
-	}
-	return s.unavailable(missing(err, s.topic))
-}
-
-// Close drains the local queue within the context and disconnects.
-func (s *sink) Close(ctx context.Context) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.producer == nil {
-		return nil
-	}
-	err := s.producer.Flush(ctx)
-	s.end()
-	if err != nil {
-		slog.Warn("a Kafka sink closed with undelivered records", slog.String("emitter", s.emitter), slog.Uint64("total", s.Undelivered()))
-		return s.unavailable(err)
-	}
-	return nil
-}
-
-// Undelivered implements connector.LossySink.
-func (s *sink) Undelivered() uint64 { return s.accepted - s.delivered.Load() }

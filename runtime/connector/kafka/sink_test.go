@@ -73,7 +73,7 @@ func TestSinkCountsWhatItAcceptedAndNeverDelivered(t *testing.T) {
 	cluster := broker(t, kfake.SeedTopics(1, "t"))
 	opened := openSinkTo(t, address(cluster), revision.Delivery{Mode: revision.AckModeNoAck})
 	require.Equal(t, []error{nil}, send(opened, messages("arrives")))
-	require.NoError(t, opened.(*sink).producer.Flush(t.Context()))
+	eventually(t, func() bool { return opened.(*queue).held() == 0 })
 	cluster.Close()
 	require.Equal(t, []error{nil, nil}, send(opened, messages("a", "b")))
 	ended, cancel := context.WithCancel(t.Context())

@@ -1,0 +1,237 @@
+package kafka
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"nervix/generated/failure"
+	"nervix/runtime/connector"
+)
+
+// outgoing is a record with the outcome of its last try.
+type outgoing struct {
+	kgo.Record
+	outcome error
+}
+
+// producer writes records in rounds. A round is queued as a whole and settled before the next begins, so a record
+// that is sent again stays ahead of those behind it. A producer belongs to one goroutine.
+type producer struct {
+	config  connector.SinkConfig
+	topic   string
+	options []kgo.Opt
+	// timeout is how long a round may go without a confirmation. The client library cannot keep it: it counts from
+	// the timestamp of a record, which the emitter may choose.
+	timeout time.Duration
+	window  int // the most records of a round
+	size    int // records of the next round; below window after a broker refused a batch
+	limits  limits
+	watch   watch
+
+	client   *kgo.Client // nil after a round was given up
+	released func()      // tells that nobody holds anything for the client any more
+}
+
+// limits are what the settings allow a producer.
+type limits struct {
+	records, bytes int64 // queued at once
+	batch          int64 // bytes
+}
+
+// open prepares a client; it does not connect.
+func (p *producer) open() error {
+	client, err := kgo.NewClient(slices.Concat(
+		opts(kgo.RetryBackoffFn(retryDelay), kgo.UnknownTopicRetries(1), kgo.MetadataMinAge(probeAge), kgo.MaxBufferedBytes(queueBytes)),
+		p.options,
+		opts(kgo.ProducerLinger(0), kgo.ManualFlushing(), kgo.WithHooks(&p.watch), kgo.DefaultProduceTopic(p.topic)),
+	)...)
+	if err != nil {
+		return (&failure.InvalidClientConfiguration{Client: p.config.Client.Name}).WithCause(err)
+	}
+	p.limits.records, _ = client.OptValue(kgo.MaxBufferedRecords).(int64)
+	p.limits.bytes, _ = client.OptValue(kgo.MaxBufferedBytes).(int64)
+	batch, _ := client.OptValue(kgo.ProducerBatchMaxBytes).(int32)
+	p.limits.batch = int64(batch)
+	p.client, p.released = client, p.config.Holding.Watch(client.BufferedProduceBytes)
+	return nil
+}
+
+// close drops the client with what it still has queued.
+func (p *producer) close() {
+	if p.client != nil {
+		p.released()
+		p.client.Close()
+		p.client = nil
+	}
+}
+
+// deliver sends records in order and gives each an outcome. It ends at the first failure that can pass, and returns
+// the records that are to be sent again. It overwrites the slice.
+func (p *producer) deliver(ctx context.Context, records []*outgoing) []*outgoing {
+	for len(records) > 0 {
+		count := p.next(records)
+		p.send(ctx, records[:count])
+		again, broken := p.judge(records[:count])
+		records = records[count-len(again):]
+		copy(records, again)
+		if broken != nil {
+			fill(records, p.explain(broken))
+			break
+		}
+	}
+	return records
+}
+
+func fill(records []*outgoing, outcome error) {
+	for _, record := range records {
+		record.outcome = outcome
+	}
+}
+
+// next returns how many records make the next round. One that the client library may refuse goes alone.
+func (p *producer) next(records []*outgoing) int {
+	count, total := min(len(records), p.size, int(p.limits.records)), int64(0)
+	for i, record := range records[:count] {
+		size := footprint(&record.Record)
+		if total += size; size > p.limits.batch || total > p.limits.bytes {
+			return max(i, 1)
+		}
+	}
+	return count
+}
+
+// What a batch of one record, and each header in it, needs at most beside its contents.
+const (
+	batchOverhead  = 96
+	headerOverhead = 8
+)
+
+// footprint returns an upper bound of the size of a batch with one record.
+func footprint(record *kgo.Record) int64 {
+	return batchOverhead + bytesOf(record) + headerOverhead*int64(len(record.Headers))
+}
+
+// errOpen is the outcome of a record until the client library tells another.
+var errOpen = errors.New("not confirmed yet")
+
+// send tries one round. The outcomes are the errors of the client library.
+func (p *producer) send(ctx context.Context, round []*outgoing) {
+	if p.client == nil {
+		if err := p.open(); err != nil {
+			fill(round, err)
+			return
+		}
+	}
+	var mu sync.Mutex
+	abandoned := false // a closed client still calls back
+	for _, record := range round {
+		record.outcome = errOpen
+		p.client.Produce(context.Background(), &record.Record, func(_ *kgo.Record, err error) {
+			mu.Lock()
+			defer mu.Unlock()
+			if !abandoned {
+				record.outcome = err
+			}
+		})
+	}
+	err := p.flush(ctx)
+	if err == nil {
+		return
+	}
+	mu.Lock()
+	abandoned = true
+	mu.Unlock()
+	p.close() // what it still has queued must not be sent beside its repetition
+	for _, record := range round {
+		if errors.Is(record.outcome, errOpen) {
+			record.outcome = err
+		}
+	}
+}
+
+// flush waits for the round as long as confirmations keep coming.
+func (p *producer) flush(ctx context.Context) error {
+	for ctx.Err() == nil {
+		before := p.client.BufferedProduceRecords()
+		limit, cancel := context.WithTimeout(ctx, p.timeout)
+		err := p.client.Flush(limit)
+		cancel()
+		if err == nil {
+			return nil
+		}
+		if ctx.Err() == nil && p.client.BufferedProduceRecords() == before {
+			if err = p.watch.cause(err); errors.Is(err, context.DeadlineExceeded) {
+				return &failure.Unconfirmed{Waited: p.timeout}
+			}
+			return err
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// judge returns the records of a round that are to be sent again, and a failure among them that can pass. A broker
+// refuses whole batches, so a refusal is final only when it met a single record. Otherwise the rounds get smaller.
+func (p *producer) judge(round []*outgoing) (again []*outgoing, broken error) {
+	var refused []*outgoing
+	for _, record := range round {
+		switch {
+		case record.outcome == nil:
+		case tooLarge(record.outcome) || invalid(record.outcome):
+			refused = append(refused, record)
+		default:
+			broken = record.outcome
+		}
+	}
+	if len(refused) == 1 {
+		refused[0].outcome = p.explain(refused[0].outcome)
+	}
+	switch {
+	case len(refused) > 1:
+		p.size = len(round) / 2
+	case broken == nil:
+		p.size = min(p.size+p.size/4+1, p.window)
+		return nil, nil
+	}
+	return unsettled(round), broken
+}
+
+// unsettled returns the records that failed and may yet succeed. A record that overtook one of its own key is among
+// them, so the last record of a key in the log is always the last that was emitted.
+func unsettled(round []*outgoing) (again []*outgoing) {
+	behind := map[string]bool{}
+	for _, record := range round {
+		if connector.IsRecordError(record.outcome) || record.outcome == nil && !behind[string(record.Key)] {
+			continue
+		}
+		again = append(again, record)
+		if len(record.Key) > 0 {
+			behind[string(record.Key)] = true
+		}
+	}
+	return again
+}
+
+func tooLarge(err error) bool {
+	return errors.Is(err, kerr.MessageTooLarge) || errors.Is(err, kerr.RecordListTooLarge)
+}
+
+func invalid(err error) bool {
+	return errors.Is(err, kerr.InvalidRecord) || errors.Is(err, kerr.InvalidTimestamp)
+}
+
+// explain returns the outcome of Publish for an error of the client library.
+func (p *producer) explain(err error) error {
+	switch {
+	case tooLarge(err):
+		return &connector.RecordError{Cause: (&failure.MessageTooLarge{}).WithCause(err)}
+	case invalid(err):
+		return &connector.RecordError{Cause: (&failure.SinkRejected{Emitter: p.config.Emitter, Reason: "the broker calls it invalid"}).WithCause(err)}
+	}
+	return (&failure.SinkUnavailable{Emitter: p.config.Emitter}).WithCause(missing(err, p.topic))
+}
