@@ -33,6 +33,8 @@ type Config struct {
 	OnNotice func(wire.Notice)
 	// Dial opens the network connection; nil dials TCP.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
+	// OneRun makes subscriptions end at STOP, at a rebuild and with their connection. They then need a running domain.
+	OneRun bool
 }
 
 // Retry bounds repeated attempts: at most Attempts in all (default 8), waiting Initial (default

@@ -5,6 +5,7 @@ import (
 	"crypto/tls"
 	"errors"
 	"net"
+	"strconv"
 	"sync"
 	"sync/atomic"
 
@@ -75,7 +76,8 @@ func connect(ctx context.Context, config *Config, address, former string) (*conn
 	if err != nil {
 		return nil, (&failure.ConnectFailed{Address: address}).WithCause(err)
 	}
-	lifetime, cancel := context.WithCancel(metadata.AppendToOutgoingContext(context.Background(), frames.Replaces, former))
+	lifetime, cancel := context.WithCancel(metadata.AppendToOutgoingContext(context.Background(),
+		frames.Replaces, former, frames.OneRun, strconv.FormatBool(config.OneRun)))
 	c := &connection{
 		address: address, conn: conn, cancel: cancel,
 		limits: wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
@@ -254,6 +256,9 @@ func (c *connection) command(ctx context.Context, action wire.Action) (*Result, 
 	result, ok := report.(*wire.Result)
 	if !ok {
 		return nil, &failure.UnexpectedFrame{Frame: "answer of a command"}
+	}
+	for _, subscription := range subscriptions {
+		subscription.origin, _ = action.(*wire.Execute)
 	}
 	return &Result{Result: *result, Subscriptions: subscriptions}, nil
 }

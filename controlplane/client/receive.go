@@ -115,6 +115,7 @@ func (a *arrival) SubscriptionClosed(r *wire.SubscriptionClosed) {
 		a.err = &failure.UnexpectedFrame{Frame: "SubscriptionClosed"}
 		return
 	}
+	subscription.stopped = r.Reason == wire.SubscriptionEndDomainStopped
 	subscription.finish(ended(r))
 }
 

@@ -14,7 +14,7 @@ import (
 
 // Subscription receives the rows of one relay. One goroutine may read it at a time. Rows that
 // are not read fill the window and then hold the server, or are dropped there, as the
-// subscription was created.
+// subscription was created. The server waits 10 s at most, and drops from then on.
 type Subscription struct {
 	// Name, Domain and Relay identify it; Delivery is how it treats rows that are not read.
 	Name, Domain, Relay string
@@ -25,6 +25,10 @@ type Subscription struct {
 	// arrived holds at most one window of rows; it is closed at the end, after err was set.
 	arrived chan *wire.SubscriptionRows
 	err     error
+	// stopped tells that the server ended it for a stop; it is set like err.
+	stopped bool
+	// origin is the request that created it.
+	origin *wire.Execute
 	// owed counts rows frames that were read and not yet returned as credit.
 	owed uint32
 	// abandoned discards rows as they arrive.

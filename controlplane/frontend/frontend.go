@@ -27,6 +27,8 @@ type conversation struct {
 
 	mu            sync.Mutex
 	subscriptions map[string]*subscription
+	// domain is the one that the client selected or named last.
+	domain string
 
 	// upload is the one that was begun and not ended; only commands touch it.
 	upload *upload
@@ -37,6 +39,7 @@ const closing = 10 * time.Second
 
 // Execute implements session.Conversation.
 func (c *conversation) Execute(ctx context.Context, request session.Request) (wire.Result, error) {
+	c.enter(request.Domain)
 	parsed, err := grammar.Parse(request.Text)
 	if err == nil {
 		err = withinBounds(parsed.Statements)
@@ -201,6 +204,7 @@ func (c *conversation) attach(ctx context.Context, attach *statement.AttachTrans
 	}
 	result := joined([]*command.Result{attached})
 	if attached.Transaction != nil {
+		c.enter(attached.Transaction.Domain)
 		result.Selection = &wire.DomainSelection{Domain: attached.Transaction.Domain}
 	}
 	return result, nil
@@ -219,6 +223,7 @@ func (c *conversation) SelectDomain(ctx context.Context, domain string) (wire.Re
 	if _, err := view.Domain(domain); err != nil {
 		return result, err
 	}
+	c.enter(domain)
 	result.Lines = []string{"using domain '" + domain + "'"}
 	result.Selection = &wire.DomainSelection{Domain: domain}
 	return result, nil
@@ -242,7 +247,7 @@ func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 
 // Closed implements session.Conversation.
 func (c *conversation) Closed(clean bool) {
-	c.server.Notices.remove(c.sink)
+	c.server.Notices.remove(c)
 	c.giveUp()
 	c.mu.Lock()
 	open := c.subscriptions

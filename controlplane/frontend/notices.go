@@ -4,36 +4,35 @@ import (
 	"log/slog"
 	"sync"
 
-	"nervix/controlplane/session"
 	wire "nervix/generated/session"
 	"nervix/runtime/report"
 )
 
-// Notices passes runtime events to the log and to every open session. It implements
+// Notices passes runtime events to the log and to the sessions of their domain. It implements
 // report.Reporter and never blocks: sessions that cannot take a notice discard and count it.
 type Notices struct {
 	node string
 	log  *slog.Logger
 
-	mu    sync.RWMutex
-	sinks map[*session.Sink]struct{}
+	mu       sync.RWMutex
+	sessions map[*conversation]struct{}
 }
 
 // NewNotices makes a reporter for one cluster node.
 func NewNotices(node string, log *slog.Logger) *Notices {
-	return &Notices{node: node, log: log, sinks: map[*session.Sink]struct{}{}}
+	return &Notices{node: node, log: log, sessions: map[*conversation]struct{}{}}
 }
 
-func (n *Notices) add(sink *session.Sink) {
+func (n *Notices) add(c *conversation) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.sinks[sink] = struct{}{}
+	n.sessions[c] = struct{}{}
 }
 
-func (n *Notices) remove(sink *session.Sink) {
+func (n *Notices) remove(c *conversation) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	delete(n.sinks, sink)
+	delete(n.sessions, c)
 }
 
 // severities maps those of the runtime onto the wire.
@@ -49,9 +48,38 @@ func (n *Notices) Report(event report.Event) {
 		Severity: severities[event.Severity], UnixNanos: event.Time.UnixNano(), Text: text, Code: event.Code,
 		Domain: event.Domain, Node: n.node,
 	}
+	for _, c := range n.audience(event.Domain) {
+		c.sink.Notify(notice)
+	}
+}
+
+// audience returns the sessions of a domain; all of them for no domain.
+func (n *Notices) audience(domain string) []*conversation {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
-	for sink := range n.sinks {
-		sink.Notify(notice)
+	var list []*conversation
+	for c := range n.sessions {
+		if domain == "" || c.watches(domain) {
+			list = append(list, c)
+		}
 	}
+	return list
+}
+
+func (c *conversation) enter(domain string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.domain = domain
+}
+
+// watches reports whether the session has selected a domain or subscribes to one of its relays.
+func (c *conversation) watches(domain string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, s := range c.subscriptions {
+		if s.domain == domain {
+			return true
+		}
+	}
+	return c.domain == domain
 }

@@ -37,7 +37,7 @@ func (s *Server) Authenticate(ctx context.Context, user, password string) (sessi
 // Open implements session.Handler.
 func (s *Server) Open(_ context.Context, peer session.Peer, sink *session.Sink) (session.Conversation, error) {
 	c := &conversation{server: s, peer: peer, sink: sink, subscriptions: map[string]*subscription{}}
-	s.Notices.add(sink)
+	s.Notices.add(c)
 	return c, nil
 }
 
@@ -65,7 +65,7 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 	if err != nil {
 		return nil, err
 	}
-	subject := &inspect.Subject{Domain: found, Graph: graph, Status: s.Commands.Locks().Status(found.Record)}
+	subject := &inspect.Subject{Domain: found, Graph: graph, Status: s.Commands.Locks().Status(found.Record), SlowViewers: s.slowViewers(domain)}
 	if local := s.Application.Host().Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
 	}

@@ -5,23 +5,28 @@ import (
 	"errors"
 	"fmt"
 
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/revision"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/runtime/batch"
 	"nervix/runtime/execution"
+	"nervix/runtime/report"
 )
 
 // subscription bridges the rows of a relay to a session.
 type subscription struct {
-	conversation *conversation
-	name, domain string
-	dropping     bool
-	lost         uint64 // rows that the relay has dropped so far
-	to           *session.Subscription
-	delivery     *execution.Subscription
+	conversation        *conversation
+	name, domain, relay string
+	where               model.Expression
+	dropping            bool
+	lost                uint64 // rows that the relay has dropped so far
+	to                  *session.Subscription
+	delivery            *execution.Subscription
 	// opened is closed once the session knows the subscription, or gave up on it.
 	opened chan struct{}
 }
@@ -34,13 +39,16 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 	if err != nil {
 		return nil, err
 	}
-	where, err := planner.Subscription(subject.Graph, s.Relay, s.Where)
-	if err != nil {
+	if _, err := planner.Subscription(subject.Graph, s.Relay, s.Where); err != nil {
 		return nil, (&failure.SubscriptionInvalid{Subscription: s.Name, Place: failure.AtPath("where")}).WithCause(err)
 	}
-	made := &subscription{conversation: c, name: s.Name, domain: domain, dropping: s.Delivery == statement.DeliveryDropping, opened: make(chan struct{})}
+	made := &subscription{
+		conversation: c, name: s.Name, domain: domain, relay: s.Relay, where: s.Where,
+		dropping: s.Delivery == statement.DeliveryDropping, opened: make(chan struct{}),
+	}
 	made.delivery, err = c.server.Application.Host().Subscribe(execution.Request{
-		Domain: domain, Relay: s.Relay, Where: where, SampleRate: s.SampleRate, Dropping: made.dropping,
+		Domain: domain, Relay: s.Relay, Where: made.predicate, SampleRate: s.SampleRate, Dropping: made.dropping,
+		OneRun: c.peer.OneRun, Reshaped: made.reshaped, Overrun: made.overrun,
 	}, made)
 	if err != nil {
 		return nil, err
@@ -55,6 +63,64 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 		return nil, err
 	}
 	return []string{"created subscription '" + s.Name + "' in domain '" + domain + "'"}, nil
+}
+
+// predicate returns the WHERE clause for a schema of the relay. A revision is committed before it is
+// installed, so the committed graph has that schema or a later one.
+func (s *subscription) predicate(shape *revision.Schema) (*revision.Filter, error) {
+	if s.where == nil {
+		return nil, nil
+	}
+	domain, err := s.conversation.server.Commands.View().Domain(s.domain)
+	if err != nil {
+		return nil, err
+	}
+	graph, err := domain.Graph()
+	if err != nil {
+		return nil, err
+	}
+	if committed := planner.RelaySchema(graph, s.relay); committed == nil || !committed.Equal(shape) {
+		return nil, execution.ErrOtherSchema
+	}
+	where, err := planner.Subscription(graph, s.relay, s.where)
+	if err != nil {
+		return nil, (&failure.SubscriptionInvalid{Subscription: s.name}).WithCause(err)
+	}
+	return where, nil
+}
+
+// reshaped tells the session that the coming rows have other fields.
+func (s *subscription) reshaped() {
+	server := s.conversation.server
+	s.conversation.sink.Notify(wire.Notice{
+		Severity: wire.SeverityInfo, UnixNanos: server.now().UnixNano(), Code: "subscription_schema_changed", Domain: s.domain, Node: server.Notices.node,
+		Text: fmt.Sprintf("the schema of relay '%s' changed; subscription '%s' goes on with the new fields", s.relay, s.name),
+	})
+}
+
+// overrun names a viewer that held its relay back.
+func (s *subscription) overrun() {
+	c := s.conversation
+	c.server.Notices.Report(report.Event{
+		Time: c.server.now(), Severity: report.Warning, Kind: report.SlowSubscriber, Code: "subscription_overrun", Domain: s.domain,
+		Message: fmt.Sprintf("subscription '%s' of user '%s' at %s held relay '%s' for %s; from now on it loses the rows that it cannot take",
+			s.name, c.peer.User, c.peer.Address, s.relay, execution.HoldLimit),
+	})
+}
+
+// slowViewers returns the subscriptions of a domain that have held their relay too long.
+func (s *Server) slowViewers(domain string) []inspect.Viewer {
+	var viewers []inspect.Viewer
+	for _, c := range s.Notices.audience(domain) {
+		c.mu.Lock()
+		for _, open := range c.subscriptions {
+			if open.domain == domain && open.delivery.Overrun() {
+				viewers = append(viewers, inspect.Viewer{Name: open.name, Relay: open.relay, User: c.peer.User, Address: c.peer.Address, Lost: open.to.Losses()})
+			}
+		}
+		c.mu.Unlock()
+	}
+	return viewers
 }
 
 var deliveries = map[statement.Delivery]wire.Delivery{
@@ -96,11 +162,7 @@ func (s *subscription) end() { s.delivery.Close() }
 
 // Deliver implements execution.Subscriber.
 func (s *subscription) Deliver(ctx context.Context, rows execution.Rows) error {
-	select {
-	case <-s.opened:
-	case <-ctx.Done():
-		return ctx.Err()
-	}
+	<-s.opened
 	if s.to == nil {
 		return &failure.SessionClosed{}
 	}
@@ -145,6 +207,9 @@ func undelivered(reason error) string {
 	}
 	if deep, is := errors.AsType[*failure.PayloadTooDeep](reason); is {
 		return fmt.Sprintf("a subscription delivers collections that nest at most %d deep", deep.Limit)
+	}
+	if errors.Is(reason, failure.CodeSubscriptionInvalid) {
+		return "its WHERE does not fit the new schema of the relay"
 	}
 	return "the delivery failed"
 }

@@ -23,6 +23,8 @@ type Subject struct {
 	Status string
 	// Snapshot is the local execution; nil while the domain is not installed.
 	Snapshot *execution.Snapshot
+	// SlowViewers are the subscriptions for which their relay waits no more.
+	SlowViewers []Viewer
 }
 
 // Describe describes a Model of the domain, or one concrete branch of a relay. It fails with
@@ -245,5 +247,6 @@ func (d *description) relay(m *model.Relay) {
 	if m.Branching.Branch != "" {
 		d.line("branch-local describe", "use WHERE bindings")
 	}
+	d.slowViewers(m.Name)
 	d.buffers(m.Name, nil)
 }

@@ -31,3 +31,14 @@ func Subscription(graph *registry.Graph, relay string, where model.Expression) (
 	}
 	return newTables(graph).filter(typed), nil
 }
+
+// RelaySchema returns the schema of a relay as a revision of the graph holds it; nil when there is no such relay.
+func RelaySchema(graph *registry.Graph, relay string) *revision.Schema {
+	t := newTables(bounded(graph))
+	found := find[*model.Relay](t, model.KindRelay, relay)
+	if found == nil {
+		return nil
+	}
+	lowered := schema(find[*model.Schema](t, model.KindSchema, found.Schema))
+	return &lowered
+}

@@ -33,6 +33,8 @@ type Peer struct {
 	Identity
 	// Address is the network address of the client, Client its own name and version.
 	Address, Client string
+	// OneRun tells that the subscriptions of the session end with the run of their relay.
+	OneRun bool
 	// contract is the fingerprint that the client named; the session keeps to it.
 	contract []byte
 }

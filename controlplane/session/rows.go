@@ -25,9 +25,15 @@ const (
 	runsPerFrame = 1 << 16
 )
 
+// rowFrame is a frame with the number of its rows.
+type rowFrame struct {
+	*wire.SubscriptionRows
+	rows uint64
+}
+
 // rowFrames encodes rows as frames of at most the given size, splitting the record as often as
 // needed. A single row that does not fit is FrameTooLarge.
-func rowFrames(rows Rows, limit int) ([]*wire.SubscriptionRows, error) {
+func rowFrames(rows Rows, limit int) ([]rowFrame, error) {
 	count := rows.Record.NumRows()
 	if count == 0 {
 		return nil, nil
@@ -41,7 +47,7 @@ func rowFrames(rows Rows, limit int) ([]*wire.SubscriptionRows, error) {
 		size += len(run.Key) + runOverhead
 	}
 	if size <= limit && len(rows.Branches) <= runsPerFrame {
-		return []*wire.SubscriptionRows{{Arrow: data, Branches: rows.Branches}}, nil
+		return []rowFrame{{&wire.SubscriptionRows{Arrow: data, Branches: rows.Branches}, uint64(count)}}, nil
 	}
 	if count == 1 {
 		return nil, &failure.FrameTooLarge{Size: uint64(size), Limit: uint64(limit)}

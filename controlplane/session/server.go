@@ -3,11 +3,13 @@ package session
 import (
 	"context"
 	"net"
+	"slices"
 	"sync"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/keepalive"
+	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
 
 	"nervix/controlplane/session/frames"
@@ -123,6 +125,7 @@ func (s *Server) serve(stream grpc.ServerStream) error {
 	if err != nil {
 		return s.refuse(stream, err)
 	}
+	who.OneRun = slices.Contains(metadata.ValueFromIncomingContext(stream.Context(), frames.OneRun), "true")
 	session := newSession(s, stream, who)
 	defer session.cancel()
 	session.conversation, err = s.handler.Open(session.ctx, who, &Sink{out: session.out, current: session.command.Load})

@@ -2,6 +2,7 @@ package session
 
 import (
 	"context"
+	"errors"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -89,8 +90,9 @@ type Subscription struct {
 	// queue holds at most Window row frames.
 	queue []*wire.SubscriptionRows
 	// credit is how many row frames the client can still take.
-	credit  int
-	dropped uint64
+	credit int
+	// dropped counts the lost rows that the client has not heard of, lost all of them.
+	dropped, lost uint64
 	// room is closed and replaced whenever the queue gets shorter.
 	room chan struct{}
 	// ending is set by Close until it was sent.
@@ -106,16 +108,26 @@ func (s *Subscription) Opening() Opening { return s.opening }
 func (s *Subscription) Done() <-chan struct{} { return s.out.ended }
 
 // Deliver queues rows and blocks while the session cannot take them. It ends with the context's
-// error, SessionClosed or SubscriptionEnded; rows taken until then are still sent.
+// error, SessionClosed or SubscriptionEnded; rows taken until then are still sent. Those that
+// find no room before the context has ended are counted as lost.
 func (s *Subscription) Deliver(ctx context.Context, rows Rows) error {
+	left := uint64(rows.Record.NumRows())
+	if ctx.Err() != nil && !s.fits(1) {
+		s.Lost(left)
+		return ctx.Err()
+	}
 	frames, err := rowFrames(rows, s.out.limits.Bytes)
 	if err != nil {
 		return err
 	}
 	for _, frame := range frames {
-		if err := s.push(ctx, frame); err != nil {
+		if err := s.push(ctx, frame.SubscriptionRows); err != nil {
+			if errors.Is(err, ctx.Err()) {
+				s.Lost(left)
+			}
 			return err
 		}
+		left -= frame.rows
 	}
 	return nil
 }
@@ -205,14 +217,14 @@ func (s *Subscription) refusal() error {
 }
 
 // pushAll queues all frames or none.
-func (s *Subscription) pushAll(frames []*wire.SubscriptionRows) bool {
+func (s *Subscription) pushAll(frames []rowFrame) bool {
 	s.out.mu.Lock()
 	defer s.out.mu.Unlock()
 	if s.refusal() != nil || len(s.queue)+len(frames) > s.out.config.Window {
 		return false
 	}
 	for _, frame := range frames {
-		s.enqueue(frame)
+		s.enqueue(frame.SubscriptionRows)
 	}
 	return true
 }
@@ -236,7 +248,15 @@ func (s *Subscription) Lost(rows uint64) {
 	s.out.mu.Lock()
 	defer s.out.mu.Unlock()
 	s.dropped += rows
+	s.lost += rows
 	s.out.config.Metrics.SessionEventsDroppedTotal.Add(float64(rows))
+}
+
+// Losses returns the number of rows that the subscription has lost so far.
+func (s *Subscription) Losses() uint64 {
+	s.out.mu.Lock()
+	defer s.out.mu.Unlock()
+	return s.lost
 }
 
 // sendable reports whether take would give something; the lock is held.

@@ -931,7 +931,8 @@ func (f *SubscriptionInvalid) Locate(place Place) {
 	f.Place = place
 }
 
-// SubscriptionInactive reports: a subscription needs a running relay.
+// SubscriptionInactive reports: a subscription of one run (`subscribe --one-run`) needs a running
+// relay.
 //
 // Code subscription_inactive, class State.
 type SubscriptionInactive struct {
@@ -1001,7 +1002,8 @@ func (f *SubscriptionInactive) Locate(place Place) {
 	f.Place = place
 }
 
-// SubscriptionEnded reports: the relay of a subscription was rebuilt or dropped.
+// SubscriptionEnded reports: the relay of a subscription was dropped, its predicate no longer
+// compiles, or its one run is over.
 //
 // Code subscription_ended, class State.
 type SubscriptionEnded struct {

@@ -12,8 +12,8 @@ type Families struct {
 	SessionRequestsTotal ClassCounter
 	// SessionRequestSeconds: time from the arrival of a request to its result.
 	SessionRequestSeconds prometheus.Observer
-	// SessionEventsDroppedTotal: notices discarded for slow clients, and rows that DROPPING
-	// subscriptions lost.
+	// SessionEventsDroppedTotal: notices discarded for slow clients, and rows that DROPPING or
+	// stalled subscriptions lost.
 	SessionEventsDroppedTotal prometheus.Counter
 	// AuthenticationFailuresTotal: refused authentications.
 	AuthenticationFailuresTotal prometheus.Counter
@@ -150,7 +150,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		Sessions:                    Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:        ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},
 		SessionRequestSeconds:       r.histogram("nervix_session_request_seconds", "Time from the arrival of a request to its result.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 60.0}),
-		SessionEventsDroppedTotal:   r.counter("nervix_session_events_dropped_total", "Notices discarded for slow clients, and rows that DROPPING subscriptions lost."),
+		SessionEventsDroppedTotal:   r.counter("nervix_session_events_dropped_total", "Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost."),
 		AuthenticationFailuresTotal: r.counter("nervix_authentication_failures_total", "Refused authentications."),
 		CommandsTotal:               DispositionCounter{r.counters("nervix_commands_total", "Executions of ordered commands by how they ended on this node.", "disposition")},
 		CommandSeconds:              r.histogram("nervix_command_seconds", "Time from the start of an execution to its terminal result, waits for locks included.", []float64{0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 10.0, 30.0, 60.0}),

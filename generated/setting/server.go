@@ -58,8 +58,8 @@ type Server struct {
 	// least 16, at most 65536.
 	SessionNoticeQueue int
 	// SessionRowWindow: row frames of one subscription that may wait for a slow client; a BLOCKING
-	// subscription then waits, a DROPPING one discards. Flag --session-row-window, environment
-	// NERVIX_SESSION_ROW_WINDOW, default 16, at least 1, at most 1024.
+	// subscription then waits up to 10 s, a DROPPING one discards. Flag --session-row-window,
+	// environment NERVIX_SESSION_ROW_WINDOW, default 16, at least 1, at most 1024.
 	SessionRowWindow int
 	// SessionFrameLimit: size of one frame of a session. Flag --session-frame-limit, environment
 	// NERVIX_SESSION_FRAME_LIMIT, default 8MiB, at least 64KiB, at most 64MiB.
@@ -278,7 +278,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Sessions one node holds at a time. Environment: NERVIX_SESSION_LIMIT")
 	flags.IntVarP(&s.SessionRequestQueue, "session-request-queue", "", s.SessionRequestQueue, "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol. Environment: NERVIX_SESSION_REQUEST_QUEUE")
 	flags.IntVarP(&s.SessionNoticeQueue, "session-notice-queue", "", s.SessionNoticeQueue, "Notices that may wait for a slow client; further ones are discarded and counted. Environment: NERVIX_SESSION_NOTICE_QUEUE")
-	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits, a DROPPING one discards. Environment: NERVIX_SESSION_ROW_WINDOW")
+	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards. Environment: NERVIX_SESSION_ROW_WINDOW")
 	flags.VarP(&s.SessionFrameLimit, "session-frame-limit", "", "Size of one frame of a session. Environment: NERVIX_SESSION_FRAME_LIMIT")
 	flags.DurationVarP(&s.SessionIdleTimeout, "session-idle-timeout", "", s.SessionIdleTimeout, "Silence after which a session without any frame, keep-alive included, counts as lost. Environment: NERVIX_SESSION_IDLE_TIMEOUT")
 	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Size of one record: a request body, or one line, document or array element of it; a larger one is refused. Environment: NERVIX_HTTP_MAX_BODY_SIZE")

@@ -32,8 +32,8 @@ type Domain struct {
 
 	nodes
 
-	paused        *entityPause // the latest one; nil before the first
-	subscriptions subscriptions
+	paused        *entityPause   // the latest one; nil before the first
+	subscriptions *subscriptions // outlive the domain
 	cancel        context.CancelFunc
 	upkeep        sync.WaitGroup
 	rescan        chan struct{} // branches may have been declared
@@ -361,9 +361,7 @@ func (d *Domain) evicted(gone []branch.Eviction) {
 func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, force forced) int {
 	drain, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	stopping, stopped := context.WithCancel(drain)
-	var watch sync.WaitGroup
-	watch.Go(func() { d.subscriptions.endStalled(stopping, reason) })
+	d.subscriptions.stopping.Store(true)
 	rebuilt := errors.Is(reason, ErrRebuilt)
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
@@ -391,8 +389,6 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, 
 	}
 	d.upkeep.Wait()
 	d.subscriptions.finish(drain, reason)
-	stopped()
-	watch.Wait()
 	tasks := d.snapshot.Load().Tasks
 	node.Halt(tasks)
 	if rebuilt {

@@ -79,6 +79,8 @@ type slot struct {
 	current *Domain       // nil until the first revision is applied
 	kept    *keptState
 	force   forced // of the revision that is being applied
+
+	subscriptions *subscriptions
 }
 
 // NewHost makes a host without domains.
@@ -103,7 +105,10 @@ func (h *Host) slot(domain string) *slot {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	if h.slots[domain] == nil {
-		h.slots[domain] = &slot{domain: domain, turn: make(chan struct{}, 1), kept: newKeptState(saved{&h.config, domain})}
+		h.slots[domain] = &slot{
+			domain: domain, turn: make(chan struct{}, 1), kept: newKeptState(saved{&h.config, domain}),
+			subscriptions: newSubscriptions(h.config.Metrics),
+		}
 	}
 	return h.slots[domain]
 }
@@ -256,6 +261,8 @@ func (h *Host) rebuild(ctx context.Context, s *slot, desired *revision.Execution
 		forgetDomain(&h.config, desired.Domain)
 		return outcome, (&failure.BuildFailed{Domain: desired.Domain}).WithCause(err)
 	}
+	d.subscriptions = s.subscriptions
+	d.subscriptions.follow(d)
 	h.publish(s, d)
 	d.start()
 	return outcome, nil
@@ -263,6 +270,7 @@ func (h *Host) rebuild(ctx context.Context, s *slot, desired *revision.Execution
 
 func (h *Host) teardown(ctx context.Context, s *slot) Outcome {
 	outcome := h.end(ctx, s, true)
+	s.subscriptions.close()
 	s.kept.forgetAll()
 	s.kept = newKeptState(s.kept.saved)
 	s.kept.saved.purge()
@@ -322,6 +330,7 @@ func (h *Host) Close(ctx context.Context) int {
 			s.turn <- struct{}{}
 			defer func() { <-s.turn }()
 			outcome := h.end(ctx, s, true)
+			s.subscriptions.close()
 			s.kept.forgetAll()
 			mu.Lock()
 			defer mu.Unlock()

@@ -3,31 +3,30 @@ package execution
 import (
 	"context"
 	"errors"
-	"math/rand/v2"
 	"sync/atomic"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
-	"nervix/generated/failure"
-	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
-	"nervix/runtime/columnar"
 	"nervix/runtime/program"
-	"nervix/runtime/relay"
 )
 
 // Reasons with which a subscription ends; any other is a failure of its delivery.
 var (
 	// ErrDeleted is its owner's wish.
 	ErrDeleted = errors.New("the subscription was deleted")
-	// ErrDomainStopped tells that its domain was stopped.
+	// ErrDomainStopped tells that its domain was removed, that the host closed, or that STOP ended its one run.
 	ErrDomainStopped = errors.New("the domain was stopped; create the subscription again")
-	// ErrRebuilt tells that the graph of its domain was replaced.
+	// ErrRebuilt tells that a new graph ended its one run.
 	ErrRebuilt = errors.New("the relay was rebuilt; create the subscription again")
 	// ErrRelayDropped tells that its relay does not exist any more.
 	ErrRelayDropped = errors.New("the relay was dropped")
 )
+
+// ErrOtherSchema tells that a predicate belongs to a later revision than the installed one. Its
+// subscription waits for that revision.
+var ErrOtherSchema = errors.New("the relay has another schema by now")
 
 // Rows are delivered to a subscriber: one record per row, sensitive columns masked.
 type Rows struct {
@@ -37,7 +36,8 @@ type Rows struct {
 
 // Subscriber receives the rows of one subscription.
 type Subscriber interface {
-	// Deliver hands over rows and may block; its error ends the subscription.
+	// Deliver hands over rows and may block until the context ends. With an ended context it takes what
+	// it can at once and counts the rest as lost. Any error but that of the context ends the subscription.
 	Deliver(ctx context.Context, rows Rows) error
 	// Ended is called once, after the last Deliver, with the reason.
 	Ended(reason error)
@@ -46,87 +46,94 @@ type Subscriber interface {
 // Request describes a subscription.
 type Request struct {
 	Domain, Relay string
-	// Where is lowered against the relay's schema; nil takes all rows.
-	Where *revision.Filter
+	// Where returns the predicate for a schema of the relay; nil takes all rows.
+	Where func(*revision.Schema) (*revision.Filter, error)
 	// SampleRate is the share of batches kept; nil keeps all.
 	SampleRate *float64
 	// Dropping loses batches instead of holding the relay back.
 	Dropping bool
+	// OneRun needs a running relay, and ends the subscription when its domain stops or is rebuilt.
+	OneRun bool
+	// Reshaped is called when the relay has got other fields. It may be nil.
+	Reshaped func()
+	// Overrun is called once, when the subscriber has held the relay for HoldLimit. It may be nil.
+	Overrun func()
 }
 
-// Subscription is a running delivery.
+// Subscription belongs to the name of a relay. It has one delivery for each run of that relay.
 type Subscription struct {
-	domain   *Domain
-	relay    *relay.Relay
-	consumer *relay.Consumer
-	where    *program.Filter
-	rate     *float64
-	mask     columnar.Mask
-	to       Subscriber
-	notify   chan struct{}
-	end      context.CancelCauseFunc
-	ended    chan struct{}
-	// last is closed when no further rows will be published; reason is set before.
-	last   chan struct{}
-	reason error
-	// busy is true while a batch is on its way to the subscriber; delivered counts those that
-	// arrived.
-	busy      atomic.Bool
-	delivered atomic.Uint64
+	request Request
+	to      Subscriber
+	list    *subscriptions
+	// overrun tells that the relay waits for this subscriber no more.
+	overrun atomic.Bool
+	// delivery is the latest one; nil before the first run. It changes under the lock of the list.
+	delivery atomic.Pointer[delivery]
+	// shape is the latest schema of the relay, guarded by the lock of the list.
+	shape *revision.Schema
 }
 
-// Subscribe attaches a subscriber to a relay of a running domain.
+// Subscribe attaches a subscriber to a relay. Rows come whenever the domain runs.
 func (h *Host) Subscribe(request Request, to Subscriber) (*Subscription, error) {
-	d := h.Domain(request.Domain)
-	if d == nil {
-		return nil, &failure.SubscriptionInactive{Relay: request.Relay, Domain: request.Domain}
-	}
-	return d.subscribe(d.Snapshot(), request, to)
-}
-
-func (d *Domain) subscribe(snapshot *Snapshot, request Request, to Subscriber) (*Subscription, error) {
-	source := snapshot.Relays[request.Relay]
-	if source == nil || snapshot.Revision.Mode != revision.BuildModeRunning {
-		return nil, &failure.SubscriptionInactive{Relay: request.Relay, Domain: request.Domain}
-	}
-	s := &Subscription{domain: d, relay: source, rate: request.SampleRate, to: to, notify: make(chan struct{}, 1), ended: make(chan struct{}), last: make(chan struct{})}
-	shape := relaySchema(snapshot.Revision, request.Relay)
-	if request.Where != nil {
-		compiled, err := program.CompileFilter("the predicate of a subscription", request.Where, program.Schemas{Input: shape}, program.OperationSourceWhere)
-		if err != nil {
-			return nil, err
-		}
-		s.where = compiled
-	}
-	s.mask = columnar.NewMask(shape)
-	s.consumer = &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, s.notify), Dropping: request.Dropping}
-	s.consumer.Inbox.Account = d.config.Budget.Open(metric.HoldingSessions, request.Domain, "subscription of "+request.Relay)
-	ctx, end := context.WithCancelCause(context.Background())
-	s.end = end
-	if !d.subscriptions.add(s) {
-		end(nil)
-		s.consumer.Inbox.Account.Close()
-		return nil, &failure.SubscriptionInactive{Relay: request.Relay, Domain: request.Domain}
-	}
-	source.Attach(s.consumer)
-	gauge := d.config.Metrics.SessionSubscriptions.With(metric.SubscriptionLabels{Domain: request.Domain, Relay: request.Relay})
-	gauge.Inc()
-	go func() {
-		defer close(s.ended)
-		defer gauge.Dec()
-		s.run(ctx)
-	}()
-	if d.Snapshot().Relays[request.Relay] != source {
-		// The relay was dropped meanwhile, and its subscriptions were ended before this one came.
-		end(ErrRelayDropped)
+	s := &Subscription{request: request, to: to, list: h.slot(request.Domain).subscriptions}
+	if err := s.list.add(s); err != nil {
+		return nil, err
 	}
 	return s, nil
 }
 
 // Close ends the subscription and waits for it.
-func (s *Subscription) Close() {
-	s.end(ErrDeleted)
-	<-s.ended
+func (s *Subscription) Close() { s.list.remove(s, ErrDeleted) }
+
+// Dropped returns the number of rows that were lost before they were delivered; DROPPING only.
+func (s *Subscription) Dropped() uint64 {
+	if d := s.delivery.Load(); d != nil {
+		return d.consumer.Dropped.Load()
+	}
+	return 0
+}
+
+// Overrun reports whether the subscriber has held its relay for HoldLimit and may lose rows since.
+func (s *Subscription) Overrun() bool { return s.overrun.Load() }
+
+// follow moves the subscription to its relay in an execution.
+func (s *Subscription) follow(domain *Domain) error {
+	snapshot := domain.Snapshot()
+	source := snapshot.Relays[s.request.Relay]
+	if source == nil {
+		return ErrRelayDropped
+	}
+	if d := s.delivery.Load(); d != nil && d.relay == source {
+		return nil
+	}
+	s.detach()
+	shape := relaySchema(snapshot.Revision, s.request.Relay)
+	where, err := s.predicate(shape)
+	if errors.Is(err, ErrOtherSchema) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if s.shape != nil && !s.shape.Equal(shape) && s.request.Reshaped != nil {
+		s.request.Reshaped()
+	}
+	s.shape = shape
+	if snapshot.Revision.Mode == revision.BuildModeRunning {
+		s.attach(domain, source, where)
+	}
+	return nil
+}
+
+func (s *Subscription) predicate(shape *revision.Schema) (*program.Filter, error) {
+	if s.request.Where == nil {
+		return nil, nil
+	}
+	where, err := s.request.Where(shape)
+	if err != nil || where == nil {
+		return nil, err
+	}
+	return program.CompileFilter("the predicate of a subscription", where, program.Schemas{Input: shape}, program.OperationSourceWhere)
 }
 
 func relaySchema(r *revision.ExecutionRevision, name string) *revision.Schema {
@@ -136,69 +143,4 @@ func relaySchema(r *revision.ExecutionRevision, name string) *revision.Schema {
 		}
 	}
 	return &revision.Schema{}
-}
-
-// Dropped is the number of rows that were lost before they were delivered; DROPPING only.
-func (s *Subscription) Dropped() uint64 { return s.consumer.Dropped.Load() }
-
-func (s *Subscription) run(ctx context.Context) {
-	failed := s.deliverAll(ctx)
-	s.relay.Detach(s.consumer)
-	s.consumer.Inbox.Close()
-	s.consumer.Inbox.Account.Close()
-	s.domain.subscriptions.remove(s)
-	if cause := context.Cause(ctx); cause != nil {
-		failed = cause
-	}
-	s.to.Ended(failed)
-}
-
-// deliverAll delivers until the subscription ends, the delivery fails, or the last rows are out.
-func (s *Subscription) deliverAll(ctx context.Context) error {
-	var machine program.Machine
-	for ctx.Err() == nil {
-		s.busy.Store(true)
-		if b := s.consumer.Inbox.Take(); b != nil {
-			if err := s.deliver(ctx, &machine, b); err != nil {
-				return err
-			}
-			s.delivered.Add(1)
-			continue
-		}
-		s.busy.Store(false)
-		select {
-		case <-s.notify:
-		case <-ctx.Done():
-		case <-s.last:
-			if s.consumer.Inbox.Len() == 0 {
-				return s.reason
-			}
-		}
-	}
-	return nil
-}
-
-// waiting reports whether rows are on their way to the subscriber.
-func (s *Subscription) waiting() bool { return s.busy.Load() || s.consumer.Inbox.Len() > 0 }
-
-func (s *Subscription) deliver(ctx context.Context, machine *program.Machine, b *batch.Batch) error {
-	columns, keys := b.Columns, b.Keys
-	count := b.Rows
-	if s.where != nil {
-		frame := program.Frame{Rows: b.Rows, Now: s.domain.clock.Now()}
-		frame.Input = b.Columns
-		result, err := s.where.Run(machine, &frame)
-		if err != nil {
-			return err
-		}
-		if result.Selected != nil {
-			columns, keys = columnar.TakeAll(columns, result.Selected), keys.Take(result.Selected)
-			count = len(result.Selected)
-		}
-	}
-	if count == 0 || s.rate != nil && rand.Float64() >= *s.rate {
-		return nil
-	}
-	record := s.mask.Record(columns, count)
-	return s.to.Deliver(ctx, Rows{Record: record, Keys: keys})
 }

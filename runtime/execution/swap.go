@@ -48,6 +48,7 @@ func (d *Domain) complete(env *node.Environment) {
 	d.revision = env.Revision
 	d.kept.prune(env.Revision)
 	d.publishSnapshot(env)
+	d.subscriptions.follow(d)
 	d.keepSaved(d.snapshot.Load())
 	select {
 	case d.rescan <- struct{}{}:
@@ -119,7 +120,6 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 	d.complete(env)
 	startTasks(d.tasksOf(added))
 	d.config.Endpoints.Replace(desired.Domain, desired)
-	d.subscriptions.end(ErrRelayDropped, func(s *Subscription) bool { return env.Relay(s.relay.Name) != s.relay })
 	return nil
 }
 

@@ -210,6 +210,13 @@ func (i *Inbox) reconsider() {
 	i.signal()
 }
 
+// Awaited reports whether a publisher has waited for room since a batch last left.
+func (i *Inbox) Awaited() bool {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return i.space != nil
+}
+
 // Len is the number of queued batches.
 func (i *Inbox) Len() int {
 	i.mu.Lock()

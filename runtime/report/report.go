@@ -34,6 +34,9 @@ const RowLoss Kind = "row loss"
 // StateLoss tells of saved state that is dropped because it fits nothing any more.
 const StateLoss Kind = "state loss"
 
+// SlowSubscriber tells of a subscription for which its relay waits no more.
+const SlowSubscriber Kind = "slow subscriber"
+
 // Event is one occurrence in a domain.
 type Event struct {
 	Time     time.Time

@@ -30,7 +30,7 @@ settings:
   - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Sessions one node holds at a time."}
   - {flag: session-request-queue, type: int, group: Sessions, default: "64", minimum: "1", maximum: "4096", doc: "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol."}
   - {flag: session-notice-queue, type: int, group: Sessions, default: "1024", minimum: "16", maximum: "65536", doc: "Notices that may wait for a slow client; further ones are discarded and counted."}
-  - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits, a DROPPING one discards."}
+  - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards."}
   - {flag: session-frame-limit, type: bytes, group: Sessions, default: 8MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one frame of a session."}
   - {flag: session-idle-timeout, type: duration, group: Sessions, default: 2m, minimum: 5s, doc: "Silence after which a session without any frame, keep-alive included, counts as lost."}
   - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Size of one record: a request body, or one line, document or array element of it; a larger one is refused."}

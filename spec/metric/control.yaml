@@ -4,7 +4,7 @@ families:
   - {name: sessions, type: watched, doc: "Open sessions"}
   - {name: session_requests_total, type: counter, label_set: Class, doc: "Finished requests by failure class"}
   - {name: session_request_seconds, type: histogram, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30, 60], doc: "Time from the arrival of a request to its result"}
-  - {name: session_events_dropped_total, type: counter, doc: "Notices discarded for slow clients, and rows that DROPPING subscriptions lost"}
+  - {name: session_events_dropped_total, type: counter, doc: "Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost"}
   - {name: authentication_failures_total, type: counter, doc: "Refused authentications"}
   - {name: commands_total, type: counter, label_set: Disposition, doc: "Executions of ordered commands by how they ended on this node", basis: [CC-157]}
   - {name: command_seconds, type: histogram, buckets: [0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60], doc: "Time from the start of an execution to its terminal result, waits for locks included"}

@@ -52,7 +52,7 @@ func (n *node) probe(domain string) map[string]int {
 
 // watch sends records and subscribes to their results for a while, if the domain runs.
 func (n *node) watch(domain string, records int, deliver subscriber) {
-	subscription, err := n.host.Subscribe(execution.Request{Domain: domain, Relay: "results"}, deliver)
+	subscription, err := n.host.Subscribe(execution.Request{Domain: domain, Relay: "results", OneRun: true}, deliver)
 	if err != nil {
 		return
 	}

@@ -95,7 +95,7 @@ func apply(ctx context.Context, binary, address, directory string, out io.Writer
 // stream sends the data while it follows the relays, and returns what arrived and how long it took
 // from the first record to the last row.
 func stream(ctx context.Context, s *launch.Server, want *totals, show display) (*totals, time.Duration, error) {
-	c, err := client.Dial(ctx, client.Config{Address: s.Session, User: "admin", Name: "demo", Domain: "flights"})
+	c, err := client.Dial(ctx, client.Config{Address: s.Session, User: "admin", Name: "demo", Domain: "flights", OneRun: true})
 	if err != nil {
 		return nil, 0, err
 	}

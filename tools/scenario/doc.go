@@ -28,7 +28,8 @@
 //	                             tls.key and ca.crt
 //	subscribe [@NAME] FILE RELAY [ARG…]
 //	                             run nervix-cli subscribe in the background with its output in
-//	                             FILE, and wait until the server has opened the subscription
+//	                             FILE, and wait until the server has opened the subscription. It has
+//	                             --one-run; one with --one-run=false must end before outputs
 //	unsubscribe FILE             interrupt it and wait for its end
 //	await [-count N] FILE REGEXP wait until FILE has N lines (default 1) that match
 //	outputs [-sorted FILE]… [-distinct FILE]… [-except FILE]… [-mask REGEXP]… [-optional REGEXP]…

@@ -22,7 +22,7 @@ import (
 type completion func(context.Context) error
 
 // outputs stops every domain and prints everything that subscriptions and recordings received.
-// STOP drains the graph and then ends the subscriptions, so no row can arrive after the comparison.
+// STOP drains the graph and then ends the subscriptions of one run, so no row can arrive after the comparison.
 func outputs(ts *testscript.TestScript, neg bool, args []string) error {
 	given, args, err := options(args, "sorted", "distinct", "except", "mask", "optional")
 	if err != nil || neg || len(args) > 0 {

@@ -53,7 +53,7 @@ func (s *stage) follow(ts *testscript.TestScript, address, file string, args []s
 		return err
 	}
 	defer output.Close()
-	command := exec.Command(filepath.Join(binaries, "nervix-cli"), append([]string{"--address", address, "subscribe"}, args...)...)
+	command := exec.Command(filepath.Join(binaries, "nervix-cli"), append([]string{"--address", address, "subscribe", "--one-run"}, args...)...)
 	command.Stdout, command.Stderr = output, output
 	for _, name := range []string{"HOME", "NERVIX_USER", "NERVIX_PASSWORD", "NERVIX_DOMAIN", "NERVIX_OUTPUT"} {
 		if value := ts.Getenv(name); value != "" {

@@ -67,6 +67,8 @@ type application struct {
 	Environment
 	settings *setting.CLI
 	printer  *output.Printer
+	// oneRun is the flag --one-run of subscribe.
+	oneRun bool
 }
 
 // prepare reads the settings; every command calls it first.

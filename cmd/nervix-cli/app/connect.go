@@ -67,7 +67,7 @@ func (a *application) dial(ctx context.Context) (*client.Client, error) {
 func (a *application) authenticate(ctx context.Context, password string) (*client.Client, error) {
 	return client.Dial(ctx, client.Config{
 		Address: a.settings.Address, User: a.settings.User, Password: password, Name: "nervix-cli " + a.Version,
-		ConnectTimeout: a.settings.ConnectTimeout, OnNotice: a.printer.Notice,
+		ConnectTimeout: a.settings.ConnectTimeout, OnNotice: a.printer.Notice, OneRun: a.oneRun,
 	})
 }
 

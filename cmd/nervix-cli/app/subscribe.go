@@ -33,7 +33,8 @@ func (a *application) subscribeCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use: "subscribe RELAY", Short: "Show the rows of a relay as they pass", Args: cobra.ExactArgs(1),
 		Long: "Subscribe prints one row per line until it is interrupted, or until --count rows arrived.\n" +
-			"It needs a started domain. Exit codes: 0 after --count rows, or interrupted without --count;\n" +
+			"It waits for START, and goes on through STOP, rebuilds and reconnects.\n" +
+			"Exit codes: 0 after --count rows, or interrupted without --count;\n" +
 			strconv.Itoa(output.ExitTimeout) + " after --timeout; " + strconv.Itoa(output.ExitInterrupted) + " interrupted before --count rows.",
 		Example: "  nervix-cli --domain sales subscribe orders --where 'amount > 100' --count 10 --timeout 1m",
 		RunE: func(c *cobra.Command, args []string) error {
@@ -45,6 +46,7 @@ func (a *application) subscribeCommand() *cobra.Command {
 	flags.SortFlags = false
 	flags.StringVar(&wanted.where, "where", "", "show only rows for which this NSPL expression holds")
 	flags.BoolVar(&wanted.dropping, "dropping", false, "discard rows that cannot be shown in time instead of slowing the relay down")
+	flags.BoolVar(&a.oneRun, "one-run", false, "need a started domain, and end at STOP, at a rebuild or with the connection")
 	flags.Float64Var(&wanted.sampleRate, "sample-rate", 1, "share of batches to show, from 0 to 1")
 	flags.IntVar(&wanted.count, "count", 0, "end after so many rows; 0 never ends")
 	flags.DurationVar(&wanted.timeout, "timeout", 0, "give up after this time; 0s never does")
@@ -106,12 +108,12 @@ func (a *application) subscribe(ctx context.Context, wanted *subscribing) error 
 		defer cancel()
 	}
 	received := 0
-	err = a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
+	err = a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {
 		subscription, err := talk.Subscribe(ctx, text)
 		if err != nil {
 			return err
 		}
-		return a.follow(ctx, subscription, wanted.count, &received)
+		return a.follow(ctx, c, subscription, wanted.count, &received)
 	})
 	switch {
 	case err == nil:
@@ -125,8 +127,8 @@ func (a *application) subscribe(ctx context.Context, wanted *subscribing) error 
 }
 
 // follow shows rows until there are enough; a count of 0 is never enough.
-func (a *application) follow(ctx context.Context, subscription *client.Subscription, count int, received *int) error {
-	for rows, err := range subscription.All(ctx) {
+func (a *application) follow(ctx context.Context, c *client.Client, subscription *client.Subscription, count int, received *int) error {
+	for rows, err := range c.Watch(ctx, subscription, a.printer.Notice) {
 		if err != nil {
 			return output.Because("", err)
 		}

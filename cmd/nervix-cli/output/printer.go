@@ -69,6 +69,9 @@ func (p *Printer) Rows(s *client.Subscription, rows *client.Rows, limit int) err
 	if p.options.Format == JSON {
 		return p.documents(newRowDocuments(s, rows, limit))
 	}
+	if rows.Dropped > 0 {
+		p.Remark(fmt.Sprintf("warning %s: subscription '%s' was too slow and lost %d rows", s.Domain, s.Name, rows.Dropped))
+	}
 	var shown []byte
 	renderer := client.NewRenderer(rows.Record.Schema())
 	for row := range each(rows, limit) {

@@ -108,7 +108,7 @@ func (c *Runner) Subscribe(ctx context.Context, text string) (*client.Subscripti
 
 // show prints the rows of a subscription until it or the runner ends.
 func (c *Runner) show(subscription *client.Subscription) {
-	for rows, err := range subscription.All(c.reading) {
+	for rows, err := range c.client.Watch(c.reading, subscription, c.printer.Notice) {
 		if err == nil {
 			err = c.printer.Rows(subscription, rows, -1)
 		}

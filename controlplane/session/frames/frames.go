@@ -17,6 +17,8 @@ const (
 	Path = "/" + Service + "/" + Method
 	// Replaces is the metadata key under which a client that reconnects names its former session.
 	Replaces = "nervix-replaces"
+	// OneRun is the metadata key that is "true" when the subscriptions of a session shall end at STOP and rebuilds.
+	OneRun = "nervix-one-run"
 )
 
 // StreamDesc describes the stream of Path. A server sets the Handler of its copy.

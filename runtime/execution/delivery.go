@@ -1,0 +1,164 @@
+package execution
+
+import (
+	"context"
+	"errors"
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"nervix/generated/metric"
+	"nervix/runtime/batch"
+	"nervix/runtime/clock"
+	"nervix/runtime/columnar"
+	"nervix/runtime/program"
+	"nervix/runtime/relay"
+)
+
+const (
+	// HoldLimit is how long a subscriber may take for one batch before publishers stop waiting for it.
+	HoldLimit = 10 * time.Second
+	// stallGrace is how long a subscriber of a stopping domain may take for one batch.
+	stallGrace = 2 * time.Second
+	// stallCheck is how often a delivery is compared with both limits.
+	stallCheck = 250 * time.Millisecond
+)
+
+// delivery carries the rows of one run of a relay to a subscriber.
+type delivery struct {
+	of       *Subscription
+	relay    *relay.Relay
+	clock    clock.Clock
+	consumer *relay.Consumer
+	where    *program.Filter
+	mask     columnar.Mask
+	notify   chan struct{}
+	// hurry ends the waiting for the subscriber, which loses from then on what it cannot take at once.
+	hurry context.CancelFunc
+	// finish leaves the relay. The delivery ends when its queue is empty, and closes ended.
+	finish func()
+	ended  chan struct{}
+	// steps counts the beginnings and ends of batches: it is odd while one is on its way.
+	steps atomic.Uint64
+}
+
+// attach starts the delivery of a running relay. The former one has ended.
+func (s *Subscription) attach(domain *Domain, source *relay.Relay, where *program.Filter) {
+	patience, hurry := context.WithCancel(context.Background())
+	d := &delivery{
+		of: s, relay: source, clock: domain.clock, where: where, mask: columnar.NewMask(s.shape),
+		notify: make(chan struct{}, 1), hurry: hurry, ended: make(chan struct{}),
+	}
+	d.consumer = &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, d.notify), Dropping: s.request.Dropping}
+	d.consumer.Inbox.Account = domain.config.Budget.Open(metric.HoldingSessions, s.request.Domain, "subscription of "+source.Name)
+	d.consumer.Dropped.Store(s.Dropped())
+	last := make(chan struct{})
+	d.finish = sync.OnceFunc(func() {
+		source.Detach(d.consumer)
+		close(last)
+	})
+	if s.Overrun() {
+		hurry()
+	}
+	s.delivery.Store(d)
+	source.Attach(d.consumer)
+	go d.run(patience, last)
+}
+
+// detach ends the delivery without waiting for the subscriber.
+func (s *Subscription) detach() {
+	if d := s.delivery.Load(); d != nil {
+		d.hurry()
+		d.finish()
+		<-d.ended
+	}
+}
+
+func (d *delivery) run(patience context.Context, last <-chan struct{}) {
+	var watching sync.WaitGroup
+	watching.Go(func() { d.watch(patience) })
+	failed := d.deliverAll(patience, last)
+	d.hurry()
+	d.finish()
+	watching.Wait()
+	d.consumer.Inbox.Close()
+	d.consumer.Inbox.Account.Close()
+	close(d.ended)
+	if failed != nil {
+		d.of.list.remove(d.of, failed)
+	}
+}
+
+// watch hurries a subscriber that holds publishers or a stop back. The time counts from when the subscriber
+// stood still, so that several stalled ones hold a relay no longer than one.
+func (d *delivery) watch(patience context.Context) {
+	ticker := time.NewTicker(stallCheck)
+	defer ticker.Stop()
+	seen, since := uint64(0), time.Now()
+	for patience.Err() == nil {
+		switch steps := d.steps.Load(); {
+		case steps != seen || steps%2 == 0:
+			seen, since = steps, time.Now()
+		case time.Since(since) >= HoldLimit && d.consumer.Inbox.Awaited():
+			d.of.overrun.Store(true)
+			if tell := d.of.request.Overrun; tell != nil {
+				tell()
+			}
+			d.hurry()
+		case time.Since(since) >= stallGrace && d.of.list.stopping.Load():
+			d.hurry()
+		}
+		select {
+		case <-ticker.C:
+		case <-patience.Done():
+		}
+	}
+}
+
+// deliverAll delivers until the delivery fails or the last rows are out.
+func (d *delivery) deliverAll(patience context.Context, last <-chan struct{}) error {
+	var machine program.Machine
+	for {
+		if b := d.consumer.Inbox.Take(); b != nil {
+			d.steps.Add(1)
+			if err := d.deliver(patience, &machine, b); err != nil {
+				return err
+			}
+			d.steps.Add(1)
+			continue
+		}
+		select {
+		case <-d.notify:
+		case <-last:
+			if d.consumer.Inbox.Len() == 0 {
+				return nil
+			}
+		}
+	}
+}
+
+func (d *delivery) deliver(ctx context.Context, machine *program.Machine, b *batch.Batch) error {
+	columns, keys := b.Columns, b.Keys
+	count := b.Rows
+	if d.where != nil {
+		frame := program.Frame{Rows: b.Rows, Now: d.clock.Now()}
+		frame.Input = b.Columns
+		result, err := d.where.Run(machine, &frame)
+		if err != nil {
+			return err
+		}
+		if result.Selected != nil {
+			columns, keys = columnar.TakeAll(columns, result.Selected), keys.Take(result.Selected)
+			count = len(result.Selected)
+		}
+	}
+	if count == 0 || d.of.request.SampleRate != nil && rand.Float64() >= *d.of.request.SampleRate {
+		return nil
+	}
+	record := d.mask.Record(columns, count)
+	if err := d.of.to.Deliver(ctx, Rows{Record: record, Keys: keys}); !errors.Is(err, ctx.Err()) {
+		return err
+	}
+	return nil
+}
