@@ -142,6 +142,7 @@ func (n *node) assemble(password string) {
 	c.host.Endpoints = endpoints{table, n.certificates, content, n.log}
 	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, n.metrics, n.budget
 	c.host.Connectors = connector.NewRegistry(connectors{table})
+	c.host.Gather = true
 	c.host.Store = n.nodes
 	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content}
 	n.host = execution.NewHost(c.host)

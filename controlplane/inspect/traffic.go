@@ -22,9 +22,12 @@ func (d *description) localMetrics() {
 	d.metrics(local)
 }
 
-// metrics writes the metric sections; none while nothing was
-// measured.
+// metrics writes the error counts and the metric sections; none while nothing was measured.
 func (d *description) metrics(local execution.Inspection) {
+	if local.MessageErrors+local.GeneralErrors > 0 {
+		d.line("message errors", local.MessageErrors)
+		d.line("general errors", local.GeneralErrors)
+	}
 	received, sent := flows{}, flows{}
 	received.add(local.Traffic, false)
 	sent.add(local.Traffic, true)

@@ -18,6 +18,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
+	"nervix/runtime/report"
 )
 
 // Domain is the execution of one domain on this node. Its structure changes under the host's
@@ -39,6 +40,7 @@ type Domain struct {
 	rescan        chan struct{} // branches may have been declared
 	watches       []func()      // what ends the watched series
 	checkpointers checkpointers
+	failures      *report.Tally // what the nodes report to under Config.Gather
 }
 
 // nodes are executable nodes by identity.
@@ -85,10 +87,11 @@ func (d *Domain) Snapshot() *Snapshot { return d.snapshot.Load() }
 func (d *Domain) Outstanding() int { return d.tracker.Outstanding() }
 
 // build binds a revision. Nothing runs yet; with an error everything opened is closed again.
-func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, kept *keptState) (*Domain, error) {
+func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, kept *keptState, viewers *subscriptions) (*Domain, error) {
 	d := &Domain{
 		config: config, revision: desired, clock: kept.clockOf(desired.Clock), tracker: newTracker(config, desired.Domain), kept: kept,
 		nodes: newNodes(), rescan: make(chan struct{}, 1), checkpointers: checkpointers{},
+		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
 	if kept.summaries == nil {
 		kept.summaries = kept.saved.summaries()
@@ -123,6 +126,9 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Content: d.config.Content, Evicted: d.evicted,
 		Flow:    d.kept.summaries.flow,
 		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
+	}
+	if d.config.Gather {
+		env.Reporter = d.failures
 	}
 	for i := range desired.Branches {
 		plan := &desired.Branches[i]
@@ -388,6 +394,8 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, 
 		d.cancel()
 	}
 	d.upkeep.Wait()
+	d.failures.Flush() // while subscribers of one run still listen
+	defer d.failures.Flush()
 	d.subscriptions.finish(drain, reason)
 	tasks := d.snapshot.Load().Tasks
 	node.Halt(tasks)

@@ -40,6 +40,8 @@ type Config struct {
 	Content  content.Library
 	Reporter report.Reporter
 	Metrics  *metric.Families
+	// Gather reports equal failures of a node once, with their count; see report.Tally.
+	Gather bool
 	// Budget counts what the domains hold and pauses their ingestors; nil does neither.
 	Budget *budget.Budget
 	// DrainTimeout bounds how long a stop, a rebuild or a domain pause waits for admitted work.
@@ -256,12 +258,11 @@ func (h *Host) narrow(ctx context.Context, s *slot, desired *revision.ExecutionR
 // rebuild ends the current execution and builds the desired revision in full.
 func (h *Host) rebuild(ctx context.Context, s *slot, desired *revision.ExecutionRevision) (Outcome, error) {
 	outcome := h.end(ctx, s, desired.Mode != revision.BuildModeRunning)
-	d, err := build(ctx, &h.config, desired, s.kept)
+	d, err := build(ctx, &h.config, desired, s.kept, s.subscriptions)
 	if err != nil {
 		forgetDomain(&h.config, desired.Domain)
 		return outcome, (&failure.BuildFailed{Domain: desired.Domain}).WithCause(err)
 	}
-	d.subscriptions = s.subscriptions
 	d.subscriptions.follow(d)
 	h.publish(s, d)
 	d.start()

@@ -14,6 +14,8 @@ import (
 type Inspection struct {
 	// Running is false in a stopped domain.
 	Running bool
+	// MessageErrors and GeneralErrors count from the start of the node.
+	MessageErrors, GeneralErrors uint64
 	// Readiness is the state of the connection; nil for nodes without one, and before the first
 	// connection attempt ended.
 	Readiness *node.Readiness
@@ -40,6 +42,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	if found.readiness != nil {
 		inspection.Readiness = found.readiness()
 	}
+	inspection.MessageErrors, inspection.GeneralErrors = found.task.Errors()
 	if found.ingestor != nil {
 		inspection.Pressed, inspection.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()
 	}

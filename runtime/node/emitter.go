@@ -253,6 +253,7 @@ func (e *emitter) await(ctx context.Context, err error, backoff int64, count int
 func (e *emitter) unready(err error, backoff time.Duration, count int) {
 	previous := e.status.Swap(&Readiness{Err: err, Backoff: backoff, Since: time.Now()})
 	e.link.report(err)
+	e.task.generalErrors.Add(1)
 	if (previous == nil || previous.Ready) && e.plan.GeneralError == revision.ErrorActionLog {
 		e.task.env.general(e.task.identity, report.GeneralError, err, count)
 	}

@@ -96,6 +96,7 @@ func rowsOf(failed []failedRow) []int32 {
 // when there are none.
 func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, partial []arrow.Array) {
 	e.count.add(failed)
+	e.task.messageErrors.Add(uint64(len(failed)))
 	switch e.policy.Action {
 	case revision.ErrorActionIgnore:
 		for i := range failed {
@@ -208,6 +209,7 @@ func errorColumns(node string, failed []failedRow, references []string) []arrow.
 // logRow handles a row error that is not bound to a route, such as one of a source predicate: it
 // is reported and acknowledged negatively.
 func (t *Task) logRow(failed *program.RowError, share ack.Share) {
+	t.messageErrors.Add(1)
 	t.unrouted.of(failed.Operation.String()).Inc()
 	t.env.Reporter.Report(report.Event{
 		Time: time.Now(), Severity: report.Warning, Kind: report.MessageError, Domain: t.env.Revision.Domain, Node: t.identity,

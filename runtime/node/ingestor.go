@@ -267,9 +267,14 @@ func (n *ingestor) arrival(payloads connector.Payloads) int64 {
 	return n.task.env.Wall.At(payloads.Arrived)
 }
 
+func (n *ingestor) countFailure(stage prometheus.Counter) {
+	stage.Inc()
+	n.task.generalErrors.Add(1)
+}
+
 // general counts a failure outside of any route and reports it, unless the policy ignores it.
 func (n *ingestor) general(stage prometheus.Counter, err error) {
-	stage.Inc()
+	n.countFailure(stage)
 	if n.plan.GeneralError == revision.ErrorActionLog {
 		n.task.env.general(n.task.identity, report.GeneralError, err, 1)
 	}

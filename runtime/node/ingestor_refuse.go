@@ -112,7 +112,7 @@ func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.
 		share.Resolve(nil)
 		return
 	}
-	n.failures.decode.Inc()
+	n.countFailure(n.failures.decode)
 	group.refused = append(group.refused, refusedRecord{n.original(a, bad.Record), "decode", bad.Err, n.arrival(a.Payloads), share})
 }
 
@@ -127,7 +127,7 @@ func (n *ingestor) refuseUntimely(group *decoded, row int, err error, share ack.
 		share.Resolve(nil)
 		return
 	}
-	n.failures.timestamp.Inc()
+	n.countFailure(n.failures.timestamp)
 	group.refused = append(group.refused, refusedRecord{group.originals[row], "timestamp", err, group.arrived[row], share})
 }
 

@@ -36,6 +36,11 @@ func (t *Task) Queues() []Queue {
 	return list
 }
 
+// Errors returns how many message errors and general errors the task has met, under any policy.
+func (t *Task) Errors() (message, general uint64) {
+	return t.messageErrors.Load(), t.generalErrors.Load()
+}
+
 // ingestFailures counts what fails at an ingestor outside of any route.
 type ingestFailures struct{ source, decode, timestamp prometheus.Counter }
 

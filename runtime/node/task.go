@@ -36,6 +36,8 @@ type Task struct {
 	inherited []inherited
 	// unrouted counts row errors that are not bound to a route.
 	unrouted *errorCounter
+	// messageErrors and generalErrors count for DESCRIBE.
+	messageErrors, generalErrors atomic.Uint64
 
 	accounts accounts
 

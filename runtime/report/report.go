@@ -51,10 +51,15 @@ type Event struct {
 	Message   string
 	// Rows is the number of rows that the event stands for.
 	Rows int
+	// Count is the number of equal failures that a Tally has gathered; the event is the first of them.
+	Count int
 }
 
 // Text is the line that people read. An event without a node is one of its domain.
 func (e Event) Text() string {
+	if e.Count > 1 {
+		e.Message += fmt.Sprintf(" (the first of %d such failures)", e.Count)
+	}
 	if e.Node == (revision.Identity{}) {
 		return fmt.Sprintf("%s in domain '%s': %s", e.Kind, e.Domain, e.Message)
 	}

@@ -126,17 +126,18 @@ const (
 var (
 	// notice matches an event of the session.
 	notice    = regexp.MustCompile(`^(error|warning|info)[ :]`)
+	repeats   = regexp.MustCompile(` \(the first of \d+ such failures\)$`)
 	branchKey = regexp.MustCompile(`^key=.*? payload=`)
 )
 
 // arranged returns an output without the order that nothing promises. Rows keep their order within a
 // branch unless they are sorted. Notices come from many tasks and repeat with retries, so they follow
-// the rows, sorted and once each.
+// the rows, sorted, once each and without their counts.
 func arranged(output []string, sorted, distinct bool) string {
 	var rows, notices []string
 	for _, line := range output {
 		if notice.MatchString(line) {
-			notices = append(notices, line+"\n")
+			notices = append(notices, repeats.ReplaceAllString(line, "")+"\n")
 		} else {
 			rows = append(rows, line+"\n")
 		}
