@@ -699,3 +699,176 @@ func (f *ConnectorMissing) WithCause(cause error) *ConnectorMissing {
 	f.cause = cause
 	return f
 }
+
+// UnknownSchemaID reports: neither the uploaded schemas nor the registry of the client have the
+// id of a Confluent header.
+//
+// Code unknown_schema_id, class Row.
+type UnknownSchemaID struct {
+	ID    int64
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnknownSchemaID) Message() string {
+	return "schema id " + strconv.FormatInt(f.ID, 10) + " is unknown"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnknownSchemaID) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unknown_schema_id.
+func (f *UnknownSchemaID) Code() Code {
+	return CodeUnknownSchemaID
+}
+
+// Class gives Row.
+func (f *UnknownSchemaID) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnknownSchemaID) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnknownSchemaID) Fields() []Field {
+	return []Field{
+		{"ID", strconv.FormatInt(f.ID, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnknownSchemaID) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnknownSchemaID) Is(target error) bool {
+	return target == CodeUnknownSchemaID || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnknownSchemaID) WithCause(cause error) *UnknownSchemaID {
+	f.cause = cause
+	return f
+}
+
+// UnfitSchema reports: the schema of a Confluent header is faulty, of another format, or cannot
+// be resolved against the codec.
+//
+// Code unfit_schema, class Row.
+type UnfitSchema struct {
+	ID     int64
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitSchema) Message() string {
+	return "schema " + strconv.FormatInt(f.ID, 10) + " does not fit the codec: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitSchema) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_schema.
+func (f *UnfitSchema) Code() Code {
+	return CodeUnfitSchema
+}
+
+// Class gives Row.
+func (f *UnfitSchema) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnfitSchema) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitSchema) Fields() []Field {
+	return []Field{
+		{"ID", strconv.FormatInt(f.ID, 10)},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitSchema) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitSchema) Is(target error) bool {
+	return target == CodeUnfitSchema || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitSchema) WithCause(cause error) *UnfitSchema {
+	f.cause = cause
+	return f
+}
+
+// SchemaRegistryUnavailable reports: a schema registry gives no usable answer; the records wait
+// and it is asked again.
+//
+// Code schema_registry_unavailable, class External.
+type SchemaRegistryUnavailable struct {
+	Client string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *SchemaRegistryUnavailable) Message() string {
+	return "schema registry of client '" + f.Client + "' is not available"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *SchemaRegistryUnavailable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives schema_registry_unavailable.
+func (f *SchemaRegistryUnavailable) Code() Code {
+	return CodeSchemaRegistryUnavailable
+}
+
+// Class gives External.
+func (f *SchemaRegistryUnavailable) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *SchemaRegistryUnavailable) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *SchemaRegistryUnavailable) Fields() []Field {
+	return []Field{
+		{"Client", f.Client},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *SchemaRegistryUnavailable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *SchemaRegistryUnavailable) Is(target error) bool {
+	return target == CodeSchemaRegistryUnavailable || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *SchemaRegistryUnavailable) WithCause(cause error) *SchemaRegistryUnavailable {
+	f.cause = cause
+	return f
+}

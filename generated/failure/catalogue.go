@@ -62,18 +62,21 @@ const (
 	CodeNotDescribed               Code = "not_described"
 
 	// Area connector.
-	CodeConnectorSettingMissing Code = "connector_setting_missing"
-	CodeConnectorSetting        Code = "connector_setting"
-	CodeClientTemplate          Code = "client_template"
-	CodeSourceNotStarted        Code = "source_not_started"
-	CodeSinkNotStarted          Code = "sink_not_started"
-	CodeSlowConsumer            Code = "slow_consumer"
-	CodeHoldOverflow            Code = "hold_overflow"
-	CodeNoStream                Code = "no_stream"
-	CodeInvalidHeader           Code = "invalid_header"
-	CodeMessageTooLarge         Code = "message_too_large"
-	CodeUnconfirmed             Code = "unconfirmed"
-	CodeConnectorMissing        Code = "connector_missing"
+	CodeConnectorSettingMissing   Code = "connector_setting_missing"
+	CodeConnectorSetting          Code = "connector_setting"
+	CodeClientTemplate            Code = "client_template"
+	CodeSourceNotStarted          Code = "source_not_started"
+	CodeSinkNotStarted            Code = "sink_not_started"
+	CodeSlowConsumer              Code = "slow_consumer"
+	CodeHoldOverflow              Code = "hold_overflow"
+	CodeNoStream                  Code = "no_stream"
+	CodeInvalidHeader             Code = "invalid_header"
+	CodeMessageTooLarge           Code = "message_too_large"
+	CodeUnconfirmed               Code = "unconfirmed"
+	CodeConnectorMissing          Code = "connector_missing"
+	CodeUnknownSchemaID           Code = "unknown_schema_id"
+	CodeUnfitSchema               Code = "unfit_schema"
+	CodeSchemaRegistryUnavailable Code = "schema_registry_unavailable"
 
 	// Area consensus.
 	CodeNotConsensusLeader     Code = "not_consensus_leader"
@@ -951,6 +954,36 @@ func All() []Description {
 			Name:    "ConnectorMissing",
 			New: func() Failure {
 				return &ConnectorMissing{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeUnknownSchemaID,
+			Message: "schema id {ID} is unknown",
+			Name:    "UnknownSchemaID",
+			New: func() Failure {
+				return &UnknownSchemaID{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeUnfitSchema,
+			Message: "schema {ID} does not fit the codec: {Reason}",
+			Name:    "UnfitSchema",
+			New: func() Failure {
+				return &UnfitSchema{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeSchemaRegistryUnavailable,
+			Message: "schema registry of client '{Client}' is not available",
+			Name:    "SchemaRegistryUnavailable",
+			New: func() Failure {
+				return &SchemaRegistryUnavailable{}
 			},
 		},
 		{

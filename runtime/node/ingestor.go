@@ -17,6 +17,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
 	"nervix/runtime/codec"
+	"nervix/runtime/codec/confluent"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 	"nervix/runtime/program"
@@ -39,12 +40,13 @@ const (
 // on the source's goroutines, everything else on the task's.
 type ingestor struct {
 	noHooks
-	task   *Task
-	plan   *revision.Ingestor
-	paced  *clock.Paced // nil in an unpaced domain
-	codec  *revision.Codec
-	filter *program.Filter
-	source connector.Source
+	task    *Task
+	plan    *revision.Ingestor
+	paced   *clock.Paced // nil in an unpaced domain
+	codec   *revision.Codec
+	schemas *confluent.Schemas
+	filter  *program.Filter
+	source  connector.Source
 	// positions tells that programs read METADATA.
 	positions bool
 	// headers tells that programs read the headers of records.
@@ -91,6 +93,9 @@ func (n *ingestor) acknowledges() bool { return n.plan.Delivery.Mode != revision
 
 // Admit implements connector.Admission.
 func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
+	if err := n.awaitSchemas(ctx, payloads.Records); err != nil {
+		return nil, err
+	}
 	if held := n.enter(); held != nil {
 		return nil, held
 	}

@@ -61,6 +61,10 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 	decoder, err := format.Decoder(n.codec, schema, n.task.env.files())
 	if err == nil {
+		err = n.bindSchemas(schema)
+	}
+	if err == nil {
+		decoder = n.schemas.Decoder(decoder)
 		n.first, n.spare = decoder, append(n.spare, decoder)
 	}
 	return err

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
 )
 
@@ -134,7 +135,17 @@ func makeSink(ctx context.Context, env *Environment, name string, plan *revision
 	if config.Client, err = env.instantiate(use.Client); err != nil {
 		return nil, err
 	}
-	return env.Connectors.Sink(ctx, use.Name, config)
+	open := func() (connector.Sink, error) { return env.Connectors.Sink(ctx, use.Name, config) }
+	kafka, is := plan.Sink.(*revision.KafkaSink)
+	if !is {
+		return open()
+	}
+	external := &env.Revision.Codecs[plan.Codec]
+	schemas, err := confluent.New(config.Client, external, env.Schema(external.Schema), env.files())
+	if err != nil {
+		return nil, err
+	}
+	return schemas.Sink(kafka.Topic, open)
 }
 
 // unopenedSink is a sink whose client could not be used when it was made.

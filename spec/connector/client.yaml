@@ -45,6 +45,16 @@ clients:
       - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues; 0 stands for 1048576.}
       - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
       - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
+      - {name: schema.registry.url, doc: "Addresses of a Confluent schema registry, with commas between."}
+      - {name: schema.registry.basic.auth.user.info, doc: "user:password at the registry."}
+      - {name: basic.auth.user.info, doc: "Another name of schema.registry.basic.auth.user.info."}
+      - {name: schema.registry.bearer.auth.token, doc: "Token at the registry."}
+      - {name: schema.registry.ssl.ca.location, doc: "File or directory with the authorities of the registry."}
+      - {name: schema.registry.ssl.certificate.location, doc: "File with the own certificate for the registry."}
+      - {name: schema.registry.ssl.key.location, doc: "File with the key of that certificate."}
+      - {name: schema.directory, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
+      - {name: use.schema.id, doc: "Emitters write the Confluent header with this id."}
+      - {name: use.latest.version, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
   - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}]}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, required: true, doc: Address and key of the project.}]}

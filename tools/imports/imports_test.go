@@ -34,7 +34,7 @@ var guarded = []struct {
 	pattern   string
 	importers []string
 }{
-	{"runtime/connector/clienttls", []string{"runtime/connector/*", "controlplane", "cmd", "tools"}},
+	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
 	{"runtime/connector/connectortest", nil},
 	// The engine reaches connectors through the registry, and no connector knows another.
 	{"runtime/connector/*", []string{"cmd", "tools"}},

@@ -10,4 +10,6 @@
 // its schema, and each belongs to one goroutine. A datum names nothing, so that STRICT and LOOSE
 // are the same. Integers are range checked both ways; an instant is RFC 3339 text; floating-point
 // values that are not finite pass. Failures name fields, types and offsets, never values.
+//
+// A Resolution rewrites data between that schema and a foreign one, which Parse reads.
 package avro

@@ -46,6 +46,14 @@ var aliases = map[string]string{
 // handled are the properties that options and not the table below deal with.
 var handled = []string{"bootstrap.servers", "acks", "enable.idempotence", "enable.auto.commit", "enable.auto.offset.store"}
 
+// framing are the properties of the Confluent header, which package confluent reads.
+var framing = []string{
+	"schema.registry.url", "schema.registry.basic.auth.user.info", "basic.auth.user.info",
+	"schema.registry.bearer.auth.token", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location",
+	"schema.registry.ssl.key.location", "schema.directory", "use.schema.id",
+	"use.latest.version",
+}
+
 // producerDefaults are the defaults of librdkafka's producer that the client library does not share.
 var producerDefaults = map[string]string{"partitioner": "consistent_random", "allow.auto.create.topics": "true"}
 
@@ -226,7 +234,7 @@ func valuesOf(settings connector.Settings) (values map[string]string, unknown []
 		if alias, ok := aliases[key]; ok {
 			name = alias
 		}
-		if _, mapped := properties[name]; !mapped && !slices.Contains(handled, name) && !slices.Contains(securing, name) {
+		if _, mapped := properties[name]; !mapped && !slices.Contains(slices.Concat(handled, securing, framing), name) {
 			unknown = append(unknown, key)
 			continue
 		}

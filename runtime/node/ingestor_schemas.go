@@ -1,0 +1,40 @@
+package node
+
+import (
+	"context"
+
+	"nervix/generated/driver"
+	"nervix/generated/revision"
+	"nervix/runtime/codec/confluent"
+	"nervix/runtime/connector"
+)
+
+// bindSchemas prepares the reading of Confluent headers. Only Kafka clients name schemas.
+func (n *ingestor) bindSchemas(schema *revision.Schema) (err error) {
+	var client *revision.Client
+	if use := driver.UseSource(n.plan.Source); use.Name == driver.Kafka {
+		client, _ = n.task.env.instantiate(use.Client) // the source fails for the same reason, and tells it
+	}
+	n.schemas, err = confluent.New(client, n.codec, schema, n.task.env.files())
+	return err
+}
+
+// awaitSchemas holds records back until the registry has answered about their schemas. It waits instead of failing,
+// because a source without acknowledgement would not deliver them again.
+func (n *ingestor) awaitSchemas(ctx context.Context, records [][]byte) error {
+	err := n.schemas.Prepare(ctx, records)
+	if err == nil {
+		return nil
+	}
+	for backoff := connector.NewBackoff(n.plan.Delivery.Retry); err != nil; err = n.schemas.Prepare(ctx, records) {
+		delay := backoff.Next()
+		if ctx.Err() == nil {
+			n.Unready(err, delay)
+		}
+		if !connector.Pause(ctx, delay) {
+			return ctx.Err()
+		}
+	}
+	n.Unready(nil, 0)
+	return nil
+}
