@@ -36,7 +36,7 @@ import (
 //	                                   run a Kafka broker in the test; exports $NAME_KAFKA
 //	kafka produce NAME TOPIC FILE [HEADER=VALUE…]
 //	                                   produce every line of FILE, round robin
-//	kafka record NAME TOPIC FILE       append what is in the topic to FILE
+//	kafka record NAME TOPIC FILE       append what is in the topic to FILE; records with a key show @key and @time
 //	kafka committed NAME GROUP TOPIC N assert the sum of the committed offsets
 //	kafka members NAME GROUP N         assert the number of members of a consumer group
 //	kafka resize NAME TOPIC N          give TOPIC more partitions, or create it anew with fewer
