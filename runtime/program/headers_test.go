@@ -116,3 +116,28 @@ func BenchmarkHeaderWrites(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/subjectRows, "ns/row")
 }
+
+// BenchmarkAttributeWrites gives every row a key, a timestamp and a tombstone mark.
+func BenchmarkAttributeWrites(b *testing.B) {
+	schema, frame := subjectBatch()
+	var l lowering
+	source := &revision.Construction{
+		Operations: []revision.ConstructionOperation{&revision.InheritColumn{}},
+		Attributes: []revision.AttributeWrite{
+			{Attribute: revision.RecordAttributeKey, Value: l.block(words())},
+			{Attribute: revision.RecordAttributeTimestamp, Position: 1, Value: l.block(call("now"))},
+			{Attribute: revision.RecordAttributeTombstone, Position: 2, Value: l.block(truthOf(false))},
+		},
+	}
+	source.Registers = l.registers
+	compiled, err := CompileConstruction("attributes", source, Schemas{Input: schema}, Output(&revision.Schema{Fields: schema.Fields[:1]}))
+	require.NoError(b, err)
+	machine := new(Machine)
+	b.ReportAllocs()
+	for b.Loop() {
+		if result, err := compiled.Run(machine, frame); err != nil || len(result.Attributes) != 3 {
+			b.Fatal(err)
+		}
+	}
+	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/subjectRows, "ns/row")
+}

@@ -209,8 +209,11 @@ func TestKernelsAllocateNothingPerRow(t *testing.T) {
 
 // elsewhere are the functions that are not kernels of this package.
 var elsewhere = map[function.ID]string{
-	function.LookupHashMap: "BenchmarkLookup",
-	function.WriteHeader:   "BenchmarkHeaderWrites",
+	function.LookupHashMap:  "BenchmarkLookup",
+	function.WriteHeader:    "BenchmarkHeaderWrites",
+	function.WriteKey:       "BenchmarkAttributeWrites",
+	function.WriteTimestamp: "BenchmarkAttributeWrites",
+	function.WriteTombstone: "BenchmarkAttributeWrites",
 }
 
 // A new function cannot be forgotten.
