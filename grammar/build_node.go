@@ -57,6 +57,7 @@ func (b *builder) window(tree nspl.ICreateWindowContext, detached bool) model.Mo
 		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
 	}
 	b.checkStep(result, extent)
+	result.Alignment = b.alignment(extent.WindowAlignment())
 	for i, route := range tree.AllWindowRoute() {
 		at := list("", "routes", i)
 		b.mark(at, route)
@@ -85,6 +86,21 @@ func (b *builder) windowBound(path string, tree nspl.IWindowBoundsContext) model
 		bound.Duration = &duration
 	}
 	return bound
+}
+
+func (b *builder) alignment(tree nspl.IWindowAlignmentContext) *model.WindowAlignment {
+	if tree == nil {
+		return nil
+	}
+	b.mark("alignment", tree)
+	result := &model.WindowAlignment{}
+	if offset := tree.WindowOffset(); offset != nil {
+		result.Offset = new(b.duration("alignment.offset", offset.Duration()))
+	}
+	if lateness := tree.WindowLateness(); lateness != nil {
+		result.Lateness = new(b.duration("alignment.lateness", lateness.Duration()))
+	}
+	return result
 }
 
 // checkStep refuses a STEP of a kind that WIDTH does not have, or beyond it.

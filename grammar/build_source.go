@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"fmt"
+	"strings"
 
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -61,6 +62,10 @@ func (b sources) VisitKafkaSource(source nspl.IKafkaSourceContext) model.Source 
 	result := &model.KafkaSource{
 		Client: b.folded(join(b.path, "client"), source.ClientRef()), Topic: b.external(join(b.path, "topic"), source.ExternalName()),
 		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+	}
+	if rule := source.TombstoneRule(); rule != nil {
+		b.mark(join(b.path, "tombstones"), rule)
+		result.Tombstones, _ = model.ParseTombstones(strings.ToUpper(rule.GetStop().GetText()))
 	}
 	if group := source.KafkaOffset().ExternalName(); group != nil {
 		name := b.external(join(b.path, "consumer_group"), group)

@@ -37,7 +37,12 @@ func (r renderer) VisitKafkaSource(s *model.KafkaSource) string {
 	if s.ConsumerGroup != nil {
 		offset = "CONSUMER GROUP " + external(*s.ConsumerGroup)
 	}
-	return "KAFKA " + s.Client + " TOPIC " + external(s.Topic) + " OFFSET BY " + offset + instances(s.Instances) + " MODE " + model.VisitSourceMode(s.Mode, r)
+	tombstones := ""
+	if s.Tombstones != model.TombstonesSkip {
+		tombstones = " ON TOMBSTONE " + s.Tombstones.String()
+	}
+	return "KAFKA " + s.Client + " TOPIC " + external(s.Topic) + " OFFSET BY " + offset + instances(s.Instances) + tombstones +
+		" MODE " + model.VisitSourceMode(s.Mode, r)
 }
 
 // VisitHTTPSource renders FROM HTTP.

@@ -55,8 +55,22 @@ func (r renderer) VisitReorderer(m *model.Reorderer) string {
 // VisitWindowProcessor renders CREATE WINDOW PROCESSOR.
 func (r renderer) VisitWindowProcessor(m *model.WindowProcessor) string {
 	return r.create(m.Detached, "WINDOW PROCESSOR", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
-		" WIDTH" + windowBound(m.Width) + " STEP" + windowBound(m.Step) +
+		" WIDTH" + windowBound(m.Width) + " STEP" + windowBound(m.Step) + windowAlignment(m.Alignment) +
 		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.windowRoute)
+}
+
+func windowAlignment(m *model.WindowAlignment) string {
+	if m == nil {
+		return ""
+	}
+	text := " ALIGNED"
+	if m.Offset != nil {
+		text += " OFFSET " + m.Offset.Text
+	}
+	if m.Lateness != nil {
+		text += " LATENESS " + m.Lateness.Text
+	}
+	return text
 }
 
 // windowBound renders messages before the duration, each with a leading blank.

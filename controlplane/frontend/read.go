@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/planner"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -149,6 +150,9 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 	inspection, err := c.server.Commands.Inspect(ctx, c.caller(), s.Transaction, s.Operation)
 	if err != nil {
 		return wire.Result{}, err
+	}
+	if local := c.server.Application.Host().Domain(inspection.Domain); local != nil {
+		inspection.CountDiscards(func(key model.Key) int { return local.Snapshot().Retained(planner.Identity(key)) })
 	}
 	document, err := inspection.JSON()
 	if err != nil {

@@ -14,7 +14,8 @@ func (d *description) reorderer(m *model.Reorderer) {
 	d.line("max time", m.MaxTime.Text)
 	d.line("filter-where", presence(m.Filter != nil))
 	d.line("branch-local", true)
-	d.durability(false)
+	d.durability(true)
+	d.retained()
 	d.routes(m.Routes)
 	d.localMetrics()
 }
@@ -33,7 +34,8 @@ func (d *description) correlator(m *model.Correlator) {
 	d.line("timeout left", timeout(m.Left.Timeout))
 	d.line("timeout right", timeout(m.Right.Timeout))
 	d.line("branch-local", true)
-	d.durability(false)
+	d.durability(true)
+	d.retained()
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
 		d.output(i, route.Relay, "present", "NODE-WIDE", route.Flush)
@@ -75,4 +77,11 @@ func (d *description) guest(m *model.WASMProcessor) {
 		d.output(i, route.Relay, presence(len(route.Set) > 0 || route.Where != nil), "NODE-WIDE", nil)
 	}
 	d.localMetrics()
+}
+
+// retained writes the rows that the state of a node holds, if there are any.
+func (d *description) retained() {
+	if local, _ := d.local(); local.Retained > 0 {
+		d.line("retained_rows", local.Retained)
+	}
 }

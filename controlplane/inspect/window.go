@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,6 +17,10 @@ func (d *description) window(m *model.WindowProcessor) {
 	d.line("mode", attachment(m.Detached))
 	d.line("width", bound(m.Width))
 	d.line("step", bound(m.Step))
+	if aligned := m.Alignment; aligned != nil {
+		none := &model.Duration{Text: "0s"}
+		d.line("aligned", "OFFSET "+cmp.Or(aligned.Offset, none).Text+" LATENESS "+cmp.Or(aligned.Lateness, none).Text)
+	}
 	d.line("filter-where", presence(m.Filter != nil))
 	d.line("branch-local", true)
 	structures := structuresOf(m)
@@ -33,6 +38,10 @@ func (d *description) window(m *model.WindowProcessor) {
 		for i, value := range s.histogram {
 			d.line("  "+histogram[i], value)
 		}
+	}
+	d.retained()
+	if local, _ := d.local(); local.Running && m.Width.Duration != nil {
+		d.line("late_rows", local.Late)
 	}
 	d.localMetrics()
 }
@@ -63,7 +72,7 @@ var histogram = [4]string{"buckets", "min", "max", "delay"}
 // storages names what an aggregate keeps.
 var storages = map[string]string{
 	"count": "counter", "sum": "sum", "min": "sorted map", "max": "sorted map", "first": "sequence", "last": "sequence",
-	"percentile_linear_histogram": "linear histogram",
+	"percentile_linear_histogram": "linear histogram", "avg": "sum", "stddev": "sequence", "count_distinct": "sorted map",
 }
 
 // structuresOf lists the accumulators that the aggregates of all routes share, in order of first

@@ -13,7 +13,8 @@ func (l connectorLowering) EndpointSource(m *model.EndpointSource) *revision.End
 }
 
 func (l connectorLowering) KafkaSource(m *model.KafkaSource) *revision.KafkaSource {
-	return &revision.KafkaSource{Client: l.client(m.Client), Topic: m.Topic, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances}
+	tombstones, _ := revision.ParseTombstones(m.Tombstones.String())
+	return &revision.KafkaSource{Client: l.client(m.Client), Topic: m.Topic, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances, Tombstones: tombstones}
 }
 
 func (l connectorLowering) KafkaSink(m *model.KafkaSink) *revision.KafkaSink {

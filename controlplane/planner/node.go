@@ -53,7 +53,7 @@ func (l nodeLowering) VisitProcessor(m *contract.Processor) {
 func (l nodeLowering) VisitCorrelator(m *contract.Correlator) {
 	l.within(m.Branch)
 	l.lowered.GateRelays = append(l.gates(m.Left.Inputs), l.gates(m.Right.Inputs)...)
-	l.lowered.Plan = l.correlator(m)
+	l.lowered.Plan, l.lowered.State = l.correlator(m), l.correlatorState(m)
 }
 
 func (l nodeLowering) VisitGenerator(m *contract.Generator) {

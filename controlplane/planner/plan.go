@@ -261,7 +261,11 @@ func fingerprintWindow(alone *revision.ExecutionRevision, shapes [32]byte) error
 	if window == nil {
 		return nil
 	}
-	digest, err := window.Digest()
+	retained := *window
+	if window.Alignment != nil {
+		retained.Alignment = &revision.Alignment{Offset: window.Alignment.Offset} // open windows outlive a change of LATENESS
+	}
+	digest, err := retained.Digest()
 	if err != nil {
 		return err
 	}

@@ -1,6 +1,8 @@
 package planner
 
 import (
+	"fmt"
+
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/datatype"
@@ -51,11 +53,15 @@ func (l *operationLowering) VisitDeduplicator(m *contract.Deduplicator) {
 
 func (l *operationLowering) VisitReorderer(m *contract.Reorderer) {
 	l.lowered.Operation = &revision.Reorderer{By: l.values(m.By), ByTypes: types(m.By), MaxTime: m.MaxTime}
+	l.saved = []string{"REORDERER"}
 }
 
 func (l *operationLowering) VisitWindow(m *contract.Window) {
 	l.lowered.Operation = l.aggregates.window(l.tables, m)
 	l.saved = append([]string{"WINDOW PROCESSOR WIDTH " + boundText(m.Width) + " STEP " + boundText(m.Step)}, l.aggregates.meaning...)
+	if aligned := alignment(m); aligned != nil {
+		l.saved = append(l.saved, fmt.Sprintf("ALIGNED OFFSET %d ns", aligned.Offset))
+	}
 }
 
 // Inferencers and WASM processors have no engine. Missing reports them, and no revision holds them.

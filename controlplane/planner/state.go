@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/typing"
 	"nervix/controlplane/registry/violation"
@@ -68,6 +69,31 @@ func (t *tables) stateOf(m *contract.Processor, parts []string) *revision.StateM
 	return &revision.StateMeaning{Text: strings.Join(parts, "\n")}
 }
 
+// StateOf returns the name of the state of a node in a valid graph; empty when there is none. A node keeps its
+// retained rows through a change exactly when the name stays.
+func StateOf(graph *registry.Graph, key model.Key) string {
+	graph = bounded(graph)
+	m, exists := graph.Find(key)
+	if !exists || len(missingEngines(graph, key)) > 0 {
+		return ""
+	}
+	report := &violation.Report{Key: key}
+	resolved := contract.Resolve(m, graph, report)
+	if resolved == nil || report.Count() > 0 {
+		return ""
+	}
+	if state := newTables(graph).node(key, resolved).State; state != nil {
+		return state.Text
+	}
+	return ""
+}
+
+// correlatorState names the rows that wait for a partner: those of the right side, then those of the left.
+func (t *tables) correlatorState(m *contract.Correlator) *revision.StateMeaning {
+	right := columns(find[*model.Schema](t, model.KindSchema, m.Right.Inputs[0].Relay.Model.Schema))
+	return t.stateOf(&contract.Processor{Branch: m.Branch, Inputs: m.Left.Inputs}, []string{"CORRELATOR " + structure(m.Where), "RIGHT FROM " + right})
+}
+
 func boundText(b model.WindowBound) string {
 	lowered := bound(b)
 	return fmt.Sprintf("%d MESSAGES %d ns", lowered.Messages, lowered.Duration)
@@ -100,6 +126,8 @@ func (t *tables) nameAsReleased(node *revision.Node) {
 		}
 	case *revision.WindowProcessor:
 		definition = operation.StateFingerprint
+	default:
+		return
 	}
 	branch := ""
 	if node.Branch.Branched {

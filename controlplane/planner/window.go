@@ -33,7 +33,10 @@ func (a *accumulators) column(e, argument typing.Expression, made revision.Accum
 		return column
 	}
 	column := uint32(len(a.list))
-	made.Argument, made.Type = a.argument(argument, fresh), *kindOf(e).Clone()
+	made.Type = *kindOf(e).Clone()
+	if made.Aggregate != revision.AggregateWindowStart && made.Aggregate != revision.AggregateWindowEnd {
+		made.Argument = a.argument(argument, fresh)
+	}
 	a.list = append(a.list, made)
 	a.columns[key] = column
 	a.meaning = append(a.meaning, fmt.Sprintf("%s over argument %d", key, made.Argument))
@@ -55,10 +58,24 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 // window returns the operation after all routes were lowered.
 func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowProcessor {
 	lowered := &revision.WindowProcessor{
-		Width: bound(m.Width), Step: bound(m.Step), Arguments: t.values(a.arguments), Accumulators: a.list,
+		Width: bound(m.Width), Step: bound(m.Step), Arguments: t.values(a.arguments), Accumulators: a.list, Alignment: alignment(m),
 	}
 	for _, argument := range a.arguments {
 		lowered.ArgumentTypes = append(lowered.ArgumentTypes, *kindOf(argument).Clone())
+	}
+	return lowered
+}
+
+func alignment(m *contract.Window) *revision.Alignment {
+	if m.Alignment == nil {
+		return nil
+	}
+	lowered := &revision.Alignment{}
+	if offset := m.Alignment.Offset; offset != nil {
+		lowered.Offset = offset.Nanoseconds % m.Step.Duration.Nanoseconds
+	}
+	if lateness := m.Alignment.Lateness; lateness != nil {
+		lowered.Lateness = lateness.Nanoseconds
 	}
 	return lowered
 }

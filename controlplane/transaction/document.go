@@ -31,6 +31,9 @@ func (r *Inspection) JSON() (string, error) {
 			sideOf(s.Before), sideOf(s.After), engagementsOf(s.Engagements),
 		})
 	}
+	for _, d := range r.Discards {
+		document.Report.Discards = append(document.Report.Discards, discardDocument{keysOf([]model.Key{d.Node})[0], d.Rows})
+	}
 	for _, f := range r.Faults {
 		document.Report.Errors = append(document.Report.Errors, errorOf(f))
 	}
@@ -63,6 +66,10 @@ type (
 		Position uint64 `json:"position"`
 		Digest   string `json:"digest"`
 	}
+	discardDocument struct {
+		Node keyDocument `json:"node"`
+		Rows int         `json:"rows"`
+	}
 	reportDocument struct {
 		Complete   bool                `json:"complete"`
 		Reason     string              `json:"reason,omitempty"`
@@ -70,6 +77,7 @@ type (
 		Level      string              `json:"level"`
 		Executed   *string             `json:"executed_level"`
 		Pauses     impactDocument      `json:"pauses"`
+		Discards   []discardDocument   `json:"discards,omitempty"`
 		Operations []operationDocument `json:"operations"`
 		Steps      []stepDocument      `json:"steps"`
 		Output     []string            `json:"output"`

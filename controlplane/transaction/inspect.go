@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nervix/controlplane/state"
+	"nervix/controlplane/topology"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
@@ -39,6 +40,9 @@ type Inspection struct {
 	// Output is that of a finished COMMIT, Faults why it failed.
 	Output []string
 	Faults []record.Fault
+	// Discards are empty until CountDiscards, which reads the changes of a complete plan of an open transaction.
+	Discards []Discard
+	changes  []*topology.Step
 }
 
 // OperationReport is what one operation contributes.
@@ -108,6 +112,11 @@ func (r *Inspection) plan(in Inputs, t *record.Transaction) error {
 	}
 	r.Complete, r.Reason = plan.Incomplete == "", plan.Incomplete
 	r.Basis = hex.EncodeToString(plan.Basis)
+	for i := range plan.Steps {
+		if s := &plan.Steps[i]; r.Complete && s.Change != nil && s.graphs != nil {
+			r.changes = append(r.changes, s.graphs)
+		}
+	}
 	report, err := plan.Report()
 	if err != nil {
 		return err

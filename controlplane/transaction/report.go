@@ -33,6 +33,9 @@ func (r *Inspection) Lines() []string {
 	t.line("paused relays", relaysText(pauses.Gates))
 	t.line("held ingestors", orDash(strings.Join(pauses.Ingestors, ",")))
 	t.line("paused nodes", keysText(pauses.Paused))
+	for _, d := range r.Discards {
+		t.line("discards", fmt.Sprintf("%d retained row(s) of %s", d.Rows, keyText(d.Node)))
+	}
 	operations, steps := r.ordered()
 	for _, o := range operations {
 		t.operation(&o)

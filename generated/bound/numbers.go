@@ -32,6 +32,10 @@ var Elements = Bound{"the number of elements", "2097152", 2097152}
 // Buckets bounds the buckets of a histogram. Every window of every branch holds them.
 var Buckets = Bound{"the buckets of a histogram", "65536", 65536}
 
+// Overlap bounds the ALIGNED windows that cover one row. WIDTH divided by STEP. A single row is
+// emitted in so many windows.
+var Overlap = Bound{"the ALIGNED windows that cover one row", "100000", 100000}
+
 // TimeRate bounds TIME RATE. The speed of a paced clock.
 var TimeRate = Bound{"TIME RATE", "1000000000000000000", 1000000000000000000}
 
@@ -768,6 +772,9 @@ func modelWindowProcessor(v *model.WindowProcessor, path string, visit func(Numb
 	}
 	modelWindowBound(&v.Width, path+"width.", visit)
 	modelWindowBound(&v.Step, path+"step.", visit)
+	if v.Alignment != nil {
+		modelWindowAlignment(v.Alignment, path+"alignment.", visit)
+	}
 }
 
 // modelCorrelator visits the numbers in field order; their paths begin with path.
@@ -848,6 +855,16 @@ func modelWindowBound(v *model.WindowBound, path string, visit func(Number)) {
 	visit(number(Count, path+"messages", v, &v.Messages))
 	if v.Duration != nil {
 		modelDuration(v.Duration, path+"duration.", visit)
+	}
+}
+
+// modelWindowAlignment visits the numbers in field order; their paths begin with path.
+func modelWindowAlignment(v *model.WindowAlignment, path string, visit func(Number)) {
+	if v.Offset != nil {
+		modelDuration(v.Offset, path+"offset.", visit)
+	}
+	if v.Lateness != nil {
+		modelDuration(v.Lateness, path+"lateness.", visit)
 	}
 }
 

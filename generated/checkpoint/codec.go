@@ -64,9 +64,22 @@ func (v *Header) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Section) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 3)
+	if v.Table != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if v.Continued {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Section) Encode() ([]byte, error) {
-	return canonical.Encode("Section", checkpointwire.NewRootSection, v.ToWire)
+	return canonical.Encode("Section", canonical.Root[checkpointwire.Section](v.WireSize()), v.ToWire)
 }
 
 // DecodeSection reads canonical bytes and refuses any others with a *canonical.Error.

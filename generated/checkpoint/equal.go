@@ -48,7 +48,9 @@ func (a *Section) Equal(b *Section) bool {
 	}
 	return slices.Equal(a.Gone, b.Gone) &&
 		bytes.Equal(a.Rows, b.Rows) &&
-		bytes.Equal(a.Departed, b.Departed)
+		bytes.Equal(a.Departed, b.Departed) &&
+		a.Table == b.Table &&
+		a.Continued == b.Continued
 }
 
 // Equal compares all fields deeply.

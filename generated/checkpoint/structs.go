@@ -44,6 +44,10 @@ type Section struct {
 	Rows []byte
 	// Departed: Values that left a window and still count in its histograms; empty for none.
 	Departed []byte
+	// Table: The table that Rows belong to; empty for the entries.
+	Table string
+	// Continued: Rows go on in the next section: one row is larger than a section.
+	Continued bool
 }
 
 // Series: One summary of what DESCRIBE shows: of an edge of a node, or of the queues of a relay.

@@ -56,6 +56,12 @@ func (v *Section) ToWire(w checkpointwire.Section, e *canonical.Encoder) {
 	canonical.PutScalars(e, "gone", v.Gone, w.NewGone)
 	e.Bytes("rows", v.Rows, w.SetRows)
 	e.Bytes("departed", v.Departed, w.SetDeparted)
+	if v.Table != "" {
+		e.Text("table", v.Table, w.SetTable)
+	}
+	if v.Continued {
+		w.SetContinued(v.Continued)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -63,6 +69,8 @@ func (v *Section) FromWire(w checkpointwire.Section, d *canonical.Decoder) {
 	v.Gone = canonical.Scalars[uint64](d, "gone", w.Gone)
 	v.Rows = d.Bytes("rows", w.Rows)
 	v.Departed = d.Bytes("departed", w.Departed)
+	v.Table = d.Text("table", w.Table)
+	v.Continued = w.Continued()
 }
 
 // ToWire fills the wire form of the record.

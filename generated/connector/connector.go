@@ -175,6 +175,9 @@ var (
 			{Name: "topic", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
 			{Name: "partition", Type: datatype.Type{Kind: datatype.KindI32}, Nullable: false},
 			{Name: "offset", Type: datatype.Type{Kind: datatype.KindI64}, Nullable: false},
+			{Name: "key", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
+			{Name: "timestamp", Type: datatype.Type{Kind: datatype.KindDatetime}, Nullable: true},
+			{Name: "tombstone", Type: datatype.Type{Kind: datatype.KindBool}, Nullable: false},
 		},
 	}
 	pulsarSource = Source{

@@ -420,6 +420,62 @@ func (f *HoldOverflow) WithCause(cause error) *HoldOverflow {
 	return f
 }
 
+// NoOffset reports: nobody says where a Kafka partition is to be read from.
+//
+// Code no_offset, class External.
+type NoOffset struct {
+	Topic string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NoOffset) Message() string {
+	return "topic '" + f.Topic + "' has a partition without a usable committed offset, and auto.offset.reset is error"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NoOffset) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives no_offset.
+func (f *NoOffset) Code() Code {
+	return CodeNoOffset
+}
+
+// Class gives External.
+func (f *NoOffset) Class() Class {
+	return ClassExternal
+}
+
+// Hint advises what to do.
+func (f *NoOffset) Hint() string {
+	return "commit an offset, or set auto.offset.reset to earliest or latest"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NoOffset) Fields() []Field {
+	return []Field{
+		{"Topic", f.Topic},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NoOffset) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NoOffset) Is(target error) bool {
+	return target == CodeNoOffset || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NoOffset) WithCause(cause error) *NoOffset {
+	f.cause = cause
+	return f
+}
+
 // NoStream reports: a confirming NATS emitter needs a JetStream stream on its subject.
 //
 // Code no_stream, class External.

@@ -344,6 +344,112 @@ func (f *WindowNullArgument) WithCause(cause error) *WindowNullArgument {
 	return f
 }
 
+// LateRow reports: the watermark had passed all ALIGNED windows of a row when it came.
+//
+// Code late_row, class Row.
+type LateRow struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *LateRow) Message() string {
+	return "the row is late: every window that covers its time has closed"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *LateRow) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives late_row.
+func (f *LateRow) Code() Code {
+	return CodeLateRow
+}
+
+// Class gives Row.
+func (f *LateRow) Class() Class {
+	return ClassRow
+}
+
+// Hint advises what to do.
+func (f *LateRow) Hint() string {
+	return "declare a larger LATENESS, or keep such rows with ON MESSAGE ERROR SEND TO"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *LateRow) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *LateRow) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *LateRow) Is(target error) bool {
+	return target == CodeLateRow || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *LateRow) WithCause(cause error) *LateRow {
+	f.cause = cause
+	return f
+}
+
+// Tombstone reports: a Kafka record is a tombstone, and its ingestor says ON TOMBSTONE FAIL.
+//
+// Code tombstone, class Row.
+type Tombstone struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *Tombstone) Message() string {
+	return "the record has no value"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *Tombstone) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives tombstone.
+func (f *Tombstone) Code() Code {
+	return CodeTombstone
+}
+
+// Class gives Row.
+func (f *Tombstone) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *Tombstone) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *Tombstone) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *Tombstone) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *Tombstone) Is(target error) bool {
+	return target == CodeTombstone || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *Tombstone) WithCause(cause error) *Tombstone {
+	f.cause = cause
+	return f
+}
+
 // NullTimestamp reports: a record has no event time; it is not admitted.
 //
 // Code null_timestamp, class Row.

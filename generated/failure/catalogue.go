@@ -69,6 +69,7 @@ const (
 	CodeSinkNotStarted            Code = "sink_not_started"
 	CodeSlowConsumer              Code = "slow_consumer"
 	CodeHoldOverflow              Code = "hold_overflow"
+	CodeNoOffset                  Code = "no_offset"
 	CodeNoStream                  Code = "no_stream"
 	CodeInvalidHeader             Code = "invalid_header"
 	CodeMessageTooLarge           Code = "message_too_large"
@@ -202,6 +203,8 @@ const (
 	CodeInvalidArgument    Code = "invalid_argument"
 	CodeFinalization       Code = "finalization"
 	CodeWindowNullArgument Code = "window_null_argument"
+	CodeLateRow            Code = "late_row"
+	CodeTombstone          Code = "tombstone"
 	CodeNullTimestamp      Code = "null_timestamp"
 	CodeEventOutsideTicks  Code = "event_outside_ticks"
 
@@ -903,6 +906,17 @@ func All() []Description {
 			Name:    "HoldOverflow",
 			New: func() Failure {
 				return &HoldOverflow{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeNoOffset,
+			Hint:    "commit an offset, or set auto.offset.reset to earliest or latest",
+			Message: "topic '{Topic}' has a partition without a usable committed offset, and auto.offset.reset is error",
+			Name:    "NoOffset",
+			New: func() Failure {
+				return &NoOffset{}
 			},
 		},
 		{
@@ -2099,6 +2113,27 @@ func All() []Description {
 			Name:    "WindowNullArgument",
 			New: func() Failure {
 				return &WindowNullArgument{}
+			},
+		},
+		{
+			Area:    "row",
+			Class:   ClassRow,
+			Code:    CodeLateRow,
+			Hint:    "declare a larger LATENESS, or keep such rows with ON MESSAGE ERROR SEND TO",
+			Message: "the row is late: every window that covers its time has closed",
+			Name:    "LateRow",
+			New: func() Failure {
+				return &LateRow{}
+			},
+		},
+		{
+			Area:    "row",
+			Class:   ClassRow,
+			Code:    CodeTombstone,
+			Message: "the record has no value",
+			Name:    "Tombstone",
+			New: func() Failure {
+				return &Tombstone{}
 			},
 		},
 		{

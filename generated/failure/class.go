@@ -113,7 +113,8 @@ const (
 	ClassUnavailable
 	// ClassExternal: a system outside of the cluster refused or failed.
 	ClassExternal
-	// ClassRow: one message failed at run time; the error policy of its route applies.
+	// ClassRow: one message failed by its own content; the error policy of its route applies, and its
+	// source does not deliver it again.
 	ClassRow
 	// ClassStorage: durable state cannot be read or written.
 	ClassStorage

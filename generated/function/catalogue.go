@@ -22,6 +22,17 @@ const (
 	// PercentileLinearHistogram: percentile over equal buckets between two bounds; leaving values are
 	// removed after a delay.
 	PercentileLinearHistogram
+	// Avg: mean of the values; integers are added exactly.
+	Avg
+	// Stddev: sample standard deviation (divided by n - 1); 0 for a single row.
+	Stddev
+	// CountDistinct: exact number of different values; all NaNs are one value, and so are both zeros.
+	CountDistinct
+	// WindowStart: start of the window; without a DURATION, the earliest time of its rows.
+	WindowStart
+	// WindowEnd: start plus WIDTH, which the window does not cover; without a DURATION, the latest
+	// time of its rows.
+	WindowEnd
 	// ListCount: number of elements, nulls included.
 	ListCount
 	// ListSum: sum of the elements that are not null; null when there is none.
@@ -384,6 +395,94 @@ var functions = []Function{
 				}},
 				Result: Result{Kind: datatype.KindF64},
 				Text:   "(num, const num, const int, const num, const num, const STRING) -> F64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "aggregates",
+		ID:        Avg,
+		MayError:  true,
+		Name:      "avg",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "aggregates",
+		ID:        Stddev,
+		MayError:  true,
+		Name:      "stddev",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "aggregates",
+		ID:        CountDistinct,
+		Name:      "count_distinct",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result: Result{Kind: datatype.KindI64},
+				Text:   "(S) -> I64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "aggregates",
+		ID:        WindowStart,
+		Name:      "window_start",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "() -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "aggregates",
+		ID:        WindowEnd,
+		Name:      "window_end",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "() -> DATETIME",
 			},
 		},
 		Supported:  true,
@@ -1547,11 +1646,16 @@ var scalarNames = map[string]ID{
 
 // aggregateNames finds aggregates by all their names.
 var aggregateNames = map[string]ID{
+	"avg":                         Avg,
 	"count":                       Count,
+	"count_distinct":              CountDistinct,
 	"first":                       First,
 	"last":                        Last,
 	"max":                         Max,
 	"min":                         Min,
 	"percentile_linear_histogram": PercentileLinearHistogram,
+	"stddev":                      Stddev,
 	"sum":                         Sum,
+	"window_end":                  WindowEnd,
+	"window_start":                WindowStart,
 }

@@ -328,6 +328,17 @@ type AggregateEngine[A any] interface {
 	// PercentileLinearHistogram: percentile over equal buckets between two bounds; leaving values are
 	// removed after a delay.
 	PercentileLinearHistogram(argument datatype.Type) (A, error)
+	// Avg: mean of the values; integers are added exactly.
+	Avg(argument datatype.Type) (A, error)
+	// Stddev: sample standard deviation (divided by n - 1); 0 for a single row.
+	Stddev(argument datatype.Type) (A, error)
+	// CountDistinct: exact number of different values; all NaNs are one value, and so are both zeros.
+	CountDistinct(argument datatype.Type) (A, error)
+	// WindowStart: start of the window; without a DURATION, the earliest time of its rows.
+	WindowStart(argument datatype.Type) (A, error)
+	// WindowEnd: start plus WIDTH, which the window does not cover; without a DURATION, the latest
+	// time of its rows.
+	WindowEnd(argument datatype.Type) (A, error)
 }
 
 // Accumulator makes the accumulator of an aggregate. An id that this release does not execute
@@ -354,6 +365,21 @@ func Accumulator[A any](engine AggregateEngine[A], id ID, argument datatype.Type
 		return result, true, err
 	case PercentileLinearHistogram:
 		result, err = engine.PercentileLinearHistogram(argument)
+		return result, true, err
+	case Avg:
+		result, err = engine.Avg(argument)
+		return result, true, err
+	case Stddev:
+		result, err = engine.Stddev(argument)
+		return result, true, err
+	case CountDistinct:
+		result, err = engine.CountDistinct(argument)
+		return result, true, err
+	case WindowStart:
+		result, err = engine.WindowStart(argument)
+		return result, true, err
+	case WindowEnd:
+		result, err = engine.WindowEnd(argument)
 		return result, true, err
 	}
 	return result, false, nil

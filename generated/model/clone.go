@@ -907,6 +907,17 @@ func (v *WindowBound) Clone() *WindowBound {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *WindowAlignment) Clone() *WindowAlignment {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Offset = v.Offset.Clone()
+	c.Lateness = v.Lateness.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *WindowRoute) Clone() *WindowRoute {
 	if v == nil {
 		return nil
@@ -944,6 +955,7 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
+	c.Alignment = v.Alignment.Clone()
 	return &c
 }
 

@@ -1481,6 +1481,25 @@ func (v *WindowBound) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *WindowAlignment) Encode() ([]byte, error) {
+	return canonical.Encode("WindowAlignment", modelwire.NewRootWindowAlignment, v.ToWire)
+}
+
+// DecodeWindowAlignment reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeWindowAlignment(data []byte) (*WindowAlignment, error) {
+	v := new(WindowAlignment)
+	if err := canonical.Decode("WindowAlignment", data, modelwire.ReadRootWindowAlignment, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *WindowAlignment) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WindowRoute) Encode() ([]byte, error) {
 	return canonical.Encode("WindowRoute", modelwire.NewRootWindowRoute, v.ToWire)
 }
@@ -1499,9 +1518,19 @@ func (v *WindowRoute) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *WindowProcessor) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 9)
+	if v.Alignment != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 10))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WindowProcessor) Encode() ([]byte, error) {
-	return canonical.Encode("WindowProcessor", modelwire.NewRootWindowProcessor, v.ToWire)
+	return canonical.Encode("WindowProcessor", canonical.Root[modelwire.WindowProcessor](v.WireSize()), v.ToWire)
 }
 
 // DecodeWindowProcessor reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2383,9 +2412,19 @@ func (v *NatsSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *KafkaSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 4)
+	if v.Tombstones != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *KafkaSource) Encode() ([]byte, error) {
-	return canonical.Encode("KafkaSource", modelwire.NewRootKafkaSource, v.ToWire)
+	return canonical.Encode("KafkaSource", canonical.Root[modelwire.KafkaSource](v.WireSize()), v.ToWire)
 }
 
 // DecodeKafkaSource reads canonical bytes and refuses any others with a *canonical.Error.

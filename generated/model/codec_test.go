@@ -703,6 +703,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.WindowBound).Equal,
 		})
 	})
+	t.Run("WindowAlignment", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowAlignment]{
+			Clone:  (*model.WindowAlignment).Clone,
+			Decode: model.DecodeWindowAlignment,
+			Draw:   modeltest.WindowAlignment(),
+			Encode: (*model.WindowAlignment).Encode,
+			Equal:  (*model.WindowAlignment).Equal,
+		})
+	})
 	t.Run("WindowRoute", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowRoute]{
 			Clone:  (*model.WindowRoute).Clone,

@@ -966,6 +966,13 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			changes = a.Routes[i].diff(&b.Routes[i], path+"routes["+strconv.Itoa(i)+"].", changes)
 		}
 	}
+	if !a.Alignment.Equal(b.Alignment) {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "alignment",
+		})
+	}
 	return changes
 }
 

@@ -1383,3 +1383,61 @@ func ParseIcebergStorage(name string) (IcebergStorage, bool) {
 	}
 	return 0, false
 }
+
+// Tombstones: What becomes of a Kafka record without a value.
+type Tombstones uint8
+
+// Values of Tombstones.
+const (
+	// It is acknowledged and makes no row.
+	TombstonesSkip Tombstones = iota
+	// It becomes a row whose fields are all null.
+	TombstonesKeep
+	// It is a general error of the ingestor.
+	TombstonesFail
+)
+
+// tombstonesTotal is the number of values of Tombstones.
+const tombstonesTotal = 3
+
+var tombstonesNames = [tombstonesTotal]string{
+	"SKIP",
+	"KEEP",
+	"FAIL",
+}
+var tombstonesTexts = [tombstonesTotal]string{
+	"SKIP",
+	"KEEP",
+	"FAIL",
+}
+
+// Valid tells whether v is a declared value.
+func (v Tombstones) Valid() bool {
+	return int(v) < tombstonesTotal
+}
+
+// String gives the name in the spec.
+func (v Tombstones) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Tombstones(%d)", uint8(v))
+	}
+	return tombstonesNames[v]
+}
+
+// Text gives the form that people read.
+func (v Tombstones) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Tombstones(%d)", uint8(v))
+	}
+	return tombstonesTexts[v]
+}
+
+// ParseTombstones finds a value by the name in the spec.
+func ParseTombstones(name string) (Tombstones, bool) {
+	for i, candidate := range tombstonesNames {
+		if candidate == name {
+			return Tombstones(i), true
+		}
+	}
+	return 0, false
+}

@@ -827,6 +827,15 @@ func (a *WindowBound) Equal(b *WindowBound) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *WindowAlignment) Equal(b *WindowAlignment) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Offset.Equal(b.Offset) &&
+		a.Lateness.Equal(b.Lateness)
+}
+
+// Equal compares all fields deeply.
 func (a *WindowRoute) Equal(b *WindowRoute) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -859,7 +868,8 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		}) &&
 		slices.EqualFunc(a.Routes, b.Routes, func(x, y WindowRoute) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Alignment.Equal(b.Alignment)
 }
 
 // Equal compares all fields deeply.
@@ -1390,7 +1400,8 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 		a.Topic == b.Topic &&
 		(a.ConsumerGroup == nil) == (b.ConsumerGroup == nil) && (a.ConsumerGroup == nil || *a.ConsumerGroup == *b.ConsumerGroup) &&
 		a.Instances == b.Instances &&
-		EqualSourceMode(a.Mode, b.Mode)
+		EqualSourceMode(a.Mode, b.Mode) &&
+		a.Tombstones == b.Tombstones
 }
 
 // Equal compares all fields deeply.

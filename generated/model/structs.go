@@ -1035,6 +1035,15 @@ type WindowBound struct {
 	Duration *Duration
 }
 
+// WindowAlignment: ALIGNED: windows start at multiples of STEP since 1970-01-01T00:00Z, and the
+// watermark closes them.
+type WindowAlignment struct {
+	// Offset: Moves every start to a later time; 22h gives the days of UTC+2.
+	Offset *Duration
+	// Lateness: How far the watermark must have passed the end of a window; 0 when absent.
+	Lateness *Duration
+}
+
 // WindowRoute: One TO of a window processor, which emits by its STEP and not by a flush.
 type WindowRoute struct {
 	// Relay: The target relay.
@@ -1060,8 +1069,8 @@ type WindowProcessor struct {
 	// Filter: FILTER WHERE.
 	Filter Expression
 	// Width: When a window is complete. A duration runs from the time of its first row; a row at or
-	// after the end belongs to the next window. A row before the start counts in the open window. In
-	// an unpaced domain a row from the future counts at domain time.
+	// after the end belongs to the next window. A row before the start counts in the open window. A
+	// row from the future counts at domain time.
 	Width WindowBound
 	// Step: What leaves after an emission; with both kinds, by the one that closed the window.
 	Step WindowBound
@@ -1071,6 +1080,8 @@ type WindowProcessor struct {
 	States []StateDependency
 	// Routes: At least one.
 	Routes []WindowRoute
+	// Alignment: Absent for windows that start at their first row.
+	Alignment *WindowAlignment
 }
 
 // ModelKind gives the kind of this Model.
@@ -1672,6 +1683,8 @@ type KafkaSource struct {
 	Instances uint64
 	// Mode: ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
 	Mode SourceMode
+	// Tombstones: ON TOMBSTONE; SKIP when it is not written.
+	Tombstones Tombstones
 }
 
 // HTTPSource: FROM HTTP, a poll.

@@ -1141,6 +1141,28 @@ func (v *WindowBound) FromWire(w modelwire.WindowBound, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *WindowAlignment) ToWire(w modelwire.WindowAlignment, e *canonical.Encoder) {
+	if v.Offset != nil {
+		canonical.PutStruct(e, "offset", w.NewOffset, v.Offset.ToWire)
+	}
+	if v.Lateness != nil {
+		canonical.PutStruct(e, "lateness", w.NewLateness, v.Lateness.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *WindowAlignment) FromWire(w modelwire.WindowAlignment, d *canonical.Decoder) {
+	if w.HasOffset() {
+		v.Offset = new(Duration)
+		canonical.Struct(d, "offset", w.Offset, v.Offset.FromWire)
+	}
+	if w.HasLateness() {
+		v.Lateness = new(Duration)
+		canonical.Struct(d, "lateness", w.Lateness, v.Lateness.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
 func (v *WindowRoute) ToWire(w modelwire.WindowRoute, e *canonical.Encoder) {
 	e.Text("relay", v.Relay, w.SetRelay)
 	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
@@ -1176,6 +1198,9 @@ func (v *WindowProcessor) ToWire(w modelwire.WindowProcessor, e *canonical.Encod
 	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
 	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
 	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*WindowRoute).ToWire)
+	if v.Alignment != nil {
+		canonical.PutStruct(e, "alignment", w.NewAlignment, v.Alignment.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1195,6 +1220,10 @@ func (v *WindowProcessor) FromWire(w modelwire.WindowProcessor, d *canonical.Dec
 	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
 	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
 	v.Routes = canonical.Structs(d, "routes", w.Routes, (*WindowRoute).FromWire)
+	if w.HasAlignment() {
+		v.Alignment = new(WindowAlignment)
+		canonical.Struct(d, "alignment", w.Alignment, v.Alignment.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1949,6 +1978,9 @@ func (v *KafkaSource) ToWire(w modelwire.KafkaSource, e *canonical.Encoder) {
 	}
 	w.SetInstances(v.Instances)
 	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
+	if v.Tombstones != 0 {
+		canonical.PutEnum(e, "tombstones", v.Tombstones, w.SetTombstones)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1961,6 +1993,7 @@ func (v *KafkaSource) FromWire(w modelwire.KafkaSource, d *canonical.Decoder) {
 	}
 	v.Instances = w.Instances()
 	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
+	v.Tombstones = canonical.Enum[Tombstones](d, "tombstones", w.Tombstones())
 }
 
 // ToWire fills the wire form of the record.
@@ -2647,7 +2680,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *Reorderer:
 		canonical.PutVariant(e, w.NewReorderer, v.ToWire)
 	case *WindowProcessor:
-		canonical.PutVariant(e, w.NewWindowProcessor, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetWindowProcessor), v.ToWire)
 	case *Correlator:
 		canonical.PutVariant(e, w.NewCorrelator, v.ToWire)
 	case *Inferencer:
@@ -3027,7 +3060,7 @@ func SourceToWire(value Source, w modelwire.Source, e *canonical.Encoder) {
 	case *NatsSource:
 		canonical.PutVariant(e, w.NewNatsSource, v.ToWire)
 	case *KafkaSource:
-		canonical.PutVariant(e, w.NewKafkaSource, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
 	case *HTTPSource:
 		canonical.PutVariant(e, w.NewHttpSource, v.ToWire)
 	case *PrometheusSource:

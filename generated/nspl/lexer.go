@@ -63,9 +63,9 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'",
-		"':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'",
-		"'*'", "'/'", "'%'",
+		"", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
+		"';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='",
+		"'<='", "'+'", "'*'", "'/'", "'%'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -113,13 +113,14 @@ func nspllexerLexerInit() {
 		"ONTO", "OPERATION", "OVERFLOW", "PAUSE", "POLL", "PREFERENCES", "QUIESCE",
 		"REBIND", "REJECT", "REJECTED", "RELOCATE", "RELOCATION", "RESET", "RESOURCES",
 		"RESTORE", "RESUME", "RUN", "SOCKET", "SOURCE", "SUSPEND", "SYSLOG",
-		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "CASE", "WHEN", "THEN",
-		"ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
-		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
-		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
-		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
-		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
-		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
+		"KEEP", "TOMBSTONE", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT",
+		"METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16",
+		"INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64",
+		"UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT",
+		"LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
+		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
+		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
@@ -131,7 +132,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 381, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 385, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -149,10 +150,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		353, 3, 354, 5, 355, 7, 356, 9, 357, 11, 358, 13, 359, 15, 360, 17, 361,
-		19, 362, 21, 363, 23, 364, 25, 365, 27, 366, 29, 367, 31, 368, 33, 369,
-		35, 370, 37, 371, 39, 372, 41, 373, 43, 374, 45, 375, 47, 376, 49, 377,
-		51, 378, 53, 379, 55, 380, 57, 381, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		357, 3, 358, 5, 359, 7, 360, 9, 361, 11, 362, 13, 363, 15, 364, 17, 365,
+		19, 366, 21, 367, 23, 368, 25, 369, 27, 370, 29, 371, 31, 372, 33, 373,
+		35, 374, 37, 375, 39, 376, 41, 377, 43, 378, 45, 379, 47, 380, 49, 381,
+		51, 382, 53, 383, 55, 384, 57, 385, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -585,55 +586,59 @@ const (
 	NsplLexerTRANSACTION       = 330
 	NsplLexerTRANSACTIONS      = 331
 	NsplLexerWITHOUT           = 332
-	NsplLexerCASE              = 333
-	NsplLexerWHEN              = 334
-	NsplLexerTHEN              = 335
-	NsplLexerELSE              = 336
-	NsplLexerEND               = 337
-	NsplLexerINPUT             = 338
-	NsplLexerMETADATA          = 339
-	NsplLexerPARTIAL_OUTPUT    = 340
-	NsplLexerRELAY_STATE       = 341
-	NsplLexerUINT8             = 342
-	NsplLexerINT8              = 343
-	NsplLexerUINT16            = 344
-	NsplLexerINT16             = 345
-	NsplLexerUINT32            = 346
-	NsplLexerINT32             = 347
-	NsplLexerUINT64            = 348
-	NsplLexerINT64             = 349
-	NsplLexerFLOAT32           = 350
-	NsplLexerFLOAT64           = 351
-	NsplLexerUTF8              = 352
-	NsplLexerWORD              = 353
-	NsplLexerNUMERAL           = 354
-	NsplLexerQUOTED            = 355
-	NsplLexerDOLLAR_QUOTED     = 356
-	NsplLexerSPACE             = 357
-	NsplLexerCOMMENT           = 358
-	NsplLexerLEFT_BRACE        = 359
-	NsplLexerRIGHT_BRACE       = 360
-	NsplLexerLEFT_BRACKET      = 361
-	NsplLexerRIGHT_BRACKET     = 362
-	NsplLexerLEFT_PARENTHESIS  = 363
-	NsplLexerRIGHT_PARENTHESIS = 364
-	NsplLexerCOMMA             = 365
-	NsplLexerSEMICOLON         = 366
-	NsplLexerSCOPE_MARK        = 367
-	NsplLexerCOLON             = 368
-	NsplLexerDOT               = 369
-	NsplLexerMINUS             = 370
-	NsplLexerEQUAL             = 371
-	NsplLexerNOT_EQUAL         = 372
-	NsplLexerGREATER           = 373
-	NsplLexerLESS              = 374
-	NsplLexerGREATER_OR_EQUAL  = 375
-	NsplLexerLESS_OR_EQUAL     = 376
-	NsplLexerPLUS              = 377
-	NsplLexerSTAR              = 378
-	NsplLexerSLASH             = 379
-	NsplLexerPERCENT           = 380
-	NsplLexerUNKNOWN           = 381
+	NsplLexerALIGNED           = 333
+	NsplLexerLATENESS          = 334
+	NsplLexerKEEP              = 335
+	NsplLexerTOMBSTONE         = 336
+	NsplLexerCASE              = 337
+	NsplLexerWHEN              = 338
+	NsplLexerTHEN              = 339
+	NsplLexerELSE              = 340
+	NsplLexerEND               = 341
+	NsplLexerINPUT             = 342
+	NsplLexerMETADATA          = 343
+	NsplLexerPARTIAL_OUTPUT    = 344
+	NsplLexerRELAY_STATE       = 345
+	NsplLexerUINT8             = 346
+	NsplLexerINT8              = 347
+	NsplLexerUINT16            = 348
+	NsplLexerINT16             = 349
+	NsplLexerUINT32            = 350
+	NsplLexerINT32             = 351
+	NsplLexerUINT64            = 352
+	NsplLexerINT64             = 353
+	NsplLexerFLOAT32           = 354
+	NsplLexerFLOAT64           = 355
+	NsplLexerUTF8              = 356
+	NsplLexerWORD              = 357
+	NsplLexerNUMERAL           = 358
+	NsplLexerQUOTED            = 359
+	NsplLexerDOLLAR_QUOTED     = 360
+	NsplLexerSPACE             = 361
+	NsplLexerCOMMENT           = 362
+	NsplLexerLEFT_BRACE        = 363
+	NsplLexerRIGHT_BRACE       = 364
+	NsplLexerLEFT_BRACKET      = 365
+	NsplLexerRIGHT_BRACKET     = 366
+	NsplLexerLEFT_PARENTHESIS  = 367
+	NsplLexerRIGHT_PARENTHESIS = 368
+	NsplLexerCOMMA             = 369
+	NsplLexerSEMICOLON         = 370
+	NsplLexerSCOPE_MARK        = 371
+	NsplLexerCOLON             = 372
+	NsplLexerDOT               = 373
+	NsplLexerMINUS             = 374
+	NsplLexerEQUAL             = 375
+	NsplLexerNOT_EQUAL         = 376
+	NsplLexerGREATER           = 377
+	NsplLexerLESS              = 378
+	NsplLexerGREATER_OR_EQUAL  = 379
+	NsplLexerLESS_OR_EQUAL     = 380
+	NsplLexerPLUS              = 381
+	NsplLexerSTAR              = 382
+	NsplLexerSLASH             = 383
+	NsplLexerPERCENT           = 384
+	NsplLexerUNKNOWN           = 385
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

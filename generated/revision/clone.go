@@ -907,6 +907,16 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 		c.Accumulators[i] = *v.Accumulators[i].Clone()
 	}
 	c.StateFingerprint = slices.Clone(v.StateFingerprint)
+	c.Alignment = v.Alignment.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Alignment) Clone() *Alignment {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

@@ -1330,9 +1330,19 @@ func (v *NatsSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *KafkaSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 2)
+	if v.Tombstones != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *KafkaSource) Encode() ([]byte, error) {
-	return canonical.Encode("KafkaSource", revisionwire.NewRootKafkaSource, v.ToWire)
+	return canonical.Encode("KafkaSource", canonical.Root[revisionwire.KafkaSource](v.WireSize()), v.ToWire)
 }
 
 // DecodeKafkaSource reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1568,9 +1578,19 @@ func (v *Accumulator) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *WindowProcessor) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 6)
+	if v.Alignment != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WindowProcessor) Encode() ([]byte, error) {
-	return canonical.Encode("WindowProcessor", revisionwire.NewRootWindowProcessor, v.ToWire)
+	return canonical.Encode("WindowProcessor", canonical.Root[revisionwire.WindowProcessor](v.WireSize()), v.ToWire)
 }
 
 // DecodeWindowProcessor reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1584,6 +1604,25 @@ func DecodeWindowProcessor(data []byte) (*WindowProcessor, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *WindowProcessor) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Alignment) Encode() ([]byte, error) {
+	return canonical.Encode("Alignment", revisionwire.NewRootAlignment, v.ToWire)
+}
+
+// DecodeAlignment reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAlignment(data []byte) (*Alignment, error) {
+	v := new(Alignment)
+	if err := canonical.Decode("Alignment", data, revisionwire.ReadRootAlignment, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Alignment) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -730,6 +730,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.WindowProcessor).Equal,
 		})
 	})
+	t.Run("Alignment", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Alignment]{
+			Clone:  (*revision.Alignment).Clone,
+			Decode: revision.DecodeAlignment,
+			Draw:   revisiontest.Alignment(),
+			Encode: (*revision.Alignment).Encode,
+			Equal:  (*revision.Alignment).Equal,
+		})
+	})
 	t.Run("Processor", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Processor]{
 			Clone:  (*revision.Processor).Clone,

@@ -455,7 +455,7 @@ type ErrorAction uint8
 const (
 	// Acknowledge and record nothing.
 	ErrorActionIgnore ErrorAction = iota
-	// Report and acknowledge negatively.
+	// Report; only a failure that can pass is acknowledged negatively.
 	ErrorActionLog
 	// Route an error record; message errors only.
 	ErrorActionSend
@@ -971,10 +971,20 @@ const (
 	AggregateLast
 	// Percentile of a linear histogram.
 	AggregatePercentile
+	// Mean.
+	AggregateAvg
+	// Sample standard deviation.
+	AggregateStddev
+	// Different values.
+	AggregateCountDistinct
+	// Start of the window; it has no argument.
+	AggregateWindowStart
+	// End of the window; it has no argument.
+	AggregateWindowEnd
 )
 
 // aggregateTotal is the number of values of Aggregate.
-const aggregateTotal = 7
+const aggregateTotal = 12
 
 var aggregateNames = [aggregateTotal]string{
 	"COUNT",
@@ -984,6 +994,11 @@ var aggregateNames = [aggregateTotal]string{
 	"FIRST",
 	"LAST",
 	"PERCENTILE",
+	"AVG",
+	"STDDEV",
+	"COUNT_DISTINCT",
+	"WINDOW_START",
+	"WINDOW_END",
 }
 var aggregateTexts = [aggregateTotal]string{
 	"COUNT",
@@ -993,6 +1008,11 @@ var aggregateTexts = [aggregateTotal]string{
 	"FIRST",
 	"LAST",
 	"PERCENTILE",
+	"AVG",
+	"STDDEV",
+	"COUNT_DISTINCT",
+	"WINDOW_START",
+	"WINDOW_END",
 }
 
 // Valid tells whether v is a declared value.
@@ -1133,6 +1153,64 @@ func ParseMatchOrder(name string) (MatchOrder, bool) {
 	for i, candidate := range matchOrderNames {
 		if candidate == name {
 			return MatchOrder(i), true
+		}
+	}
+	return 0, false
+}
+
+// Tombstones: What becomes of a Kafka record without a value.
+type Tombstones uint8
+
+// Values of Tombstones.
+const (
+	// It is acknowledged and makes no row.
+	TombstonesSkip Tombstones = iota
+	// It becomes a row whose fields are all null.
+	TombstonesKeep
+	// It is a general error of the ingestor.
+	TombstonesFail
+)
+
+// tombstonesTotal is the number of values of Tombstones.
+const tombstonesTotal = 3
+
+var tombstonesNames = [tombstonesTotal]string{
+	"SKIP",
+	"KEEP",
+	"FAIL",
+}
+var tombstonesTexts = [tombstonesTotal]string{
+	"SKIP",
+	"KEEP",
+	"FAIL",
+}
+
+// Valid tells whether v is a declared value.
+func (v Tombstones) Valid() bool {
+	return int(v) < tombstonesTotal
+}
+
+// String gives the name in the spec.
+func (v Tombstones) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Tombstones(%d)", uint8(v))
+	}
+	return tombstonesNames[v]
+}
+
+// Text gives the form that people read.
+func (v Tombstones) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Tombstones(%d)", uint8(v))
+	}
+	return tombstonesTexts[v]
+}
+
+// ParseTombstones finds a value by the name in the spec.
+func ParseTombstones(name string) (Tombstones, bool) {
+	for i, candidate := range tombstonesNames {
+		if candidate == name {
+			return Tombstones(i), true
 		}
 	}
 	return 0, false

@@ -702,7 +702,8 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 	return a.Client == b.Client &&
 		a.Topic == b.Topic &&
 		(a.ConsumerGroup == nil) == (b.ConsumerGroup == nil) && (a.ConsumerGroup == nil || *a.ConsumerGroup == *b.ConsumerGroup) &&
-		a.Instances == b.Instances
+		a.Instances == b.Instances &&
+		a.Tombstones == b.Tombstones
 }
 
 // Equal compares all fields deeply.
@@ -845,7 +846,17 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		slices.EqualFunc(a.Accumulators, b.Accumulators, func(x, y Accumulator) bool {
 			return x.Equal(&y)
 		}) &&
-		bytes.Equal(a.StateFingerprint, b.StateFingerprint)
+		bytes.Equal(a.StateFingerprint, b.StateFingerprint) &&
+		a.Alignment.Equal(b.Alignment)
+}
+
+// Equal compares all fields deeply.
+func (a *Alignment) Equal(b *Alignment) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Offset == b.Offset &&
+		a.Lateness == b.Lateness
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "bb2263e2897b318bd605a6d9ededd139c8beb2cdcf58cfe6900402f271617d37"
+const Fingerprint = "e533699e1d5884ef46161c3451b0b38918cbf8a0f725e9f7813e55ad87e88393"

@@ -651,6 +651,8 @@ type KafkaSource struct {
 	ConsumerGroup *string
 	// Instances: Consumers.
 	Instances uint64
+	// Tombstones: The rule for records without a value.
+	Tombstones Tombstones
 }
 
 // Quiesce: What the external source meets during a hold.
@@ -791,6 +793,16 @@ type WindowProcessor struct {
 	Accumulators []Accumulator
 	// StateFingerprint: Identity of the window model; retained rows of another one are not restored.
 	StateFingerprint []byte
+	// Alignment: Absent for windows that start at their first row.
+	Alignment *Alignment
+}
+
+// Alignment: Windows that start at multiples of their step.
+type Alignment struct {
+	// Offset: Nanoseconds by which every start is later; less than the step.
+	Offset int64
+	// Lateness: Nanoseconds by which the watermark must have passed an end.
+	Lateness int64
 }
 
 // Processor: What all processors share.

@@ -990,6 +990,9 @@ func (v *KafkaSource) ToWire(w revisionwire.KafkaSource, e *canonical.Encoder) {
 		e.Text("consumer_group", *v.ConsumerGroup, w.SetConsumerGroup)
 	}
 	w.SetInstances(v.Instances)
+	if v.Tombstones != 0 {
+		canonical.PutEnum(e, "tombstones", v.Tombstones, w.SetTombstones)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1001,6 +1004,7 @@ func (v *KafkaSource) FromWire(w revisionwire.KafkaSource, d *canonical.Decoder)
 		v.ConsumerGroup = &value
 	}
 	v.Instances = w.Instances()
+	v.Tombstones = canonical.Enum[Tombstones](d, "tombstones", w.Tombstones())
 }
 
 // ToWire fills the wire form of the record.
@@ -1206,6 +1210,9 @@ func (v *WindowProcessor) ToWire(w revisionwire.WindowProcessor, e *canonical.En
 	canonical.PutStructs(e, "argument_types", v.ArgumentTypes, w.NewArgumentTypes, (*datatype.Type).ToWire)
 	canonical.PutStructs(e, "accumulators", v.Accumulators, w.NewAccumulators, (*Accumulator).ToWire)
 	e.Bytes("state_fingerprint", v.StateFingerprint, w.SetStateFingerprint)
+	if v.Alignment != nil {
+		canonical.PutStruct(e, "alignment", w.NewAlignment, v.Alignment.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1216,6 +1223,22 @@ func (v *WindowProcessor) FromWire(w revisionwire.WindowProcessor, d *canonical.
 	v.ArgumentTypes = canonical.Structs(d, "argument_types", w.ArgumentTypes, (*datatype.Type).FromWire)
 	v.Accumulators = canonical.Structs(d, "accumulators", w.Accumulators, (*Accumulator).FromWire)
 	v.StateFingerprint = d.Bytes("state_fingerprint", w.StateFingerprint)
+	if w.HasAlignment() {
+		v.Alignment = new(Alignment)
+		canonical.Struct(d, "alignment", w.Alignment, v.Alignment.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Alignment) ToWire(w revisionwire.Alignment, e *canonical.Encoder) {
+	w.SetOffset(v.Offset)
+	w.SetLateness(v.Lateness)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Alignment) FromWire(w revisionwire.Alignment, d *canonical.Decoder) {
+	v.Offset = w.Offset()
+	v.Lateness = w.Lateness()
 }
 
 // ToWire fills the wire form of the record.
@@ -1626,7 +1649,7 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 	case *NatsSource:
 		canonical.PutVariant(e, w.NewNatsSource, v.ToWire)
 	case *KafkaSource:
-		canonical.PutVariant(e, w.NewKafkaSource, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1660,7 +1683,7 @@ func ProcessorOperationToWire(value ProcessorOperation, w revisionwire.Processor
 	case *Deduplicator:
 		canonical.PutVariant(e, w.NewDeduplicator, v.ToWire)
 	case *WindowProcessor:
-		canonical.PutVariant(e, w.NewWindowProcessor, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetWindowProcessor), v.ToWire)
 	case *Reorderer:
 		canonical.PutVariant(e, w.NewReorderer, v.ToWire)
 	case *Reingest:

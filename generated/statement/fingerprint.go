@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "91f4e43bd51406f8ba630f22d12975d9d2e0059df04061d3065f13f931a9ff73"
+const Fingerprint = "b0e7a359c1cdb0be1633911c0e42748bc2ed52d4131fd633ff052a20a4ba4b61"

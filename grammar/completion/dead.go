@@ -60,7 +60,7 @@ func (r *reading) deadStep(word string) bool {
 	extent, _ := r.in(nspl.NsplParserRULE_windowExtent)
 	words := r.words(extent.Start)
 	step := slices.Index(words, "step")
-	return step >= 0 && (word == "MESSAGES" || word == "DURATION") && !slices.Contains(words[:step], strings.ToLower(word))
+	return step >= 0 && !slices.Contains(words[step:], "aligned") && (word == "MESSAGES" || word == "DURATION") && !slices.Contains(words[:step], strings.ToLower(word))
 }
 
 // words returns the tokens from one on.

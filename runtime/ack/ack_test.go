@@ -70,7 +70,7 @@ func TestShareLiesWithinWhatItWasMadeFrom(t *testing.T) {
 	root := NewRoot(2, nil)
 	all := Records(root)
 	chained := chain(all, 2, func(int, error) {})
-	joined := Join([][]Share{{chained.Row(0)}, {chained.Row(1)}})
+	joined := chain(chained, 2, func(int, error) {})
 	require.True(t, joined.Row(0).Within(all.Row(0)))
 	require.True(t, joined.Row(0).Within(joined.Row(0)))
 	require.False(t, joined.Row(0).Within(all.Row(1)))
@@ -99,18 +99,6 @@ func TestChainSeesOutcomesBeforeTheParent(t *testing.T) {
 	require.True(t, settled(root))
 	require.NoError(t, root.Err(0))
 	require.Equal(t, errFailed, root.Err(1))
-}
-
-func TestJoinSettlesAllMembers(t *testing.T) {
-	root := NewRoot(3, nil)
-	all := Records(root)
-	joined := Join([][]Share{{all.Row(0), all.Row(2)}, {all.Row(1)}})
-	joined.Row(0).Resolve(errFailed)
-	joined.Row(1).Resolve(nil)
-	require.Equal(t, errFailed, root.Err(0))
-	require.NoError(t, root.Err(1))
-	require.Equal(t, errFailed, root.Err(2))
-	require.False(t, Join([][]Share{nil, nil}).Tracked())
 }
 
 func TestTrackerWaitsForEveryRoot(t *testing.T) {
@@ -221,19 +209,19 @@ func TestUniformSetsCountRows(t *testing.T) {
 	require.True(t, settled(first) && settled(second))
 }
 
-// A share is abandoned once every record that it stands for has ended without it, and so have their attempts.
+// A share is abandoned once its record has ended without it, and so has the attempt.
 func TestAbandoned(t *testing.T) {
 	first, second := Records(NewRoot(2, nil)), Records(NewRoot(1, nil))
 	set := Shares([]Share{first.Row(0), second.Row(0), Records(NewRoot(1, nil)).Row(0)})
 	chained := chain(set.Clone(), 3, func(int, error) {})
-	joined := Join([][]Share{{chained.Row(0), chained.Row(1)}, {chained.Row(2)}, {}})
+	joined := chain(Shares([]Share{chained.Row(1), chained.Row(2), {}}), 3, func(int, error) {})
 	require.False(t, joined.Row(0).Abandoned())
 	set.Fork(1)
 	set.Row(0).Resolve(errors.New("elsewhere"))
 	require.False(t, chained.Row(0).Abandoned(), "its attempt goes on")
 	first.Row(1).Resolve(nil)
 	require.True(t, chained.Row(0).Abandoned())
-	require.False(t, joined.Row(0).Abandoned(), "the other record of the group is open")
+	require.False(t, joined.Row(0).Abandoned(), "its record is open")
 	set.Row(1).Resolve(errors.New("elsewhere"))
 	require.True(t, joined.Row(0).Abandoned())
 	require.False(t, joined.Row(1).Abandoned())

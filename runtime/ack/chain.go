@@ -12,38 +12,7 @@ func Intercept(parent Set, rows int, settled func(row int, err error, share Shar
 	child := NewRoot(rows, nil)
 	child.parents = []Set{parent}
 	child.settled = func(row int, err error) { settled(row, err, parent.Row(row)) }
-	child.above = func(row int) []Share {
-		if parent.shares == nil {
-			return []Share{parent.uniform}
-		}
-		return parent.shares[row : row+1]
-	}
-	return Records(child)
-}
-
-// Join returns a set of n rows, each of which stands for a group of shares: when row i settles, all
-// shares of groups[i] are resolved with its outcome. It is how one output row acknowledges the
-// many input rows that it was computed from. Nil groups are untracked rows.
-func Join(groups [][]Share) Set {
-	tracked := false
-	for _, group := range groups {
-		tracked = tracked || len(group) > 0
-	}
-	if !tracked {
-		return Set{}
-	}
-	child := NewRoot(len(groups), nil)
-	var members []Share
-	for _, group := range groups {
-		members = append(members, group...)
-	}
-	child.parents = []Set{{shares: members}}
-	child.above = func(row int) []Share { return groups[row] }
-	child.settled = func(row int, err error) {
-		for _, share := range groups[row] {
-			share.Resolve(err)
-		}
-	}
+	child.above = parent.Row
 	return Records(child)
 }
 

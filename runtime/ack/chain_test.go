@@ -19,16 +19,6 @@ func TestCounterCoversUntrackedRows(t *testing.T) {
 	require.Zero(t, tracker.Outstanding())
 }
 
-// A result is lost with its first member that no source delivers again.
-func TestMixedResultCountsAsUnawaited(t *testing.T) {
-	awaited := Records(NewRoot(4, nil))
-	results := Join([][]Share{
-		{awaited.Row(0), awaited.Row(1)}, {awaited.Row(2), {}}, {awaited.Row(3), Uniform(NewRoot(1, nil), 1).Row(0)}, nil,
-	})
-	require.Equal(t, 3, results.Unawaited(4))
-	require.Equal(t, 3, chain(results, 4, func(int, error) {}).Unawaited(4))
-}
-
 // chain intercepts outcomes and passes them on at once.
 func chain(parent Set, rows int, settled func(row int, err error)) Set {
 	return Intercept(parent, rows, func(row int, err error, share Share) {

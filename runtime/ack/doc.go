@@ -6,5 +6,5 @@
 // Shares live in the batch as plain values, so that a row costs no allocation and no lock.
 //
 // The package never decides what a failure means for a source: sources wait on their Root.
-// Acknowledgements are never persisted.
+// Acknowledgements are never persisted. State that takes a row over stores its Position instead.
 package ack

@@ -17,11 +17,16 @@ type Root struct {
 	progress atomic.Int64 // monotonic nanoseconds of the last sign of life
 	tracker  *Tracker
 
-	// parents are kept alive by this root; settled observes each record once. See Intercept and Join.
+	// parents are kept alive by this root; settled observes each record once. See Intercept.
 	parents []Set
 	settled func(record int, err error)
-	// above gives the shares that a record of this root stands for; nil for the root of a source.
-	above func(record int) []Share
+	// above returns the share that a record of this root stands for; nil for the root of a source.
+	above func(record int) Share
+
+	// positions returns where a record lies; nil when its source has no positions.
+	positions func(record int) (*Log, int64)
+	// ended is called when every record is settled; it may be nil.
+	ended func()
 
 	// counter tells that the only record stands for rows whose source awaits nothing. See Uniform.
 	counter bool
@@ -74,6 +79,10 @@ func NewRoot(n int, tracker *Tracker) *Root {
 	}
 	return root
 }
+
+// Notify sets what is called when every record is settled. It runs on the goroutine that settles the last one
+// and must not block. It is set before any share is handed out.
+func (r *Root) Notify(ended func()) { r.ended = ended }
 
 // Len is the number of records.
 func (r *Root) Len() int { return len(r.records) }
@@ -222,5 +231,8 @@ func (r *Root) finish() {
 	r.mu.Unlock()
 	if r.tracker != nil {
 		r.tracker.remove(r)
+	}
+	if r.ended != nil {
+		r.ended()
 	}
 }

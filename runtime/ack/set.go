@@ -1,11 +1,10 @@
 package ack
 
-import "slices"
-
 // Share is a claim on one record of a root. The zero Share belongs to nobody.
 type Share struct {
 	root  *Root
 	index uint32
+	path  uint32 // see Position
 }
 
 // Set holds one share per row of a batch. The zero Set of a batch without acknowledgement
@@ -174,32 +173,21 @@ func (s Share) Awaited() bool {
 	if s.root == nil || s.root.counter {
 		return false
 	}
-	return s.root.above == nil || slices.ContainsFunc(s.root.above(int(s.index)), Share.Awaited)
+	return s.root.above == nil || s.root.above(int(s.index)).Awaited()
 }
 
-// Replayable reports whether sources deliver again everything that the row was made from, should it fail.
-func (s Share) Replayable() bool {
-	if s.root == nil || s.root.above == nil {
-		return s.Awaited()
-	}
-	above := s.root.above(int(s.index))
-	return len(above) > 0 && !slices.ContainsFunc(above, func(share Share) bool { return !share.Replayable() })
-}
-
-// Unawaited counts those of the set's rows that no source delivers again, or only in part.
+// Unawaited counts those of the set's rows that no source delivers again.
 func (s Set) Unawaited(rows int) int {
 	for _, share := range s.shares {
-		if share.Replayable() {
+		if share.Awaited() {
 			rows--
 		}
 	}
 	return rows
 }
 
-// Abandoned reports whether nobody waits for the outcome of an open share any more: every record of a
-// source that it stands for has failed in an attempt that is over, and is redelivered. While the attempt
-// goes on, its other records may need the row, such as to fill a window. A row to which a source without
-// acknowledgement contributed is never abandoned.
+// Abandoned reports whether nobody waits for the outcome of an open share any more: its record has failed in an
+// attempt that is over, and is redelivered. A row of a source without acknowledgement is never abandoned.
 func (s Share) Abandoned() bool {
 	if s.root == nil || s.root.counter {
 		return false
@@ -207,13 +195,7 @@ func (s Share) Abandoned() bool {
 	if s.root.above == nil {
 		return s.root.open.Load() == 0
 	}
-	above := s.root.above(int(s.index))
-	for _, share := range above {
-		if !share.Abandoned() {
-			return false
-		}
-	}
-	return len(above) > 0
+	return s.root.above(int(s.index)).Abandoned()
 }
 
 // Within reports whether the outcome of the share counts for the record of another one: they are claims on
@@ -227,7 +209,7 @@ func (s Share) Within(other Share) bool {
 	case s.root.above == nil:
 		return false
 	}
-	return slices.ContainsFunc(s.root.above(int(s.index)), func(above Share) bool { return above.Within(other) })
+	return s.root.above(int(s.index)).Within(other)
 }
 
 // Alive reports progress of the record.
@@ -237,7 +219,7 @@ func (s Share) Alive() {
 	}
 }
 
-// Shares builds a set from single shares, such as the union of the rows that left a window.
+// Shares builds a set from single shares.
 func Shares(shares []Share) Set { return Set{shares: shares} }
 
 // Concat joins sets row by row; counts are the row counts of each set.

@@ -16,8 +16,11 @@ type Batch struct {
 	Rows    int
 	// Low and High are the ingestion watermarks in nanoseconds since the Unix epoch.
 	Low, High []int64
-	Acks      ack.Set
-	Keys      Keys
+	// Marks hold for each row the watermark of its partition when it was read, which makes lateness independent of
+	// batches. They are nil unless ALIGNED windows lie downstream.
+	Marks []int64
+	Acks  ack.Set
+	Keys  Keys
 	// Size is the logical size of the columns in bytes, 0 until somebody publishes the
 	// batch; the columns do not change afterwards.
 	Size int64

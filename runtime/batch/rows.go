@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/watermark"
 )
 
 // Take moves the selected rows into a batch of their own and settles the others with success.
@@ -61,7 +62,7 @@ func (b *Batch) Divide(chosen func(*branch.Key) bool) (out, stay []int32) {
 func (b *Batch) view(selected []int32) *Batch {
 	taken := &Batch{
 		Schema: b.Schema, Columns: columnar.TakeAll(b.Columns, selected), Rows: len(selected),
-		Keys: b.Keys.Take(selected),
+		Keys: b.Keys.Take(selected), Marks: TakeMarks(b.Marks, selected),
 	}
 	taken.Low, taken.High = TakeTimes(b.Low, b.High, selected)
 	return taken
@@ -74,6 +75,28 @@ func TakeTimes(low, high []int64, selected []int32) (takenLow, takenHigh []int64
 		return takenLow, takenLow
 	}
 	return takenLow, takeTimes(high, selected)
+}
+
+// TakeMarks gathers the Marks of rows.
+func TakeMarks(marks []int64, selected []int32) []int64 {
+	if marks == nil {
+		return nil
+	}
+	return takeTimes(marks, selected)
+}
+
+func concatMarks(parts []*Batch, rows int) (marks []int64) {
+	at := 0
+	for _, part := range parts {
+		if part.Marks != nil {
+			if marks == nil {
+				marks = slices.Repeat([]int64{watermark.None}, rows)
+			}
+			copy(marks[at:], part.Marks)
+		}
+		at += part.Rows
+	}
+	return marks
 }
 
 func takeTimes(times []int64, selected []int32) []int64 {
@@ -116,6 +139,7 @@ func Concat(parts []*Batch) (*Batch, error) {
 		joined.Low = append(joined.Low, part.Low...)
 		joined.High = append(joined.High, part.High...)
 	}
+	joined.Marks = concatMarks(parts, joined.Rows)
 	joined.Acks = ack.Concat(sets, counts)
 	joined.Keys = concatKeys(parts, joined.Rows)
 	return joined, nil

@@ -28,6 +28,7 @@ type Key struct {
 
 	masked  string // Text without its sensitive values; empty if the schema has none
 	evicted atomic.Bool
+	pins    atomic.Int32 // far below zero once the TTL has ended the branch
 }
 
 // String returns the canonical text; a nil key is unbranched and empty.
@@ -52,3 +53,17 @@ func (k *Key) Life() uint64 {
 // Evicted reports whether the branch has ended. Rows that were already on their way may still
 // arrive; the state that they touch is dropped afterwards.
 func (k *Key) Evicted() bool { return k != nil && k.evicted.Load() }
+
+// expired is the count of pins of a branch that its TTL has ended. Late pins never bring it back to zero.
+const expired = -1 << 30
+
+// Pin keeps the branch from expiring by its TTL, and reports whether it lives. Unpin follows in either case.
+// EVICT LRU takes no notice of pins.
+func (k *Key) Pin() bool { return k == nil || k.pins.Add(1) > 0 && !k.evicted.Load() }
+
+// Unpin ends a Pin.
+func (k *Key) Unpin() {
+	if k != nil {
+		k.pins.Add(-1)
+	}
+}

@@ -53,6 +53,7 @@ type Registry struct {
 	keys    columnar.RowKeys
 	scratch []byte
 	saved   saved
+	durable uint64 // incarnation of the youngest key that is on stable storage
 }
 
 // entry is a live key with its place in the LRU order.
@@ -238,17 +239,24 @@ func (r *Registry) Rewind(now int64) {
 
 // Expire evicts the branches that have been idle for the TTL or longer at the domain time now.
 // It also gives the time until the next branch could expire: one that begins right afterwards
-// lives for a whole TTL.
+// lives for a whole TTL. Pinned branches stay.
 func (r *Registry) Expire(now int64) ([]Eviction, time.Duration) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var evictions []Eviction
-	for r.recent.Len() > 0 {
-		oldest := r.recent.Front().Value.(*entry)
+	wait, pinned := time.Duration(r.ttl), time.Duration(0)
+	for at := r.recent.Front(); at != nil; {
+		oldest := at.Value.(*entry)
 		if idle := now - oldest.last; idle < r.ttl {
-			return evictions, time.Duration(r.ttl - idle)
+			wait = time.Duration(r.ttl - idle)
+			break
 		}
-		evictions = append(evictions, r.evict(oldest, TTL))
+		if at = at.Next(); oldest.key.pins.CompareAndSwap(0, expired) {
+			evictions = append(evictions, r.evict(oldest, TTL))
+		} else {
+			pinned++
+		}
 	}
-	return evictions, time.Duration(r.ttl)
+	// Every call walks over the pinned branches, so many of them make the calls rarer.
+	return evictions, max(wait, pinned*time.Microsecond)
 }

@@ -81,10 +81,26 @@ func (r *Registry) Capture(_ context.Context, whole bool) (nodestate.Changes, er
 		changes.Gone = r.saved.gone
 	}
 	r.saved = saved{kept: true, batch: r.batch}
+	if last := r.last; last != r.durable {
+		changes.Settled = func(err error) {
+			r.mu.Lock()
+			defer r.mu.Unlock()
+			if err == nil {
+				r.durable = last
+			}
+		}
+	}
 	if len(entries) > 0 {
 		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return r.table(entries), nodestate.Table{}, nil }
 	}
 	return changes, nil
+}
+
+// Durable reports whether every living branch is on stable storage.
+func (r *Registry) Durable() bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.durable == r.last
 }
 
 // table returns the saved form of entries.

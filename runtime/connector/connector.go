@@ -6,8 +6,10 @@ import (
 	"time"
 
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/header"
+	"nervix/runtime/watermark"
 )
 
 // Payloads is a group of records as they arrived. Exactly one of Records and Lines is set.
@@ -42,6 +44,13 @@ type Position struct {
 	Topic     string
 	Partition int32
 	Offset    int64
+	// Key is nil for a record without one, and Time is zero for one without a timestamp.
+	Key  []byte
+	Time time.Time
+	// Tombstone tells that the record has no value. Its payload is nil.
+	Tombstone bool
+	// Log lets state downstream know the record when it comes again; nil if it never does.
+	Log *ack.Log
 }
 
 // Attempt is one try to bring a group of records through the graph.
@@ -100,6 +109,8 @@ type SourceConfig struct {
 	Offsets OffsetStore
 	// Backlog passes from each source of the ingestor to the next; nil where there is only one.
 	Backlog *Backlog
+	// Progress is told what the source still has to read; it may be nil.
+	Progress *watermark.Source
 	// Holding counts what the client library holds.
 	Holding Holding
 }

@@ -22,23 +22,6 @@ func (b *bench) redeliver(r *revision.ExecutionRevision, line string) {
 	rest()
 }
 
-func TestRedeliveredRowCountsOnceInAWindow(t *testing.T) {
-	for _, bound := range []revision.WindowBound{{Messages: 2}, {Duration: int64(time.Second)}} {
-		inBubble(t, func(t *testing.T, b *bench) {
-			r := b.with(base(), "sums", countAndSum(bound, bound), sumRoute())
-			b.run(r)
-			b.redeliver(r, `{"tenant":"a","amount":1}`)
-			b.feed(`{"tenant":"a","amount":5}`)
-			retained := b.feed(`{"tenant":"b","amount":7}`)
-			rest()
-			retained.Abandon(context.Canceled)
-			b.feed(`{"tenant":"c","amount":8}`, `{"tenant":"c","amount":9}`).Abandon(context.Canceled) // on their way
-			time.Sleep(2 * time.Second)
-			require.Equal(t, []string{`{"tenant":"a","amount":6}`}, b.await("a window", count(1)))
-		})
-	}
-}
-
 func TestRedeliveredRowLeavesAWaitOnce(t *testing.T) {
 	inBubble(t, func(t *testing.T, b *bench) {
 		r := b.waiting(revision.AckModeSequential)

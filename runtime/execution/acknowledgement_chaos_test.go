@@ -21,14 +21,9 @@ func stateless(t *rapid.T) *graph {
 	kept := g.elements[:0]
 	for _, e := range g.elements {
 		switch e.kind {
-		case windowing, correlating:
+		case windowing, correlating, reordering:
 			e.kind, e.inputs = passing, e.inputs[:1]
-		case passing, reordering, reingesting, deduplicating, emitting:
-		}
-		for i := range e.routes {
-			if e.kind != emitting && e.routes[i].action == revision.ErrorActionLog {
-				e.routes[i].action = revision.ErrorActionIgnore // it could never succeed
-			}
+		case passing, reingesting, deduplicating, emitting:
 		}
 		if e.reject > 0 {
 			e.reject = 3

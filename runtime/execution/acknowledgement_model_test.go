@@ -88,10 +88,19 @@ func (m *model) ingest(source int, tenant string, amount int64) *modelAttempt {
 	return a
 }
 
-// abandoned tells a retaining node whether all records of a row come again.
-func (m *model) abandoned(row modelRow) bool {
+// takeOver settles a row that state has taken over, and returns it as a row of that state.
+func (m *model) takeOver(row modelRow) modelRow {
 	m.met = append(m.met, row.attempts...)
-	return len(row.attempts) > 0 && !slices.ContainsFunc(row.attempts, func(a *modelAttempt) bool { return !a.over })
+	row.resolve(true)
+	row.attempts = nil
+	return row
+}
+
+// result routes what state has made. The state publishes it again after a failure, at a time that is left open.
+func (m *model) result(e *element, row modelRow) {
+	row.attempts = []*modelAttempt{{open: 1}}
+	m.met = append(m.met, row.attempts...)
+	m.route(e, row)
 }
 
 // calm ends a step. It is false when an attempt failed in it while a retaining node looked at its row: which of the
@@ -114,14 +123,9 @@ func (m *model) touch(tenant string) {
 	}
 }
 
-// evict fails the rows that wait in a branch.
+// evict discards the rows that wait in a branch.
 func (m *model) evict(tenant string) {
 	for _, node := range m.nodes {
-		for _, rows := range [][]modelRow{node.windows[tenant], node.waiting[left][tenant], node.waiting[right][tenant]} {
-			for _, row := range rows {
-				row.resolve(false)
-			}
-		}
 		delete(node.windows, tenant)
 		delete(node.waiting[left], tenant)
 		delete(node.waiting[right], tenant)
@@ -170,6 +174,11 @@ func (m *model) consume(e *element, relay int, row modelRow) {
 	case emitting:
 		m.emit(e, row)
 	case deduplicating:
+		if m.graph.feedsState(e) {
+			row = m.takeOver(row)
+			row.attempts = []*modelAttempt{{open: 1}}
+			m.met = append(m.met, row.attempts...)
+		}
 		key := fmt.Sprint(branch, "/", row.id())
 		if node.done[key] {
 			row.resolve(true)
@@ -178,12 +187,11 @@ func (m *model) consume(e *element, relay int, row modelRow) {
 		node.done[key] = true
 		m.watch(row, func(ok bool) { node.done[key] = ok }, func(row modelRow) { m.route(e, row) })
 	case windowing:
-		m.window(e, node, branch, row)
+		m.window(e, node, branch, m.takeOver(row))
 	case correlating:
-		m.correlate(e, node, branch, relay, row)
+		m.correlate(e, node, branch, relay, m.takeOver(row))
 	case reordering:
-		m.met = append(m.met, row.attempts...)
-		m.route(e, row)
+		m.result(e, m.takeOver(row))
 	case passing, reingesting:
 		m.route(e, row)
 	}
@@ -206,7 +214,7 @@ func (m *model) watch(row modelRow, went func(ok bool), run func(modelRow)) {
 }
 
 func (m *model) window(e *element, node *modelNode, branch string, row modelRow) {
-	node.windows[branch] = slices.DeleteFunc(append(node.windows[branch], row), m.abandoned)
+	node.windows[branch] = append(node.windows[branch], row)
 	for len(node.windows[branch]) >= e.width {
 		rows := node.windows[branch]
 		out := modelRow{tenant: row.tenant}
@@ -215,14 +223,9 @@ func (m *model) window(e *element, node *modelNode, branch string, row modelRow)
 		}
 		for _, r := range rows {
 			out.amount += r.amount
-			r.fork(1)
-			out.attempts = append(out.attempts, r.attempts...)
 		}
 		node.windows[branch] = rows[e.step:]
-		m.route(e, out)
-		for _, r := range rows[:e.step] {
-			r.resolve(true)
-		}
+		m.result(e, out)
 	}
 }
 
@@ -232,30 +235,18 @@ func (m *model) correlate(e *element, node *modelNode, branch string, relay int,
 		side = right
 	}
 	others := node.waiting[1-side]
-	m.met = append(m.met, row.attempts...)
-	others[branch] = slices.DeleteFunc(others[branch], m.abandoned)
 	at := slices.IndexFunc(others[branch], func(r modelRow) bool { return r.id() == row.id() })
 	if at < 0 {
 		node.waiting[side][branch] = append(node.waiting[side][branch], row)
 		return
 	}
 	partner := others[branch][at]
-	var rest []modelRow
-	for i, r := range others[branch] {
-		switch {
-		case i == at:
-		case r.id() == row.id():
-			r.resolve(true)
-		default:
-			rest = append(rest, r)
-		}
-	}
-	others[branch] = rest
-	pair := modelRow{tenant: row.tenant, attempts: append(slices.Clone(row.attempts), partner.attempts...)}
+	others[branch] = slices.DeleteFunc(others[branch], func(r modelRow) bool { return r.id() == row.id() })
+	pair := modelRow{tenant: row.tenant}
 	if pair.amount = partner.amount; side == left {
 		pair.amount = row.amount
 	}
-	m.route(e, pair)
+	m.result(e, pair)
 }
 
 // route constructs the output of a row for every route.
@@ -266,7 +257,7 @@ func (m *model) route(e *element, row modelRow) {
 		case r.modulus > 0 && row.id()%r.modulus != r.remainder:
 			row.resolve(true)
 		case r.breaks > 0 && row.id()%r.breaks == 0:
-			m.refuse(r.action, r.errors, row)
+			m.refuse(r.action, r.errors, row, true)
 		default:
 			if e.kind == reingesting && m.graph.relays[r.relay].branched {
 				m.touch(row.tenant)
@@ -276,12 +267,12 @@ func (m *model) route(e *element, row modelRow) {
 	}
 }
 
-func (m *model) refuse(action revision.ErrorAction, errors int, row modelRow) {
+func (m *model) refuse(action revision.ErrorAction, errors int, row modelRow, final bool) {
 	switch action {
 	case revision.ErrorActionIgnore:
 		row.resolve(true)
 	case revision.ErrorActionLog:
-		row.resolve(false)
+		row.resolve(final)
 	case revision.ErrorActionSend:
 		m.publish(errors, row)
 	}
@@ -289,9 +280,20 @@ func (m *model) refuse(action revision.ErrorAction, errors int, row modelRow) {
 
 func (m *model) emit(e *element, row modelRow) {
 	if e.rejects(row.amount) {
-		m.refuse(e.routes[0].action, e.routes[0].errors, row)
+		m.refuse(e.routes[0].action, e.routes[0].errors, row, false)
 		return
 	}
 	m.delivered[e.name] = append(m.delivered[e.name], row.text())
 	row.resolve(true)
+}
+
+// feedsState reports whether rows of a node can reach one that takes them over.
+func (g *graph) feedsState(e *element) bool {
+	return slices.ContainsFunc(g.elements, func(next *element) bool {
+		fed := false
+		for _, r := range e.routes {
+			fed = fed || e.kind != emitting && slices.Contains(next.inputs, r.relay) || r.action == revision.ErrorActionSend && slices.Contains(next.inputs, r.errors)
+		}
+		return fed && (next.kind == windowing || next.kind == correlating || next.kind == reordering || g.feedsState(next))
+	})
 }

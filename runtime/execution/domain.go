@@ -70,6 +70,8 @@ type Snapshot struct {
 	byID  map[revision.Identity]status
 	// summaries are those of the domain, also of former executions.
 	summaries *summaries
+	// resting counts the rows in the state of nodes that do not run.
+	resting map[revision.Identity]int
 }
 
 // status is what inspection needs of one node.
@@ -110,6 +112,8 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 			return nil, err
 		}
 		d.install(env, made)
+	} else {
+		d.kept.load(env)
 	}
 	d.kept.passRetained(d.nodes)
 	d.kept.prune(desired)
@@ -123,7 +127,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	env := &node.Environment{
 		Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
-		Content: d.config.Content, Evicted: d.evicted,
+		Content: d.config.Content, Saves: d.config.Store != nil, Evicted: d.evicted,
 		Flow:    d.kept.summaries.flow,
 		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
 	}
@@ -225,6 +229,8 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 			s.Tasks = append(s.Tasks, found.task)
 		}
 	}
+	node.Link(s.Tasks)
+	s.resting = d.kept.restingRows()
 	d.watch(d.snapshot.Swap(s), s)
 }
 

@@ -123,7 +123,7 @@ func sumRoute() revision.Route {
 	}}}
 }
 
-func TestTumblingWindowHoldsAcknowledgements(t *testing.T) {
+func TestTumblingWindowTakesRowsOver(t *testing.T) {
 	b := newBench(t)
 	b.run(b.with(base(), "sums", countAndSum(revision.WindowBound{Messages: 2}, revision.WindowBound{Messages: 2}), sumRoute()))
 	first := b.feed(`{"tenant":"a","amount":1}`, `{"tenant":"b","amount":10}`)
@@ -131,11 +131,7 @@ func TestTumblingWindowHoldsAcknowledgements(t *testing.T) {
 	settled(t, second)
 	require.NoError(t, second.Err(0))
 	require.Equal(t, []string{`{"tenant":"a","amount":3}`}, b.await("window", count(1)))
-	select {
-	case <-first.(*ack.Root).Done():
-		t.Fatal("the row of an open window is acknowledged")
-	default:
-	}
+	settled(t, first)
 	require.NoError(t, first.Err(0))
 }
 

@@ -317,6 +317,7 @@ func tenantKeys() revision.Values {
 	}}
 }
 
+// errRecord refuses one record for a cause of no class, so that its source hears of a failure.
 var errRecord = &connector.RecordError{Cause: errBroken}
 
 // runBudget watches a budget until the returned function is called.

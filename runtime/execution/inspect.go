@@ -28,17 +28,21 @@ type Inspection struct {
 	Traffic []Traffic
 	// Queued counts batches in the inboxes, Pending rows in the route buffers.
 	Queued, Pending int
+	// Retained counts the rows in the state of the node, also in a stopped domain, and Late the late rows of windows.
+	Retained int
+	Late     int64
 }
 
 // Inspect returns the local state of a node; false when the node is not installed here.
 func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
-	inspection := Inspection{Traffic: s.summaries.traffic(identity)}
+	inspection := Inspection{Traffic: s.summaries.traffic(identity), Retained: s.Retained(identity)}
 	found, exists := s.byID[identity]
 	if !exists {
 		return inspection, false
 	}
 	inspection.Running = s.Revision.Mode == revision.BuildModeRunning
 	inspection.Queued, inspection.Pending = found.task.Queued(), found.task.Pending()
+	inspection.Late = found.task.Late()
 	if found.readiness != nil {
 		inspection.Readiness = found.readiness()
 	}
@@ -47,6 +51,14 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 		inspection.Pressed, inspection.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()
 	}
 	return inspection, true
+}
+
+// Retained returns the number of rows in the state of a node.
+func (s *Snapshot) Retained(identity revision.Identity) int {
+	if found, running := s.byID[identity]; running {
+		return found.task.Retains()
+	}
+	return s.resting[identity]
 }
 
 // State returns the materialized rows of a relay, in the order of their branches, with sensitive columns

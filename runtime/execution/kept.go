@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
@@ -37,7 +38,7 @@ type keptBranch struct {
 }
 
 type keptNode struct {
-	state   node.State
+	state   *node.State
 	account *budget.Account
 }
 
@@ -133,10 +134,31 @@ func (k *keptState) keep(d *Domain) {
 
 // keepNode takes over the state of one stopped node.
 func (k *keptState) keepNode(identity revision.Identity, task *node.Task) {
-	if state := task.TakeState(); state != nil {
+	k.keepState(identity, task.TakeState())
+}
+
+// load reads the saved state of a stopped domain, so that a change can tell what it discards.
+func (k *keptState) load(env *node.Environment) {
+	for i := range env.Revision.Nodes {
+		if planned := &env.Revision.Nodes[i]; k.nodes[planned.Identity].state == nil {
+			k.keepState(planned.Identity, k.saved.node(env, planned))
+		}
+	}
+}
+
+func (k *keptState) restingRows() map[revision.Identity]int {
+	rows := map[revision.Identity]int{}
+	for identity, kept := range k.nodes {
+		rows[identity] = kept.state.Size().Rows
+	}
+	return rows
+}
+
+func (k *keptState) keepState(identity revision.Identity, state *node.State) {
+	if state != nil {
 		k.forget(identity)
 		kept := keptNode{state: state, account: k.saved.account(identity.Kind.String(), identity.Name)}
-		kept.account.Set(state.Bytes())
+		kept.account.Set(state.Size().Bytes)
 		k.nodes[identity] = kept
 	}
 }
@@ -166,24 +188,33 @@ func (k *keptState) prune(desired *revision.ExecutionRevision) {
 	k.summaries.prune(desired)
 	for identity := range k.nodes {
 		if !slices.ContainsFunc(desired.Nodes, func(planned revision.Node) bool { return planned.Identity == identity }) {
-			k.discard(identity)
+			k.discarded(identity, k.nodes[identity].state.Discard())
+			k.forget(identity)
 		}
 	}
 }
 
-// discard drops the state of a node because of a change, and reports the open windows that end with it.
-func (k *keptState) discard(identity revision.Identity) {
-	kept, exists := k.nodes[identity]
-	if !exists {
+// purge empties the state of a node because of a change.
+func (k *keptState) purge(identity revision.Identity) {
+	if kept, exists := k.nodes[identity]; exists {
+		k.discarded(identity, kept.state.Purge())
+	}
+}
+
+// discarded counts and reports the rows that a change has ended.
+func (k *keptState) discarded(identity revision.Identity, size node.Size) {
+	if size.Rows == 0 {
 		return
 	}
-	if windows, rows := kept.state.OpenWindows(); rows > 0 {
-		k.saved.config.Reporter.Report(report.Event{
-			Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: rows,
-			Message: fmt.Sprintf("a change dropped %d open window(s) with %d row(s)", windows, rows),
-		})
+	message := fmt.Sprintf("a change dropped %d retained row(s)", size.Rows)
+	if size.Windows > 0 {
+		message = fmt.Sprintf("a change dropped %d open window(s) with %d row(s)", size.Windows, size.Rows)
 	}
-	k.forget(identity)
+	k.saved.config.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(size.Rows))
+	k.saved.config.Metrics.RetainedRowsDiscardedTotal.With(metric.DomainLabels{Domain: k.saved.domain}).Add(float64(size.Rows))
+	k.saved.config.Reporter.Report(report.Event{
+		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: size.Rows, Message: message,
+	})
 }
 
 // forget lets go of the state of a node.
@@ -210,12 +241,12 @@ func (k *keptState) forgetAll() {
 
 // restore gives a new task the state of its predecessor if the state means the same, or what is saved.
 func (k *keptState) restore(env *node.Environment, task *node.Task, planned *revision.Node) {
-	if kept, exists := k.nodes[planned.Identity]; !exists {
-		if state := k.saved.node(env, planned); state != nil {
-			state.PassTo(task) // it was restored for this plan
-		}
-	} else if !kept.state.PassTo(task) {
-		k.discard(planned.Identity)
+	state := k.nodes[planned.Identity].state
+	if state == nil {
+		state = k.saved.node(env, planned)
+	}
+	if state != nil {
+		k.discarded(planned.Identity, state.PassTo(task))
 	}
 	k.forget(planned.Identity)
 }

@@ -77,7 +77,7 @@ func TestReservationsReturnToZero(t *testing.T) {
 			random := rand.New(rand.NewPCG(seed, 0))
 			b := newBench(t)
 			r := b.unique(&revision.Flush{Interval: int64(time.Millisecond), MaxBytes: 64})
-			three := revision.WindowBound{Messages: 3}
+			three := revision.WindowBound{Messages: 3, Duration: int64(20 * time.Millisecond)}
 			b.with(r, "sums", countAndSum(three, revision.WindowBound{Messages: 1}), sumRoute())
 			r.Branches[0].TTL, r.Branches[0].MaxInstances = int64(20*time.Millisecond), 3
 			r.Nodes[2].Plan.(*revision.Processor).Operation.(*revision.Deduplicator).MaxTime = 1

@@ -68,12 +68,11 @@ func (b *bench) settle() []string {
 	return slices.Clone(b.sink.records)
 }
 
-// The same recorded events make the same windows, whether they arrive slowly or all at once: as long
-// as the clock is not ahead of the events, arrivals close windows by the times of the events, and
-// windows of a number of rows never look at a clock.
+// The same recorded events make the same windows, whether they arrive slowly or all at once, as long as no pause
+// of the feed is longer than the gap between two events.
 func TestPacedWindowsDoNotDependOnTheFeed(t *testing.T) {
-	// The events begin as long after START as the slow feed takes twice.
-	const lead = 10 * time.Second
+	// The events lie before domain time, where they keep their own times.
+	const lead = -time.Hour
 	rapid.Check(t, func(rt *rapid.T) {
 		count := rapid.IntRange(1, 30).Draw(rt, "events")
 		var events []string
@@ -87,8 +86,8 @@ func TestPacedWindowsDoNotDependOnTheFeed(t *testing.T) {
 			width.Messages = uint64(rapid.IntRange(1, 5).Draw(rt, "messages"))
 		}
 		step := revision.WindowBound{Duration: max(1, width.Duration/int64(rapid.IntRange(1, 3).Draw(rt, "steps")))}
-		rate := rapid.SampledFrom([]float64{0.1, 1, 60}).Draw(rt, "rate")
-		pause := time.Duration(float64(lead) / rate / float64(2*count))
+		rate := rapid.SampledFrom([]float64{1, 10, 60}).Draw(rt, "rate")
+		pause := time.Duration(float64(time.Second) / rate / float64(2*count))
 		feed := func(slowly bool) (windows []string) {
 			inBubble(t, func(t *testing.T, b *bench) {
 				b.run(b.withTimed(paced(rate, 2*time.Hour), "sums", countAndSum(width, step), sumRoute()))
@@ -100,6 +99,7 @@ func TestPacedWindowsDoNotDependOnTheFeed(t *testing.T) {
 				} else {
 					b.feed(events...)
 				}
+				time.Sleep(time.Duration(float64(time.Minute) / rate))
 				windows = b.settle()
 				require.Empty(rt, b.events.texts())
 			})

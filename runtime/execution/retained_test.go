@@ -48,8 +48,13 @@ func TestRetainedRowsOutliveARebuild(t *testing.T) {
 			"untouched":       {revision.AckModeNoAck, func(*revision.ExecutionRevision) {}, rows, 0},
 			"delivered again": {revision.AckModeParallel, func(*revision.ExecutionRevision) {}, nil, 0},
 			"dropped":         {revision.AckModeNoAck, func(r *revision.ExecutionRevision) { r.Nodes = r.Nodes[:2] }, nil, 2},
-			"another schema":  {revision.AckModeNoAck, func(r *revision.ExecutionRevision) { r.Schemas[0].Name = "other" }, nil, 2},
+			"another schema": {revision.AckModeNoAck, func(r *revision.ExecutionRevision) {
+				r.Schemas[0].Name, r.Nodes[2].State = "other", &revision.StateMeaning{Text: "other"}
+			}, nil, 2},
 		} {
+			if kind == "correlator" && test.mode != revision.AckModeNoAck {
+				test.delivered = rows // it has taken them over
+			}
 			t.Run(kind+"/"+name, func(t *testing.T) {
 				inBubble(t, func(t *testing.T, b *bench) {
 					r := node.graph(b, test.mode)

@@ -3,6 +3,8 @@ package execution
 import (
 	"context"
 	"errors"
+	"maps"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -121,9 +123,8 @@ func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, 
 }
 
 // node returns the saved state of a processor; nil when there is none.
-func (s saved) node(env *node.Environment, planned *revision.Node) node.State {
-	plan := planned.Plan.(*revision.Processor)
-	restoring := node.NewRestoring(plan.Operation)
+func (s saved) node(env *node.Environment, planned *revision.Node) *node.State {
+	restoring := node.NewRestoring(env.Revision, planned)
 	add := func(section nodestate.Section) error {
 		restoring.Add(section)
 		return nil
@@ -176,6 +177,8 @@ type wanted struct {
 	part    nodestate.Part
 	// always tells that the part is kept in a stopped domain too.
 	always bool
+	// branch names the branches whose incarnations the part refers to; empty for none.
+	branch string
 }
 
 // keepSaved brings the checkpointers to a snapshot and forgets the state of what is not in it.
@@ -195,7 +198,9 @@ func (d *Domain) keepSaved(s *Snapshot) {
 		}
 	}
 	d.kept.saved.forgetOthers(places)
-	for place, want := range places {
+	// The checkpointers of branches come before those that depend on them.
+	for _, place := range slices.SortedFunc(maps.Keys(places), func(a, b nodestate.Place) int { return strings.Compare(places[a].branch, places[b].branch) }) {
+		want := places[place]
 		if d.checkpointers[place] != nil || want.part == nil || s.Revision.Mode != revision.BuildModeRunning && !want.always {
 			continue
 		}
@@ -205,13 +210,26 @@ func (d *Domain) keepSaved(s *Snapshot) {
 		if place == d.kept.saved.summariesPlace() {
 			keeping.Saved = d.kept.saved.failures()
 		}
+		if want.branch != "" {
+			keeping.First = savesBranches(s.Branches[want.branch], d.checkpointers[d.kept.saved.place(kindBranch, want.branch)])
+		}
 		d.checkpointers[place] = d.config.Store.Keep(keeping)
+	}
+}
+
+// savesBranches returns a function that makes new branches durable. A restart drops the rows of unknown ones.
+func savesBranches(registry *branch.Registry, checkpointer *nodestate.Checkpointer) func(context.Context) error {
+	return func(ctx context.Context) error {
+		if registry.Durable() {
+			return nil
+		}
+		return checkpointer.Save(ctx)
 	}
 }
 
 // wanted lists the places of a revision. Those of a stopped domain have no parts, but stay.
 func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
-	places := map[nodestate.Place]wanted{d.kept.saved.summariesPlace(): {summariesMeaning, d.kept.summaries, true}}
+	places := map[nodestate.Place]wanted{d.kept.saved.summariesPlace(): {meaning: summariesMeaning, part: d.kept.summaries, always: true}}
 	for i := range s.Revision.Branches {
 		plan := &s.Revision.Branches[i]
 		places[d.kept.saved.place(kindBranch, plan.Name)] = wanted{meaning: meaningOf(plan.State), part: s.Branches[plan.Name]}
@@ -227,11 +245,13 @@ func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
 		if ownsOffsets(planned.Plan) {
 			places[nodePlace(s.Revision.Domain, planned.Identity)] = wanted{}
 		}
-		plan, isProcessor := planned.Plan.(*revision.Processor)
-		if !isProcessor || node.NewRestoring(plan.Operation) == nil {
+		if node.NewRestoring(s.Revision, planned) == nil {
 			continue
 		}
 		want := wanted{meaning: meaningOf(planned.State)}
+		if planned.Branch.Branched {
+			want.branch = s.Revision.Branches[planned.Branch.Branch].Name
+		}
 		if found, running := s.byID[planned.Identity]; running {
 			want.part = found.task.Saved()
 		}

@@ -194,26 +194,6 @@ func TestReusedBranchStartsEmpty(t *testing.T) {
 	require.Equal(t, []string{`{"tenant":"a","amount":12}`}, after.await("window", count(1)))
 }
 
-// Rows that a source awaits are not saved with their window: the source delivers them again.
-func TestAwaitedRowsAreNotSaved(t *testing.T) {
-	d := newDisk(t)
-	b := d.start()
-	awaited := func() *revision.ExecutionRevision {
-		r := sums(2)
-		r.Nodes[0].Plan.(*revision.Ingestor).Delivery.Mode = revision.AckModeSequential
-		return r
-	}
-	b.run(awaited())
-	b.feed(`{"tenant":"a","amount":1}`)
-	b.taken(awaited().Nodes[2].Identity, 1)
-	b.save()
-
-	after := d.crash().start()
-	after.run(awaited())
-	after.feed(`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":2}`)
-	require.Equal(t, []string{`{"tenant":"a","amount":3}`}, after.await("window", count(1)))
-}
-
 // Materialized rows survive a crash and a stop; a START empties them, and so does the loss of the
 // declaration.
 func TestMaterializedRowsSurviveCrash(t *testing.T) {

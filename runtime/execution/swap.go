@@ -114,7 +114,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 	}
 	for _, purged := range change.Purges {
 		d.checkpointers.stopNode(ctx, desired.Domain, purged)
-		d.kept.discard(purged)
+		d.kept.purge(purged)
 	}
 	d.install(env, made)
 	d.complete(env)
@@ -155,7 +155,7 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		}
 		found.task.Stop(ack.ErrStopped)
 		// State that sources wait for keeps its checkpointer: rows may succeed downstream before the successor runs.
-		if part := found.task.Saved(); part != nil && part.Urgent() == nil {
+		if !found.task.SavesAfterStop() {
 			d.checkpointers.stopNode(ctx, d.revision.Domain, identity)
 		}
 		d.kept.keepNode(identity, found.task)

@@ -3,6 +3,7 @@ package flush
 import (
 	"cmp"
 	"maps"
+	"math"
 	"math/bits"
 	"slices"
 
@@ -106,6 +107,19 @@ func (l *Backlog[Tag]) Groups(yield func(*branch.Key, Tag) bool) {
 			}
 		}
 	}
+}
+
+// Earliest returns a time that no waiting row is older than.
+func (l *Backlog[Tag]) Earliest() int64 {
+	earliest, seen := int64(math.MaxInt64), map[*chunk[Tag]]bool{}
+	for _, g := range l.latest {
+		for ; g != nil; g = g.earlier {
+			if !seen[g.chunk] {
+				earliest, seen[g.chunk] = min(earliest, slices.Min(g.chunk.Low)), true
+			}
+		}
+	}
+	return earliest
 }
 
 // Abandoned lists the branches in which a row waits that its source has given up.

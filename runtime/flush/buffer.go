@@ -37,6 +37,8 @@ type Buffer struct {
 	// the time since, and none can have reached the byte bound.
 	uncounted bool
 	since     int64
+	// added counts the chunks so far, and began is that count before the uncounted ones.
+	added, began uint64
 }
 
 // Brief is the longest interval whose timer belongs to the whole buffer instead of one branch: rows
@@ -48,6 +50,7 @@ const Brief = int64(100 * time.Microsecond)
 type pending struct {
 	key           *branch.Key
 	deadline      int64
+	began         uint64 // the count of chunks before its first one, or less
 	bytes         int64
 	full          bool
 	before, after *pending
@@ -88,13 +91,26 @@ func (b *Buffer) Add(chunk *batch.Batch, now int64) {
 	switch {
 	case !b.mayWait(chunk, size):
 		b.countWaiting()
+		b.began = b.added
 		b.countBranches(chunk, size, now)
 	case !b.uncounted:
-		b.uncounted, b.since = true, now
+		b.uncounted, b.since, b.began = true, now, b.added
 	}
+	b.added++
 	b.chunks = append(b.chunks, chunk)
 	b.rows += chunk.Rows
 	b.bytes += size + columnar.Bytes(chunk.Columns[len(b.counted(chunk)):])
+}
+
+// Fence returns a function that reports whether all rows that are pending now have left.
+func (b *Buffer) Fence() (passed func() bool) {
+	added := b.added
+	return func() bool {
+		if b.uncounted {
+			return b.began >= added
+		}
+		return b.first == nil || b.first.began >= added
+	}
 }
 
 // mayWait reports whether the branches of a chunk need not be told apart yet.
@@ -155,7 +171,7 @@ func (b *Buffer) count(key *branch.Key, size, now int64) {
 	p := b.pending[key]
 	if p == nil {
 		p = b.take()
-		*p = pending{key: key, deadline: clock.Add(now, b.policy.Interval), before: b.last}
+		*p = pending{key: key, deadline: clock.Add(now, b.policy.Interval), began: b.began, before: b.last}
 		b.pending[key] = p
 		if b.last == nil {
 			b.first = p

@@ -1,8 +1,6 @@
 package node
 
 import (
-	"slices"
-
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 )
@@ -34,37 +32,6 @@ func (t *Task) withoutAbandoned(b *batch.Batch) *batch.Batch {
 		}
 	}
 	return b.Take(kept)
-}
-
-// review dismisses the abandoned rows of a window, unless the count of failures is that of its last review.
-func (w *windowProcessor) review(state *window, failures uint64) {
-	if state.reviewed == failures {
-		return
-	}
-	if state.reviewed = failures; !slices.ContainsFunc(state.shares, ack.Share.Abandoned) {
-		return
-	}
-	var kept []int32
-	for row, share := range state.shares {
-		if !dismiss(share) {
-			kept = append(kept, int32(row))
-		}
-	}
-	w.bytes -= state.bytes
-	state.keep(kept)
-	w.bytes += state.bytes
-	w.arm(state)
-}
-
-// withoutAbandoned ends the abandoned ones of some waiting rows and returns the others, in the same list.
-func (w *waiting) withoutAbandoned(rows []int32) []int32 {
-	return slices.DeleteFunc(rows, func(row int32) bool {
-		if !dismiss(w.rows[row].share) {
-			return false
-		}
-		w.end(row)
-		return true
-	})
 }
 
 // Review tells the task that records have failed. Abandoned rows that wait for state then leave without being

@@ -10,24 +10,29 @@ import (
 	"nervix/runtime/ack"
 )
 
+// abandon gives an input rows whose source has given them up on their way.
+func (d *driven) abandon(input int, orders ...order) {
+	b, root := d.batch(orders...)
+	root.Abandon(context.Canceled)
+	d.task.take(d.t.Context(), input, b)
+}
+
 func TestAbandonedRowsLeaveAReorderer(t *testing.T) {
 	d := drive(t, reordering(100, revision.Flush{Interval: 100, MaxBytes: 1 << 40}))
-	d.feed(0, order{"a", 2}).Abandon(context.Canceled)
+	d.abandon(0, order{"a", 2})
 	d.feed(0, order{"a", 2}, order{"a", 1})
 	d.at(200)
 	require.Equal(t, []string{"a 1, a 2"}, d.published(1))
-	d.feed(0, order{"a", 3}).Abandon(context.Canceled)
+	d.abandon(0, order{"a", 3})
 	d.at(400)
 	require.Empty(t, d.published(1))
 }
 
 func TestAbandonedRowsLeaveACorrelator(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
-	d.feed(0, order{"a", 1}, order{"b", 1}).Abandon(context.Canceled)
+	d.abandon(0, order{"a", 1}, order{"b", 1})
 	partner := d.feed(1, order{"a", 1})
-	late, root := d.batch(order{"a", 1})
-	root.Abandon(context.Canceled)
-	d.task.take(t.Context(), 0, late)
+	d.abandon(0, order{"a", 1})
 	require.Empty(t, d.published(1), "the partner waits for the repetition")
 	d.feed(0, order{"a", 1}, order{"b", 1})
 	require.Equal(t, []string{"a 1"}, d.published(1))
@@ -44,7 +49,7 @@ func TestRowsThatDoNotComeAgainStay(t *testing.T) {
 	b.Acks = ack.Uniform(ack.NewRoot(1, d.env.Tracker), 2)
 	b.Acks.Remove(1).Resolve(context.Canceled)
 	d.task.take(t.Context(), 0, b)
-	d.feed(0, order{"a", 2}).Abandon(context.Canceled)
+	d.abandon(0, order{"a", 2})
 	d.at(200)
 	require.Equal(t, []string{"a 1"}, d.published(1))
 }
@@ -53,7 +58,7 @@ func TestRowsThatDoNotComeAgainStay(t *testing.T) {
 func TestFailedRowStaysWhileItsAttemptIsOpen(t *testing.T) {
 	bound := revision.WindowBound{Messages: 2}
 	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
-	d.feed(0, order{"a", 1}).Abandon(context.Canceled)
+	d.abandon(0, order{"a", 1})
 	b, _ := d.batch(order{"a", 1}, order{"a", 2})
 	b.Acks.Row(0).Fork(1)
 	b.Acks.Row(0).Resolve(context.Canceled)

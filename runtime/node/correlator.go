@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"math"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -12,7 +14,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
-	"nervix/runtime/relay"
+	"nervix/runtime/watermark"
 )
 
 // correlator pairs the rows of two sides within each concrete branch. An arriving row is compared with every row of the other side that waits, or with those of equal
@@ -25,7 +27,7 @@ type correlator struct {
 	where *program.Filter
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
-	timeouts  [2]*timeout
+	timeouts  [2]*output // nil where rows without partner are dropped
 	// keys are what rows of each side that match have in common; nil when nothing is known to be.
 	keys     [2]*program.Values
 	encoded  columnar.RowKeys
@@ -37,6 +39,16 @@ type correlator struct {
 	bytes    int64 // of everything that waits
 	side     int   // of the batch in process
 	pairs    pairs
+
+	schemas    [2]*revision.Schema
+	meaning    string
+	rows, pins int   // that wait, and the sides that pin their branches
+	serial     int64 // of the latest row
+	saved      savedWaiting
+	// resuming tells that rows were taken over by a predecessor. Their MAX TIME begins anew when the sources have
+	// started: their partners could not come before.
+	resuming bool
+	looked   int64 // the domain time of the last look at the sources
 }
 
 // Sides of a correlation.
@@ -45,18 +57,11 @@ const (
 	right = 1
 )
 
-// timeout sends rows without partner to a relay.
-type timeout struct {
-	to   *relay.Relay
-	sent *edge
-}
-
 // pairs are the matches of one batch: rows of the batch and their partners.
 type pairs struct {
 	rows      []int32
 	partners  [][]arrow.Array // per branch, in the order of rows
 	low, high []int64
-	groups    [][]ack.Share
 }
 
 // place puts the rows of an input where programs read them.
@@ -81,10 +86,9 @@ func (c *correlator) process(ctx context.Context, r *rows) {
 		r.acks.Resolve(err)
 		return
 	}
-	held := r.acks.Tracked() && !r.acks.Unobserved()
 	for ordinal, selected := range byBranch(r) {
 		if len(selected) > 0 {
-			c.arrive(r, keyAt(r.keys, ordinal), selected, held)
+			c.arrive(r, keyAt(r.keys, ordinal), selected)
 		}
 	}
 	r.acks.Resolve(nil)
@@ -109,42 +113,24 @@ func byBranch(r *rows) [][]int32 {
 }
 
 // arrive matches the rows of one branch in order; what finds no partner waits.
-func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32, held bool) {
-	sides := c.branches[key]
-	if sides == nil {
-		sides = &[2]*waiting{{key: key, side: left}, {key: key, side: right}}
-		c.branches[key] = sides
-	}
+func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32) {
+	sides := c.sidesOf(key)
 	other := sides[1-c.side]
 	if err := c.begin(r, other, selected); err != nil {
 		c.task.internal(err, len(selected))
-		for _, row := range selected {
-			r.acks.Remove(int(row)).Resolve(err)
-		}
 		return
 	}
 	var unmatched, partners []int32
-	waited, doubted := other.live, c.task.env.Tracker.Failures() > 0
+	waited := other.live
 	for i, row := range selected {
-		if doubted && dismiss(r.acks.Row(int(row))) {
-			r.acks.Remove(int(row))
-			continue
-		}
-		var share ack.Share
 		matched, failed := c.matches(r, i, row, other)
-		if doubted {
-			matched = other.withoutAbandoned(matched)
-		}
-		if held && (failed != nil || len(matched) > 0) {
-			share = r.acks.Remove(int(row))
-		}
 		switch {
 		case failed != nil:
-			c.task.logRow(failed, share)
+			c.task.logRow(failed, ack.Share{})
 		case len(matched) == 0:
 			unmatched = append(unmatched, row)
 		default:
-			partners = append(partners, c.consume(r, row, share, other, matched))
+			partners = append(partners, c.consume(r, row, other, matched))
 		}
 	}
 	if partners != nil {
@@ -155,15 +141,45 @@ func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32, held boo
 		c.arm(other)
 	}
 	if unmatched != nil {
-		own := sides[c.side]
-		own.add(r, *sideOf(&r.frame.Columns, c.side), unmatched, c.arriving, held)
-		c.arm(own)
+		c.wait(sides[c.side], r, unmatched, c.task.taking)
 	}
+}
+
+func (c *correlator) sidesOf(key *branch.Key) *[2]*waiting {
+	sides := c.branches[key]
+	if sides == nil {
+		sides = &[2]*waiting{{key: key, side: left}, {key: key, side: right}}
+		c.branches[key] = sides
+	}
+	return sides
+}
+
+// wait lets rows of a frame wait; taken tells that they were taken over from their source.
+func (c *correlator) wait(w *waiting, r *rows, selected []int32, taken bool) {
+	w.add(r, *sideOf(&r.frame.Columns, w.side), selected, c.arriving, c.serial)
+	c.serial, c.rows = c.serial+int64(len(selected)), c.rows+len(selected)
+	if taken && !w.pinned {
+		w.key.Pin()
+		w.pinned, c.pins = true, c.pins+1
+	}
+	if c.saved.kept && !w.unsaved {
+		w.unsaved, c.saved.fresh = true, append(c.saved.fresh, w)
+	}
+	c.arm(w)
+}
+
+// end lets a row wait no more.
+func (c *correlator) end(w *waiting, row int32) {
+	if serial := w.rows[row].serial; serial <= c.saved.serial {
+		c.saved.ended = append(c.saved.ended, serial)
+	}
+	w.end(row)
+	c.rows--
 }
 
 // consume ends the waiting rows that match an arriving one, of which one becomes its partner; the others
 // succeed without output.
-func (c *correlator) consume(r *rows, row int32, share ack.Share, other *waiting, matched []int32) (partner int32) {
+func (c *correlator) consume(r *rows, row int32, other *waiting, matched []int32) (partner int32) {
 	partner = matched[0]
 	if c.plan.Match == revision.MatchOrderLatest {
 		partner = matched[len(matched)-1]
@@ -173,16 +189,8 @@ func (c *correlator) consume(r *rows, row int32, share ack.Share, other *waiting
 	p.rows = append(p.rows, row)
 	p.low = append(p.low, min(r.low[row], chosen.low))
 	p.high = append(p.high, max(r.high[row], chosen.high))
-	var group []ack.Share
-	if share != (ack.Share{}) || chosen.share != (ack.Share{}) {
-		group = []ack.Share{share, chosen.share} // an empty one tells that the pair cannot be made again
-	}
-	p.groups = append(p.groups, group)
 	for _, row := range matched {
-		if row != partner {
-			other.rows[row].share.Resolve(nil)
-		}
-		other.end(row)
+		c.end(other, row)
 	}
 	return partner
 }
@@ -197,12 +205,7 @@ func (c *correlator) takePartners(r *rows, other *waiting, partners []int32) {
 	c.task.internal(err, len(partners))
 	p := &c.pairs
 	first := len(p.rows) - len(partners)
-	for _, group := range p.groups[first:] {
-		for _, share := range group {
-			share.Resolve(err)
-		}
-	}
-	p.rows, p.low, p.high, p.groups = p.rows[:first], p.low[:first], p.high[:first], p.groups[:first]
+	p.rows, p.low, p.high = p.rows[:first], p.low[:first], p.high[:first]
 }
 
 // emit runs the routes over the pairs of a batch.
@@ -212,7 +215,7 @@ func (c *correlator) emit(ctx context.Context, r *rows) {
 		return
 	}
 	c.pairs = pairs{}
-	out := &rows{low: done.low, high: done.high, keys: r.keys.Take(done.rows), acks: ack.Join(done.groups)}
+	out := &rows{low: done.low, high: done.high, keys: r.keys.Take(done.rows)}
 	out.frame.Rows, out.frame.Now = len(done.rows), r.frame.Now
 	*sideOf(&out.frame.Columns, c.side) = columnar.TakeAll(*sideOf(&r.frame.Columns, c.side), done.rows)
 	partners := make([]arrow.Array, len(done.partners[0]))
@@ -224,7 +227,6 @@ func (c *correlator) emit(ctx context.Context, r *rows) {
 		whole, err := columnar.Concat(pieces)
 		if err != nil {
 			c.task.internal(err, len(done.rows))
-			out.acks.Resolve(err)
 			return
 		}
 		partners[column] = whole
@@ -243,6 +245,10 @@ func (c *correlator) arm(w *waiting) {
 	c.bytes, w.bytes = c.bytes+now-w.bytes, now
 	if w.live == 0 {
 		c.due.disarm(w)
+		if w.pinned {
+			w.key.Unpin()
+			w.pinned, c.pins = false, c.pins-1
+		}
 	} else {
 		c.due.arm(w, clock.Add(w.rows[w.oldest].since, c.plan.MaxTime))
 	}
@@ -250,10 +256,49 @@ func (c *correlator) arm(w *waiting) {
 
 func (c *correlator) remembered() (int64, bool) { return c.bytes, true }
 
-func (c *correlator) deadline() (int64, bool) { return c.due.next() }
+func (c *correlator) retains() int { return c.rows }
+func (c *correlator) owes() bool   { return c.pins > 0 }
+
+func (c *correlator) earliest() int64 {
+	low := int64(math.MaxInt64)
+	for _, w := range c.due.list {
+		for _, waits := range w.rows[w.oldest:] {
+			if !waits.ended {
+				low = min(low, waits.low)
+			}
+		}
+	}
+	return low
+}
+
+func (c *correlator) deadline() (int64, bool) {
+	if c.resuming {
+		return clock.Add(c.looked, c.task.domainTime(shortestProbe)), true
+	}
+	return c.due.next()
+}
+
+// resume lets every row wait from now on, once the sources have started.
+func (c *correlator) resume(now int64) {
+	c.looked = now
+	if slices.ContainsFunc(c.task.upstream.Load().sources, func(s *watermark.Source) bool { return !s.Started() }) {
+		return
+	}
+	c.resuming = false
+	for _, w := range slices.Clone(c.due.list) {
+		for row := range w.rows {
+			w.rows[row].since = now
+		}
+		c.arm(w)
+	}
+}
 
 // tick ends the rows that have waited for MAX TIME.
 func (c *correlator) tick(ctx context.Context, now int64) {
+	if c.resuming {
+		c.resume(now)
+		return
+	}
 	for w := c.due.expired(now); w != nil; w = c.due.expired(now) {
 		var ended []int32
 		for row := w.oldest; row < len(w.rows) && clock.Add(w.rows[row].since, c.plan.MaxTime) <= now; row++ {
@@ -261,76 +306,56 @@ func (c *correlator) tick(ctx context.Context, now int64) {
 				ended = append(ended, int32(row))
 			}
 		}
-		if ended = w.withoutAbandoned(ended); len(ended) > 0 {
-			c.expire(ctx, w, ended)
-		}
+		c.expire(ctx, w, ended)
 		w.compact()
 		c.arm(w)
 	}
 }
 
-// expire ends rows without partner: they are sent as they are, or succeed.
+// expire ends rows without partner: they are sent as they are, or dropped.
 func (c *correlator) expire(ctx context.Context, w *waiting, ended []int32) {
-	low, high, shares := make([]int64, len(ended)), make([]int64, len(ended)), make([]ack.Share, len(ended))
+	low, high := make([]int64, len(ended)), make([]int64, len(ended))
 	for i, row := range ended {
-		waits := &w.rows[row]
-		low[i], high[i], shares[i] = waits.low, waits.high, waits.share
-		w.end(row)
+		low[i], high[i] = w.rows[row].low, w.rows[row].high
+		c.end(w, row)
 	}
-	action := c.timeouts[w.side]
-	if action == nil {
-		ack.Shares(shares).Resolve(nil)
+	out := c.timeouts[w.side]
+	if out == nil {
 		return
 	}
 	columns, err := w.take(ended)
 	if err != nil {
 		c.task.internal(err, len(ended))
-		ack.Shares(shares).Resolve(err)
 		return
 	}
-	b := &batch.Batch{Schema: action.to.Schema, Columns: columns, Rows: len(ended), Low: low, High: high, Acks: ack.Join(single(shares))}
+	b := &batch.Batch{Schema: out.target.Schema, Columns: columns, Rows: len(ended), Low: low, High: high}
 	if w.key != nil {
 		b.Keys.Table = []*branch.Key{w.key}
 	}
-	c.task.publish(ctx, action.to, action.sent, b)
-}
-
-// single puts each share into a group of its own; empty shares give empty groups.
-func single(shares []ack.Share) [][]ack.Share {
-	groups := make([][]ack.Share, len(shares))
-	for i, share := range shares {
-		if share != (ack.Share{}) {
-			groups[i] = []ack.Share{share}
-		}
-	}
-	return groups
+	out.add(ctx, b)
 }
 
 func (c *correlator) drop(keys []*branch.Key) {
+	before, taken := c.rows, 0
 	for _, key := range keys {
-		c.dropBranch(key)
-	}
-}
-
-func (c *correlator) dropBranch(key *branch.Key) {
-	sides := c.branches[key]
-	if sides == nil {
-		return
-	}
-	for _, w := range sides {
-		w.release(c.task, ack.ErrEvicted)
-		w.compact()
-		c.arm(w)
-	}
-	if delete(c.branches, key); len(c.branches) == 0 {
-		c.branches = map[*branch.Key]*[2]*waiting{} // a map keeps the room of everything that it ever held
-	}
-}
-
-func (c *correlator) stop(err error) {
-	for _, sides := range c.branches {
+		sides := c.branches[key]
+		if sides == nil {
+			continue
+		}
 		for _, w := range sides {
-			w.release(c.task, err)
+			if w.pinned {
+				taken += w.live
+			}
+			for _, row := range w.alive(nil) {
+				c.end(w, row)
+			}
+			w.compact()
+			c.arm(w)
+		}
+		if delete(c.branches, key); len(c.branches) == 0 {
+			c.branches = map[*branch.Key]*[2]*waiting{} // a map keeps the room of everything that it ever held
 		}
 	}
+	c.task.lose(before-c.rows, ack.ErrEvicted)
+	c.task.discarded(taken, branchEnded)
 }

@@ -2,7 +2,6 @@ package node
 
 import (
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
@@ -14,7 +13,9 @@ func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform 
 	c := &correlator{
 		task: b.task, plan: plan, where: b.filter(&plan.Where, program.OperationCorrelate),
 		encoded: columnar.RowKeys{Fold: true}, branches: map[*branch.Key]*[2]*waiting{},
+		schemas: [2]*revision.Schema{b.left, b.right}, meaning: meaningOf(b.planned),
 	}
+	b.task.needs = needsPositions
 	if l, r := program.EqualityKeys(&plan.Where); l != nil {
 		c.keys[left] = b.values(l, program.Schemas{Left: b.left}, program.OperationCorrelate)
 		c.keys[right] = b.values(r, program.Schemas{Right: b.right}, program.OperationCorrelate)
@@ -22,15 +23,13 @@ func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform 
 	for side, to := range [2]*uint32{plan.LeftTimeout, plan.RightTimeout} {
 		if to != nil {
 			target := b.env.Relays[*to]
-			c.timeouts[side] = &timeout{to: target, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
+			c.timeouts[side] = &output{task: b.task, target: target, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
+			b.task.errors = append(b.task.errors, c.timeouts[side])
 		}
 	}
 	c.keySchema = b.derivedRoutes(schemas)
 	return c
 }
-
-// VisitCorrelator returns nil: after a restart, acknowledging sources deliver the waiting rows again.
-func (restorers) VisitCorrelator(*revision.Correlator) Restoring { return nil }
 
 func (sideRelays) VisitCorrelator(plan *revision.Correlator) (relays []uint32) {
 	for _, to := range [2]*uint32{plan.LeftTimeout, plan.RightTimeout} {
@@ -48,7 +47,7 @@ func (c *correlator) sameAs(next transform) bool {
 	}
 	for side := range c.timeouts {
 		before, after := c.timeouts[side], other.timeouts[side]
-		if (before == nil) != (after == nil) || before != nil && before.to != after.to {
+		if (before == nil) != (after == nil) || before != nil && before.target != after.target {
 			return false
 		}
 	}
@@ -57,56 +56,36 @@ func (c *correlator) sameAs(next transform) bool {
 
 func (c *correlator) adopt(next transform) { c.keySchema = next.(*correlator).keySchema }
 
-func (c *correlator) forgetEnded() { dropEnded(c.branches, c.dropBranch) }
+func (c *correlator) forgetEnded() { c.drop(endedOf(c.branches)) }
 
-func (c *correlator) takeWaiting() waitingRows {
-	u := &unpairedRows{plan: c.plan, branches: c.branches}
-	c.branches = nil
-	for _, sides := range u.branches {
-		for _, w := range sides {
-			c.due.disarm(w)
-			w.endAwaited(c.task)
-			u.rows, u.bytes = u.rows+w.live, u.bytes+w.size()
+// takeState returns the stopped correlator itself.
+func (c *correlator) takeState() keptTransform { return c }
+
+func (c *correlator) size() Size { return Size{Rows: c.rows, Bytes: c.bytes} }
+
+func (c *correlator) discard() {
+	for _, w := range c.due.list {
+		if w.pinned {
+			w.key.Unpin()
 		}
 	}
-	return u
 }
 
-// endAwaited detaches the rows that wait and ends those that do not stay.
-func (w *waiting) endAwaited(task *Task) {
-	for _, row := range w.alive(nil) {
-		if !task.detach(w.rows[row].share) {
-			w.end(row)
+// passTo clamps the arrivals to now, because the domain clock may have been set back.
+func (c *correlator) passTo(t *Task) bool {
+	next, same := transformOf[*correlator](t)
+	if !same || next.meaning != c.meaning || t.branches != c.task.branches {
+		return false
+	}
+	next.branches, next.rows, next.bytes, next.pins, next.serial = c.branches, c.rows, c.bytes, c.pins, c.serial
+	next.resuming = c.pins > 0
+	now := t.clock.Now()
+	for _, w := range c.due.list {
+		for row := len(w.rows) - 1; row >= 0 && w.rows[row].since > now; row-- {
+			w.rows[row].since = now
 		}
-		w.rows[row].share = ack.Share{}
+		w.timer = timer{}
+		next.arm(w)
 	}
-	w.compact()
-}
-
-// unpairedRows are the waitingRows of a correlator.
-type unpairedRows struct {
-	plan     *revision.Correlator
-	branches map[*branch.Key]*[2]*waiting
-	rows     int
-	bytes    int64
-}
-
-func (u *unpairedRows) size() (int, int64) { return u.rows, u.bytes }
-
-func (u *unpairedRows) passTo(from, t *Task) int {
-	if !t.sameInputs(from) {
-		return 0
-	}
-	c, same := transformOf[*correlator](t)
-	if !same || c.plan.Right != u.plan.Right || !c.plan.Where.Equal(&u.plan.Where) {
-		return 0
-	}
-	c.branches = u.branches
-	for _, sides := range c.branches {
-		for _, w := range sides {
-			w.bytes = 0 // this correlator has not counted them yet
-			c.arm(w)
-		}
-	}
-	return u.rows
+	return true
 }

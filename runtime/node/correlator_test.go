@@ -55,13 +55,13 @@ func TestCorrelatorPairs(t *testing.T) {
 	require.ElementsMatch(t, []string{"b 2", "a 3"}, strings.Split(rowsText(b), ", "))
 	require.Equal(t, []int64{1, 1}, b.Low)
 	require.Equal(t, []int64{50, 50}, b.High)
-	require.Equal(t, "open", outcomes(l))
+	require.Equal(t, "<nil>, <nil>, <nil>", outcomes(l), "the state has taken them over")
 	b.Acks.Resolve(nil)
 	left := d.feed(0, order{"b", 1})
 	require.Equal(t, []string{"b 1"}, d.published(1))
 	require.Equal(t, "<nil>", outcomes(left))
 	require.Equal(t, "<nil>, <nil>, <nil>", outcomes(r))
-	require.Equal(t, "open", outcomes(l), "a 1 still waits")
+	require.Equal(t, 1, d.retained(), "a 1 still waits")
 }
 
 // All matches of an arriving row are consumed; one of them is the partner.
@@ -69,21 +69,21 @@ func TestCorrelatorMatchOrder(t *testing.T) {
 	for match, want := range map[revision.MatchOrder]int64{revision.MatchOrderEarliest: 2, revision.MatchOrderLatest: 4} {
 		d := correlating(t, match)
 		// x / y = 1 holds for x of y to 2y-1.
-		waiting := d.feed(1, order{"a", 2}, order{"a", 4}, order{"a", 9})
+		d.feed(1, order{"a", 2}, order{"a", 4}, order{"a", 9})
 		d.feed(0, order{"a", 3})
 		require.Equal(t, []string{"a 2"}, d.published(1))
 		d.feed(1, order{"a", 2})
 		d.feed(0, order{"a", 5})
 		require.Equal(t, []string{"a 4"}, d.published(1))
-		require.Equal(t, "open", outcomes(waiting))
+		require.Equal(t, 2, d.retained())
 		d = correlating(t, match)
-		both := d.feed(1, order{"a", 2}, order{"a", 3}, order{"a", 4})
+		d.feed(1, order{"a", 2}, order{"a", 3}, order{"a", 4})
 		d.feed(0, order{"a", 5})
 		chosen := map[int64]string{2: "a 3", 4: "a 4"}[want]
 		require.Equal(t, []string{chosen}, d.published(1))
 		d.feed(0, order{"a", 4})
 		require.Empty(t, d.published(1))
-		require.Equal(t, "open", outcomes(both), "a 2 matched neither")
+		require.Equal(t, 2, d.retained(), "a 2 matched neither, and the last row waits")
 	}
 }
 
@@ -91,8 +91,8 @@ func TestCorrelatorMatchOrder(t *testing.T) {
 func TestCorrelatorPredicateErrors(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
 	waiting := d.feed(0, order{"a", 1})
-	require.Contains(t, outcomes(d.feed(1, order{"a", 0})), "division by zero")
-	require.Equal(t, "open", outcomes(waiting))
+	require.Equal(t, "<nil>", outcomes(d.feed(1, order{"a", 0})), "a division by zero is final")
+	require.Equal(t, 1, d.retained())
 	d.feed(1, order{"a", 1})
 	require.Equal(t, []string{"a 1"}, d.published(1))
 	require.Equal(t, "<nil>", outcomes(waiting))
@@ -103,15 +103,15 @@ func TestCorrelatorTimeouts(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
 	l, r := d.feed(0, order{"a", 1}), d.feed(1, order{"a", 7})
 	d.clock.now = 60
-	later := d.feed(0, order{"a", 2})
+	d.feed(0, order{"a", 2})
 	d.at(100)
 	require.Empty(t, d.published(4))
 	d.at(101)
 	require.Equal(t, "<nil>", outcomes(r))
-	require.Equal(t, "open", outcomes(l))
+	require.Equal(t, 2, d.retained())
 	require.Equal(t, []string{"a 1"}, d.published(4))
 	require.Equal(t, "<nil>", outcomes(l))
-	require.Equal(t, "open", outcomes(later))
+	require.Equal(t, 1, d.retained())
 	d.at(160)
 	require.Equal(t, []string{"a 2"}, d.published(4))
 	_, pending := d.task.work.deadline()
@@ -120,10 +120,10 @@ func TestCorrelatorTimeouts(t *testing.T) {
 
 func TestCorrelatorEnds(t *testing.T) {
 	d := correlating(t, revision.MatchOrderEarliest)
-	both := d.feed(0, order{"a", 1}, order{"b", 1})
+	d.feed(0, order{"a", 1}, order{"b", 1})
 	d.evict("a")
 	d.task.work.stop(ack.ErrStopped)
-	require.Equal(t, ack.ErrEvicted.Error()+", "+ack.ErrStopped.Error(), outcomes(both))
+	require.Equal(t, 1, d.task.TakeState().Size().Rows, "the row of the other branch stays")
 }
 
 // Whatever arrives in whatever batches is paired as by a plain search, and every record settles once.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
-	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 )
@@ -25,12 +24,14 @@ type waiting struct {
 	parts  []waitingPart
 	index  hashIndex // of the rows by the hashes of their keys; empty without keys
 	bytes  int64     // as they are counted
+	// pinned tells that some row was taken over from its source.
+	pinned, unsaved bool
 }
 
 // waitingRow is what a waiting row has beside its columns.
 type waitingRow struct {
 	low, high, since int64
-	share            ack.Share // an empty one where no source waits
+	serial           int64 // ascends over all rows of the correlator
 	hash             uint64
 	next             int32 // behind it in the chain of its hash; see hashIndex
 	ended            bool
@@ -47,14 +48,12 @@ func newPart(first, rows int, columns []arrow.Array) waitingPart {
 	return waitingPart{first: first, rows: rows, columns: columns, bytes: columnar.Bytes(columns)}
 }
 
-// add lets rows of a frame wait.
-func (w *waiting) add(r *rows, columns []arrow.Array, selected []int32, hashes []uint64, held bool) {
+// add lets rows of a frame wait; their serials follow the given one.
+func (w *waiting) add(r *rows, columns []arrow.Array, selected []int32, hashes []uint64, serial int64) {
 	w.append(newPart(len(w.rows), len(selected), columnar.TakeAll(columns, selected)))
 	for _, row := range selected {
-		made := waitingRow{low: r.low[row], high: r.high[row], since: r.frame.Now}
-		if held {
-			made.share = r.acks.Remove(int(row))
-		}
+		serial++
+		made := waitingRow{low: r.low[row], high: r.high[row], since: r.frame.Now, serial: serial}
 		if hashes != nil {
 			made.hash = hashes[row]
 		}
@@ -144,9 +143,9 @@ func (w *waiting) take(rows []int32) ([]arrow.Array, error) {
 	return columns, nil
 }
 
-// end marks a row as one that does not wait any more; its share is no longer the side's.
+// end marks a row as one that does not wait any more.
 func (w *waiting) end(row int32) {
-	w.rows[row].ended, w.rows[row].share = true, ack.Share{}
+	w.rows[row].ended = true
 	w.live--
 	for w.oldest < len(w.rows) && w.rows[w.oldest].ended {
 		w.oldest++
@@ -196,22 +195,6 @@ func (w *waiting) flatten() error {
 		w.forget()
 	}
 	return w.join(0)
-}
-
-// release ends all rows and gives their shares an outcome.
-func (w *waiting) release(task *Task, err error) {
-	lost := 0
-	for row := w.oldest; row < len(w.rows); row++ {
-		if waits := &w.rows[row]; !waits.ended {
-			if !waits.share.Replayable() {
-				lost++
-			}
-			waits.share.Resolve(err)
-			waits.ended = true
-		}
-	}
-	w.live = 0
-	task.lose(lost, err)
 }
 
 // size is the memory of the rows in bytes.

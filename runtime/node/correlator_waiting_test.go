@@ -47,7 +47,7 @@ func TestWaitingAgainstList(t *testing.T) {
 			for i := range count { // one row at a time or all at once; since tells them apart
 				r := &rows{low: make([]int64, count), high: make([]int64, count)}
 				r.frame.Now = next
-				w.add(r, columns, []int32{int32(i)}, hashes, false)
+				w.add(r, columns, []int32{int32(i)}, hashes, 0)
 				next++
 			}
 			ends := rapid.IntRange(0, 4).Draw(rt, "ends")

@@ -9,7 +9,6 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/program"
 )
 
@@ -19,6 +18,9 @@ import (
 //
 // The history of a branch survives its eviction: it is kept under the branch's text, not under
 // its incarnation.
+//
+// In front of state that takes rows over, it takes them over too. That state would otherwise hold a row whose key
+// a crash forgets here, and count a repetition from another partition as well.
 type deduplicator struct {
 	noHooks
 	task    *Task
@@ -38,7 +40,7 @@ func (b *processorBuilder) VisitDeduplicator(plan *revision.Deduplicator) transf
 	return &deduplicator{task: b.task, plan: plan, keys: keys, maxTime: plan.MaxTime, recent: newRecentKeys(), values: columnar.RowKeys{Fold: true}}
 }
 
-func (restorers) VisitDeduplicator(plan *revision.Deduplicator) Restoring {
+func (restorers) VisitDeduplicator(plan *revision.Deduplicator) restoredTransform {
 	return &restoredKeys{plan: plan}
 }
 
@@ -137,9 +139,15 @@ func (d *deduplicator) guard(r *rows, reserved *reservation) ack.Set {
 	})
 }
 
+func (d *deduplicator) start() {
+	d.recent.mu.Lock()
+	defer d.recent.mu.Unlock()
+	d.recent.urge = d.task.custody.urge
+}
+
 func (d *deduplicator) remembered() (int64, bool) { return d.recent.size(), true }
-func (d *deduplicator) savedPart() nodestate.Part { return d.recent }
-func (d *deduplicator) takeState() State          { return keptKeys{d.plan, d.recent} }
+func (d *deduplicator) savedPart() savedTransform { return d.recent }
+func (d *deduplicator) takeState() keptTransform  { return keptKeys{d.plan, d.recent} }
 
 // keptKeys is the State of a deduplicator.
 type keptKeys struct {
@@ -147,11 +155,11 @@ type keptKeys struct {
 	recent *recentKeys
 }
 
-func (k keptKeys) Bytes() int64                     { return k.recent.size() }
-func (k keptKeys) OpenWindows() (windows, rows int) { return 0, 0 }
+func (k keptKeys) size() Size { return Size{Bytes: k.recent.size()} }
+func (k keptKeys) discard()   {}
 
-// PassTo clamps the times of the keys to now, because the domain clock may have been set back.
-func (k keptKeys) PassTo(t *Task) bool {
+// passTo clamps the times of the keys to now, because the domain clock may have been set back.
+func (k keptKeys) passTo(t *Task) bool {
 	d, same := transformOf[*deduplicator](t)
 	if !same || !k.plan.Keys.Equal(&d.plan.Keys) {
 		return false

@@ -31,7 +31,7 @@ type recentKeys struct {
 	// reserved are the batches of rows on their way that sources await, in the order of their entries.
 	reserved []*reservation
 	saved    savedRecent
-	urgent   chan struct{} // delivers while shares wait to be saved; it has a buffer of one and never changes
+	urge     func() // asks for a write
 }
 
 // reservation are consecutive entries for the ascending rows of a batch.
@@ -67,7 +67,7 @@ const (
 func newRecentKeys() *recentKeys {
 	return &recentKeys{
 		index: make([]uint64, smallestIndex), entries: blocks[recentEntry]{bits: entryBits}, text: blocks[byte]{bits: textBits},
-		urgent: make(chan struct{}, 1),
+		urge: func() {},
 	}
 }
 

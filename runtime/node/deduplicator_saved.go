@@ -2,7 +2,6 @@ package node
 
 import (
 	"cmp"
-	"context"
 	"math"
 	"slices"
 
@@ -74,42 +73,25 @@ func (k *recentKeys) awaitSave(number uint64, share ack.Share) bool {
 	return true
 }
 
-func (k *recentKeys) urge() {
-	select {
-	case k.urgent <- struct{}{}:
-	default:
-	}
-}
-
 // savedKeys are the columns of saved keys.
 var savedKeys = arrow.NewSchema([]arrow.Field{
 	{Name: "seen", Type: arrow.PrimitiveTypes.Int64},
 	{Name: "key", Type: arrow.ListOfNonNullable(arrow.PrimitiveTypes.Uint8)},
 }, nil)
 
-// Urgent delivers when sources wait for saved keys.
-func (k *recentKeys) Urgent() <-chan struct{} { return k.urgent }
-
-// Kept lets sources wait until their keys are saved.
-func (k *recentKeys) Kept() {
-	k.mu.Lock()
-	defer k.mu.Unlock()
-	k.saved.kept = true
-}
-
-// Released lets sources wait no more.
-func (k *recentKeys) Released() {
+// saving lets sources wait until their keys are saved, or wait no more.
+func (k *recentKeys) saving(on bool) {
 	k.mu.Lock()
 	waiting := k.saved.waiting
-	k.saved = savedRecent{}
+	k.saved = savedRecent{kept: on}
 	k.mu.Unlock()
 	for _, share := range waiting {
 		share.Resolve(nil)
 	}
 }
 
-// Capture returns the keys whose rows were forwarded for good since the previous call.
-func (k *recentKeys) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
+// capture returns the keys whose rows were forwarded for good since the previous call.
+func (k *recentKeys) capture(whole bool) nodestate.Changes {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	from := max(k.saved.next, k.oldest)
@@ -141,7 +123,7 @@ func (k *recentKeys) Capture(_ context.Context, whole bool) (nodestate.Changes, 
 		}
 	}
 	k.saved = savedRecent{kept: true, next: k.next, unwritten: len(keys.seen) > 0}
-	return changes, nil
+	return changes
 }
 
 // capturedKeys are copies of keys, ready for their columns.
@@ -194,9 +176,11 @@ type restoredKey struct {
 	key  []byte
 }
 
-func (r *restoredKeys) Shape() nodestate.Shape { return nodestate.Shape{Rows: savedKeys} }
+func (r *restoredKeys) shape() (nodestate.Shape, map[string]*arrow.Schema) {
+	return nodestate.Shape{Rows: savedKeys}, nil
+}
 
-func (r *restoredKeys) Add(from nodestate.Section) {
+func (r *restoredKeys) add(from nodestate.Section) {
 	rows := from.Rows.Rows()
 	if rows == 0 {
 		return
@@ -209,8 +193,8 @@ func (r *restoredKeys) Add(from nodestate.Section) {
 	}
 }
 
-// State returns all saved keys, which outlive their branches. A key that was saved twice has expired in between.
-func (r *restoredKeys) State(map[uint64]*branch.Key) State {
+// finish returns all saved keys, which outlive their branches. A key that was saved twice has expired in between.
+func (r *restoredKeys) finish(map[uint64]*branch.Key) keptTransform {
 	slices.SortStableFunc(r.list, func(a, b restoredKey) int { return cmp.Compare(a.seen, b.seen) })
 	k := newRecentKeys()
 	last := make(map[string]int, len(r.list))

@@ -37,7 +37,7 @@ func TestSuccessorSharesKeysWithRowsOnTheirWay(t *testing.T) {
 	}
 	first, second := prepare(), prepare()
 	consume(first, 0)
-	require.True(t, first.TakeState().PassTo(second))
+	require.Zero(t, first.TakeState().PassTo(second))
 	onTheirWay := inbox.Take()
 	var failing sync.WaitGroup
 	failing.Go(func() { onTheirWay.Acks.Resolve(errors.New("failed")) })

@@ -52,6 +52,7 @@ func driveIn(t *testing.T, env *Environment, clock *benchClock, plan *revision.P
 func (d *driven) prepare(plan *revision.Processor) *Task {
 	task, err := NewProcessor(d.env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, plan)
 	require.NoError(d.t, err)
+	task.namePaths()
 	return task
 }
 
@@ -83,6 +84,7 @@ func (d *driven) feed(input int, orders ...order) *ack.Root {
 func (d *driven) at(now int64) {
 	d.clock.now = now
 	d.task.wake(d.t.Context())
+	d.task.wake(d.t.Context()) // for what a barrier has shown
 	d.task.measure()
 }
 
@@ -126,12 +128,18 @@ func outcomes(root *ack.Root) string {
 func (d *driven) evict(tenant string) {
 	key := d.env.Branches[0].Find(`{"tenant":"` + tenant + `"}`)
 	require.NotNil(d.t, key)
-	gone, _ := d.env.Branches[0].Expire(1 << 62)
-	require.NotEmpty(d.t, gone)
+	d.env.Branches[0].End()
 	d.task.drop([]*branch.Key{key})
 }
 
 func stateBytes(task *Task) int64 {
 	size, _ := task.work.remembered()
 	return size
+}
+
+// retained returns the rows of the state, with the results that are not taken.
+func (d *driven) retained() int {
+	d.task.release(d.t.Context())
+	d.task.measure()
+	return d.task.Retains()
 }

@@ -158,7 +158,7 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 	}
 	e.outcomes = append(e.outcomes, make([]error, len(e.messages))...)
 	e.publishing = columnar.Bytes(b.Columns) + int64(len(text))
-	e.task.account()
+	e.task.account(0)
 	failed = append(failed, e.deliver(ctx, sending, b)...)
 	e.publishing = 0
 	if len(failed) > 0 {

@@ -33,6 +33,8 @@ type Environment struct {
 	Reporter report.Reporter
 	Tracker  *ack.Tracker
 	Metrics  *metric.Families
+	// Saves tells that a checkpointer keeps the part that Task.Saved returns.
+	Saves bool
 	// Budget counts what the nodes hold, and pauses ingestors; nil does neither.
 	Budget *budget.Budget
 	// Relays, Branches and Lookups are indexed as in the revision.

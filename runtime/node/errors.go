@@ -111,18 +111,33 @@ func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, par
 	}
 }
 
-// log reports a failed row and acknowledges it negatively.
+// log reports a failed row and settles it.
 func (e *errorRoute) log(f *failedRow, reference, text string) {
 	e.task.env.Reporter.Report(report.Event{
 		Time: time.Now(), Severity: report.Warning, Kind: report.MessageError, Domain: e.task.env.Revision.Domain,
 		Node: e.task.identity, Relay: e.target, Code: codeOf(f.cause), Reference: reference, Message: text, Rows: 1,
 	})
-	f.share.Resolve(f.cause)
+	f.share.Resolve(unlessFinal(f.cause))
+}
+
+// unlessFinal returns the acknowledgement of a row whose failure was reported. A row that fails by its own
+// content would fail on every delivery and hold its source back, so it counts as done.
+func unlessFinal(cause error) error {
+	if failure.ClassOf(cause) == failure.ClassRow {
+		return nil
+	}
+	return cause
 }
 
 // route builds error records. A record that cannot be built is logged; it never enters the same
 // policy again.
 func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, partial []arrow.Array) {
+	if r.frame.Aggregate != nil && e.send.construct.Reads(revision.ColumnSourceInput) {
+		for i := range failed {
+			e.log(&failed[i], reference(), failed[i].detail()+"; its error record reads input, which a finished window does not have")
+		}
+		return
+	}
 	selected := make([]int32, len(failed))
 	references := make([]string, len(failed))
 	shares := make([]ack.Share, len(failed))
@@ -207,7 +222,7 @@ func errorColumns(node string, failed []failedRow, references []string) []arrow.
 }
 
 // logRow handles a row error that is not bound to a route, such as one of a source predicate: it
-// is reported and acknowledged negatively.
+// is reported and settled.
 func (t *Task) logRow(failed *program.RowError, share ack.Share) {
 	t.messageErrors.Add(1)
 	t.unrouted.of(failed.Operation.String()).Inc()
@@ -215,5 +230,5 @@ func (t *Task) logRow(failed *program.RowError, share ack.Share) {
 		Time: time.Now(), Severity: report.Warning, Kind: report.MessageError, Domain: t.env.Revision.Domain, Node: t.identity,
 		Code: codeOf(failed.Failure), Reference: reference(), Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
 	})
-	share.Resolve(failed.Failure)
+	share.Resolve(unlessFinal(failed.Failure))
 }

@@ -47,8 +47,8 @@ func (b *processorBuilder) VisitGenerator(plan *revision.Generator) transform {
 	}
 }
 
-func (restorers) VisitGenerator(*revision.Generator) Restoring { return nil }
-func (sideRelays) VisitGenerator(*revision.Generator) []uint32 { return nil }
+func (restorers) VisitGenerator(*revision.Generator) restoredTransform { return nil }
+func (sideRelays) VisitGenerator(*revision.Generator) []uint32         { return nil }
 
 func (g *generator) sameAs(next transform) bool {
 	other, same := next.(*generator)

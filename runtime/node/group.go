@@ -24,7 +24,7 @@ type decoded struct {
 	acks    []ack.Set
 	counts  []int
 	bytes   int64 // of the payloads, as they are accounted
-	// positions are those of the rows; empty unless a program reads them.
+	// positions are those of the rows; empty unless a program reads them, or the rows have event times.
 	positions []connector.Position
 	// headers are those of the rows; nil unless a program reads them.
 	headers *header.Rows

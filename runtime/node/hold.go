@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/metric"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 // holds keep records out of the graph while there is any cause: a pause, or memory pressure.
@@ -33,6 +34,7 @@ func (n *Ingestor) Hold(cause string) {
 	if len(h.causes) == 0 {
 		h.causes, h.released = map[string]prometheus.Gauge{}, make(chan struct{})
 		h.current.Store(&connector.Held{Released: h.released})
+		n.progress.Stall(watermark.Paused, true)
 	}
 	shown := n.env.Metrics.IngestorHeld.With(metric.HoldLabels{
 		Domain: n.env.Revision.Domain, TargetKind: n.identity.Kind.String(), Target: n.identity.Name, Hold: cause,
@@ -54,6 +56,7 @@ func (n *Ingestor) Release(cause string) {
 	if delete(h.causes, cause); len(h.causes) == 0 {
 		h.current.Store(nil)
 		close(h.released)
+		n.progress.Stall(watermark.Paused, false)
 	}
 }
 

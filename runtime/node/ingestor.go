@@ -22,6 +22,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/program"
 	"nervix/runtime/report"
+	"nervix/runtime/watermark"
 )
 
 const (
@@ -203,7 +204,7 @@ func (n *ingestor) decode(group *decoded, arrived connector.Payloads) connector.
 			group.note(i, err)
 			continue
 		}
-		if n.positions {
+		if n.positions || n.plan.TimestampColumn != nil && payloads.Positions != nil {
 			group.positions = append(group.positions, payloads.Positions[i])
 		}
 		if group.verdict != nil || n.checksTime && n.refusals != nil {
@@ -239,6 +240,7 @@ func (n *ingestor) track(group *decoded, payloads *arrivals, records, count int)
 		return nil
 	}
 	root := ack.NewRoot(records, n.task.env.Tracker)
+	setPositions(root, payloads.Positions)
 	shares := make([]ack.Share, 0, count)
 	all := ack.Records(root)
 	for record := range records {
@@ -321,6 +323,7 @@ func (n *ingestor) poll(ctx context.Context) bool {
 	if len(group.refused) > 0 {
 		n.refusals.send(ctx, group.refused)
 	}
+	n.task.worked += group.size()
 	n.discharge(group)
 	n.forget(group)
 	return true
@@ -349,6 +352,7 @@ func (n *ingestor) process(ctx context.Context, group *decoded) {
 		group.giveVerdict()
 	}
 	if r.count() > 0 {
+		n.observe(r, group.positions)
 		n.task.fanOut(ctx, r)
 	}
 }
@@ -400,6 +404,7 @@ func (n *ingestor) untimely(times *array.Timestamp, row int, window *clock.Admis
 func (n *ingestor) Unready(err error, backoff time.Duration) {
 	previous := n.status.Swap(&Readiness{Ready: err == nil, Err: err, Backoff: backoff, Since: time.Now()})
 	n.link.report(err)
+	n.task.progress.Stall(watermark.Disconnected, err != nil)
 	if err != nil && (previous == nil || previous.Ready) {
 		n.general(n.failures.source, err)
 	}
@@ -415,9 +420,7 @@ func (n *Ingestor) Open() {
 	w.cancel, w.ended, w.leave = cancel, make(chan struct{}), n.env.Budget.Enlist(n)
 	go func() {
 		defer close(w.ended)
-		if err := w.source.Run(ctx, w); err != nil && ctx.Err() == nil {
-			w.Unready(err, 0)
-		}
+		w.run(ctx)
 	}()
 }
 

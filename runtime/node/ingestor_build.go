@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
 	"nervix/runtime/program"
+	"nervix/runtime/watermark"
 )
 
 // Ingestor is a running source with its task.
@@ -31,7 +32,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	if driver.UseSource(plan.Source).Client != nil {
 		work.link = newConnection(env, planned.Identity)
 	}
-	task.work = work
+	task.work, task.progress = work, watermark.New(env.Clock, plan.TimestampColumn != nil)
 	builder.headers = true
 	if len(plan.Metadata) > 0 {
 		builder.metadata = &revision.Schema{Fields: plan.Metadata}
@@ -49,7 +50,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	if builder.err != nil {
 		return nil, builder.err
 	}
-	source, err := openSource(ctx, env, planned.Identity, plan, work.headers)
+	source, err := openSource(ctx, env, planned.Identity, plan, work.headers, task.progress)
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)
 	}
@@ -65,6 +66,7 @@ func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 	}
 	if err == nil {
 		decoder = n.schemas.Decoder(decoder)
+		decoder = withTombstones(decoder, n.plan.Source)
 		n.first, n.spare = decoder, append(n.spare, decoder)
 	}
 	return err

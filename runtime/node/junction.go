@@ -17,8 +17,8 @@ func (b *processorBuilder) VisitJunction(*revision.Junction) transform {
 	return &junction{task: b.task}
 }
 
-func (restorers) VisitJunction(*revision.Junction) Restoring { return nil }
-func (sideRelays) VisitJunction(*revision.Junction) []uint32 { return nil }
+func (restorers) VisitJunction(*revision.Junction) restoredTransform { return nil }
+func (sideRelays) VisitJunction(*revision.Junction) []uint32         { return nil }
 
 func (j *junction) process(ctx context.Context, r *rows) { j.task.fanOut(ctx, r) }
 

@@ -174,12 +174,17 @@ func BenchmarkIngestor(b *testing.B) {
 
 // benchAggregates has an accumulator of every aggregate.
 var benchAggregates = map[function.ID]revision.Accumulator{
-	function.Count: {Aggregate: revision.AggregateCount, Type: datatype.Type{Kind: datatype.KindI64}},
-	function.Sum:   {Aggregate: revision.AggregateSum, Type: datatype.Type{Kind: datatype.KindI64}},
-	function.Min:   {Aggregate: revision.AggregateMin, Type: datatype.Type{Kind: datatype.KindI64}},
-	function.Max:   {Aggregate: revision.AggregateMax, Type: datatype.Type{Kind: datatype.KindI64}},
-	function.First: {Aggregate: revision.AggregateFirst, Type: datatype.Type{Kind: datatype.KindI64}},
-	function.Last:  {Aggregate: revision.AggregateLast, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.Count:         {Aggregate: revision.AggregateCount, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.Sum:           {Aggregate: revision.AggregateSum, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.Min:           {Aggregate: revision.AggregateMin, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.Max:           {Aggregate: revision.AggregateMax, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.First:         {Aggregate: revision.AggregateFirst, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.Last:          {Aggregate: revision.AggregateLast, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.Avg:           {Aggregate: revision.AggregateAvg, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.Stddev:        {Aggregate: revision.AggregateStddev, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.CountDistinct: {Aggregate: revision.AggregateCountDistinct, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.WindowStart:   {Aggregate: revision.AggregateWindowStart, Type: datatype.Type{Kind: datatype.KindDatetime}},
+	function.WindowEnd:     {Aggregate: revision.AggregateWindowEnd, Type: datatype.Type{Kind: datatype.KindDatetime}},
 	function.PercentileLinearHistogram: {
 		Aggregate: revision.AggregatePercentile, Type: datatype.Type{Kind: datatype.KindF64},
 		Histogram: &revision.Histogram{Percent: 95, Buckets: 100, Maximum: 1e5},

@@ -44,3 +44,19 @@ func (t *Task) reportLoss(err error) {
 		Code: codeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again ended with the node", t.lost), Rows: t.lost,
 	})
 }
+
+// discarded counts and reports rows that the state retained.
+func (t *Task) discarded(rows int, reason string) {
+	if rows == 0 {
+		return
+	}
+	domain := t.env.Revision.Domain
+	t.env.Metrics.RetainedRowsDiscardedTotal.With(metric.DomainLabels{Domain: domain}).Add(float64(rows))
+	t.env.Reporter.Report(report.Event{
+		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: domain, Node: t.identity, Rows: rows,
+		Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
+	})
+}
+
+// branchEnded is the reason for rows that are discarded with their branch.
+const branchEnded = "their branch was evicted"

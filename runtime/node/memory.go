@@ -57,7 +57,7 @@ func (t *Task) closeAccounts() {
 }
 
 // account brings the accounts of the task's goroutine up to date.
-func (t *Task) account() {
+func (t *Task) account(results int64) {
 	routes := t.work.unpublished()
 	for _, in := range t.inputs {
 		routes += in.collect.bytes()
@@ -69,6 +69,6 @@ func (t *Task) account() {
 	}
 	t.accounts.routes.Set(routes)
 	if size, stateful := t.work.remembered(); stateful {
-		t.accounts.state.Set(size)
+		t.accounts.state.Set(size + results)
 	}
 }

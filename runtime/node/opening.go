@@ -11,6 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 // instantiate returns a client of the revision as it is used on this node; nil for none.
@@ -36,9 +37,9 @@ func openingFailure(node revision.Identity, cause error) error {
 }
 
 // openSource opens the source of an ingestor, or one that keeps trying.
-func openSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool) (connector.Source, error) {
+func openSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool, progress *watermark.Source) (connector.Source, error) {
 	open := func(ctx context.Context) (connector.Source, error) {
-		return makeSource(ctx, env, identity, plan, headers)
+		return makeSource(ctx, env, identity, plan, headers, progress)
 	}
 	opened, err := open(ctx)
 	if curable(err) {
@@ -47,9 +48,9 @@ func openSource(ctx context.Context, env *Environment, identity revision.Identit
 	return opened, err
 }
 
-func makeSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool) (connector.Source, error) {
+func makeSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool, progress *watermark.Source) (connector.Source, error) {
 	config := connector.SourceConfig{
-		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce,
+		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: progress,
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
 	}
 	use := driver.UseSource(plan.Source)

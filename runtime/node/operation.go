@@ -2,12 +2,12 @@ package node
 
 import (
 	"context"
+	"math"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/program"
 )
 
@@ -45,6 +45,8 @@ type hooks interface {
 	tick(ctx context.Context, now int64)
 	// flush publishes what may be published early; retained state stays.
 	flush(ctx context.Context)
+	// overdue reports whether tick has left work that must be done before the next batch.
+	overdue() bool
 	// drop forgets the state of evicted branches and settles what it held.
 	drop(keys []*branch.Key)
 
@@ -54,11 +56,16 @@ type hooks interface {
 	unpublished() int64
 	// remembered returns the bytes of the state, and false for a kind without state.
 	remembered() (int64, bool)
+	// retains returns the rows of the state, and earliest a time that nothing made from them is older than.
+	retains() int
+	earliest() int64
+	// owes reports whether the state holds rows that it took over from their sources.
+	owes() bool
 
 	// takeState returns the state of a stopped node, or nil.
-	takeState() State
+	takeState() keptTransform
 	// savedPart returns the state that outlives the process, or nil.
-	savedPart() nodestate.Part
+	savedPart() savedTransform
 	// takeWaiting removes the rows that wait in a halted node and that no source delivers again. It may return nil.
 	takeWaiting() waitingRows
 	// forgetEnded drops inherited state of branches that were evicted before the task could be told.
@@ -82,7 +89,11 @@ func (noHooks) drop([]*branch.Key)          {}
 func (noHooks) held() int                   { return 0 }
 func (noHooks) unpublished() int64          { return 0 }
 func (noHooks) remembered() (int64, bool)   { return 0, false }
-func (noHooks) takeState() State            { return nil }
-func (noHooks) savedPart() nodestate.Part   { return nil }
+func (noHooks) takeState() keptTransform    { return nil }
+func (noHooks) savedPart() savedTransform   { return nil }
 func (noHooks) takeWaiting() waitingRows    { return nil }
 func (noHooks) forgetEnded()                {}
+func (noHooks) overdue() bool               { return false }
+func (noHooks) retains() int                { return 0 }
+func (noHooks) earliest() int64             { return math.MaxInt64 }
+func (noHooks) owes() bool                  { return false }

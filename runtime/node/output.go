@@ -2,8 +2,12 @@ package node
 
 import (
 	"context"
+	"fmt"
 	"math"
 
+	"github.com/zeebo/xxh3"
+
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -18,8 +22,11 @@ import (
 // output is one route: it constructs output rows, buffers them per concrete branch and publishes
 // what is due. It belongs to its node's goroutine.
 type output struct {
-	task      *Task
-	target    *relay.Relay
+	task   *Task
+	target *relay.Relay
+	// name tells the route from the others of its node, and path from all others. Both are stored.
+	name      string
+	path      uint32
 	construct *program.Construction
 	// keys constructs the branch key of rows that enter another branch; nil elsewhere.
 	keys *program.Construction
@@ -32,6 +39,7 @@ type output struct {
 	// order sorts what leaves the buffer, whose rows carry their tuples behind the columns of the
 	// target; nil keeps the order of arrival.
 	order  *columnar.RowOrder
+	tuple  []datatype.Type
 	failed *errorRoute
 	sent   *edge
 	// clock is what the buffer's deadlines run on.
@@ -40,6 +48,16 @@ type output struct {
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.
 	partial *revision.Schema
+}
+
+// namePaths names routes by their relays, so that the names outlast the addition of others.
+func (t *Task) namePaths() {
+	routes := map[*relay.Relay]int{}
+	for out := range t.buffered() {
+		out.name = fmt.Sprintf("%s %d", out.target.Name, routes[out.target])
+		out.path = uint32(xxh3.HashString(ownerOf(t.identity) + " " + out.name))
+		routes[out.target]++
+	}
 }
 
 // run constructs the output of the selected rows and takes over their shares.
@@ -103,6 +121,11 @@ func (o *output) add(ctx context.Context, chunk *batch.Batch) {
 	if chunk.Rows == 0 {
 		return
 	}
+	if o.task.staging {
+		o.task.stage(o, chunk)
+		return
+	}
+	chunk.Acks.Pass(o.path)
 	if o.buffer == nil {
 		o.publish(ctx, chunk)
 		return

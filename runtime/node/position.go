@@ -1,42 +1,51 @@
 package node
 
 import (
+	"time"
+	"unicode/utf8"
+
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/generated/revision"
+	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 )
 
-// positionColumns returns the METADATA source of records of a partitioned log: the fields topic,
-// partition and offset that programs of the ingestor read.
+// positionColumns returns the METADATA source of records of a partitioned log.
 func positionColumns(fields []revision.Field, positions []connector.Position) []arrow.Array {
 	columns := make([]arrow.Array, len(fields))
 	for i, field := range fields {
-		switch field.Name {
-		case "topic":
-			topics := array.NewStringBuilder(memory.DefaultAllocator)
-			topics.Reserve(len(positions))
-			for at := range positions {
-				topics.Append(positions[at].Topic)
-			}
-			columns[i] = topics.NewArray()
-		case "partition":
-			partitions := array.NewInt32Builder(memory.DefaultAllocator)
-			partitions.Reserve(len(positions))
-			for at := range positions {
-				partitions.UnsafeAppend(positions[at].Partition)
-			}
-			columns[i] = partitions.NewArray()
-		case "offset":
-			offsets := array.NewInt64Builder(memory.DefaultAllocator)
-			offsets.Reserve(len(positions))
-			for at := range positions {
-				offsets.UnsafeAppend(positions[at].Offset)
-			}
-			columns[i] = offsets.NewArray()
+		builder := array.NewBuilder(memory.DefaultAllocator, columnar.ArrowType(field.Type))
+		builder.Reserve(len(positions))
+		add := metadataFields[field.Name]
+		for at := range positions {
+			add(builder, &positions[at])
 		}
+		columns[i] = builder.NewArray()
 	}
 	return columns
+}
+
+// metadataFields append one value each. A key that is no text is null, and so is a time beyond DATETIME.
+var metadataFields = map[string]func(array.Builder, *connector.Position){
+	"topic":     func(b array.Builder, p *connector.Position) { b.(*array.StringBuilder).Append(p.Topic) },
+	"partition": func(b array.Builder, p *connector.Position) { b.(*array.Int32Builder).UnsafeAppend(p.Partition) },
+	"offset":    func(b array.Builder, p *connector.Position) { b.(*array.Int64Builder).UnsafeAppend(p.Offset) },
+	"tombstone": func(b array.Builder, p *connector.Position) { b.(*array.BooleanBuilder).UnsafeAppend(p.Tombstone) },
+	"key": func(b array.Builder, p *connector.Position) {
+		if p.Key == nil || !utf8.Valid(p.Key) {
+			b.AppendNull()
+		} else {
+			b.(*array.StringBuilder).BinaryBuilder.Append(p.Key)
+		}
+	},
+	"timestamp": func(b array.Builder, p *connector.Position) {
+		if at := p.Time.UnixNano(); time.Unix(0, at).Equal(p.Time) {
+			b.(*array.TimestampBuilder).UnsafeAppend(arrow.Timestamp(at))
+		} else {
+			b.AppendNull()
+		}
+	},
 }

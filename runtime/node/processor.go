@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/program"
 )
@@ -43,6 +44,12 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	task.work = b.work
 	b.work.transform = revision.VisitProcessorOperation[transform](plan.Operation, b)
 	b.work.keySchema = b.keyIf(b.readsKey)
+	if planned.Branch.Branched {
+		task.key, task.branches = b.key, env.Branches[planned.Branch.Branch]
+	}
+	if b.work.savedPart() != nil {
+		task.keep(newCustody())
+	}
 	return task, b.err
 }
 
@@ -90,9 +97,28 @@ type sideRelays struct{}
 func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	r := p.task.begin(b, state)
 	defer p.task.end()
+	if p.task.custody == nil {
+		p.run(ctx, input, r)
+		return
+	}
+	p.task.guarded(ctx, func() {
+		if !p.task.isAsked(needsPositions) || r.acks.Unawaited(b.Rows) == b.Rows {
+			p.run(ctx, input, r)
+			return
+		}
+		if p.task.takeOver(r); r.count() > 0 {
+			p.run(ctx, input, r)
+		}
+		for _, key := range b.Keys.Table {
+			key.Unpin()
+		}
+	})
+}
+
+func (p *processor) run(ctx context.Context, input int, r *rows) {
 	p.place(input, &r.frame)
 	if p.keySchema != nil {
-		r.frame.Branch = branchColumns(p.keySchema, b.Keys, b.Rows)
+		r.frame.Branch = branchColumns(p.keySchema, r.keys, r.frame.Rows)
 	}
 	if !p.task.restrict(p.task.inputs[input].where, r) || !p.task.restrict(p.filter, r) {
 		return
@@ -163,8 +189,33 @@ func (p *processor) deadline() (int64, bool) {
 	return p.transform.deadline()
 }
 
+func (p *processor) tick(ctx context.Context, now int64) {
+	if p.task.custody == nil {
+		p.transform.tick(ctx, now)
+		return
+	}
+	p.task.guarded(ctx, func() { p.transform.tick(ctx, now) })
+}
+
+// locked runs a change of the transform that has no results.
+func (p *processor) locked(change func()) {
+	if c := p.task.custody; c != nil {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+	}
+	change()
+}
+
+func (p *processor) start()                  { p.locked(p.transform.start) }
+func (p *processor) forgetEnded()            { p.locked(p.transform.forgetEnded) }
+func (p *processor) drop(keys []*branch.Key) { p.locked(func() { p.transform.drop(keys) }) }
+
 func (p *processor) stop(err error) {
-	p.transform.stop(err)
+	p.locked(func() {
+		if p.transform.stop(err); p.task.custody != nil {
+			p.task.abandonStaged(err)
+		}
+	})
 	for out := range p.task.buffered() {
 		out.abandon(err)
 	}

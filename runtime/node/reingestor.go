@@ -10,8 +10,8 @@ func (b *processorBuilder) VisitReingest(*revision.Reingest) transform {
 	return &reingestor{junction{task: b.task}}
 }
 
-func (restorers) VisitReingest(*revision.Reingest) Restoring { return nil }
-func (sideRelays) VisitReingest(*revision.Reingest) []uint32 { return nil }
+func (restorers) VisitReingest(*revision.Reingest) restoredTransform { return nil }
+func (sideRelays) VisitReingest(*revision.Reingest) []uint32         { return nil }
 
 func (r *reingestor) sameAs(next transform) bool {
 	_, same := next.(*reingestor)

@@ -13,7 +13,7 @@ import (
 )
 
 // reorderer gives every row the tuple that it is sorted by. The rows wait in the buffers of the
-// routes, which sort what they release.
+// routes, which sort what they release. Those that it took over are stored as results of its custody.
 type reorderer struct {
 	noHooks
 	task *Task
@@ -26,13 +26,18 @@ func (b *processorBuilder) VisitReorderer(plan *revision.Reorderer) transform {
 	o := &reorderer{task: b.task, plan: plan, by: b.values(&plan.By, schemas, program.OperationReorder)}
 	b.routes(schemas, b.env.Clock)
 	for _, out := range b.task.outputs {
-		out.reorder(plan.MaxTime)
+		out.reorder(plan)
 	}
+	b.task.needs = needsPositions
 	return o
 }
 
-func (restorers) VisitReorderer(*revision.Reorderer) Restoring { return nil }
-func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32 { return nil }
+func (restorers) VisitReorderer(*revision.Reorderer) restoredTransform { return noState{} }
+func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32         { return nil }
+
+func (o *reorderer) savedPart() savedTransform { return noState{} }
+func (o *reorderer) takeState() keptTransform  { return noState{} }
+func (o *reorderer) remembered() (int64, bool) { return 0, true }
 
 func (o *reorderer) sameAs(next transform) bool {
 	other, same := next.(*reorderer)
@@ -53,18 +58,35 @@ func (o *reorderer) process(ctx context.Context, r *rows) {
 	if r.count() == 0 {
 		return
 	}
-	r.order = result.Columns
+	// The order in which the source had the rows says nothing about lateness any more.
+	r.order, r.marks = result.Columns, nil
 	o.task.fanOut(ctx, r)
 }
 
-// reorder makes a route sort what leaves its buffer. No row waits longer than maxTime, which runs
-// from the first arrival of its branch like the interval of the flush.
-func (o *output) reorder(maxTime int64) {
-	o.order = new(columnar.RowOrder)
+// reorder makes a route sort what leaves its buffer. No row waits longer than MAX TIME, which runs
+// from the first arrival of its branch like the interval of the flush. FLUSH IMMEDIATE, which has no size, waits
+// for all of it: it would sort nothing otherwise.
+func (o *output) reorder(plan *revision.Reorderer) {
+	o.order, o.tuple = new(columnar.RowOrder), plan.ByTypes
 	policy := o.buffer.Policy()
-	policy.Interval = min(policy.Interval, maxTime)
+	if policy.Interval > plan.MaxTime || policy.MaxBytes == 0 && policy.Interval <= flush.Brief {
+		policy.Interval = plan.MaxTime
+	}
 	o.buffer = flush.New(policy)
 	o.buffer.Width = o.target.Schema.NumFields()
+}
+
+// tuples returns the tuples of stored rows. Those of another BY become nulls, which sort first.
+func (o *output) tuples(stored []arrow.Array, rows int) []arrow.Array {
+	columns := make([]arrow.Array, len(o.tuple))
+	for i := range columns {
+		if kind := columnar.ArrowType(o.tuple[i]); i < len(stored) && arrow.TypeEqual(stored[i].DataType(), kind) {
+			columns[i] = stored[i]
+		} else {
+			columns[i] = columnar.Nulls(kind, rows)
+		}
+	}
+	return columns
 }
 
 // orderOf returns the tuples of the rows that passed a route.

@@ -40,7 +40,7 @@ func TestReordererSortsWhatItReleases(t *testing.T) {
 			d.feed(0, order{"a", 2})
 			d.at(100)
 			require.Empty(t, d.published(1))
-			require.Equal(t, "open", outcomes(first))
+			require.Equal(t, 3, d.retained())
 			d.at(101)
 			require.Equal(t, []string{"a 1, a 2, a 3"}, d.published(1))
 			require.Equal(t, "<nil>, <nil>", outcomes(first))
@@ -62,9 +62,10 @@ func TestReordererCountsItsColumns(t *testing.T) {
 
 func TestReordererHoldsUntilTheEnd(t *testing.T) {
 	d := drive(t, reordering(1<<40, revision.Flush{Interval: 1 << 40, MaxBytes: 1 << 40}))
-	gone := d.feed(0, order{"a", 2})
+	gone, _ := d.batch(order{"a", 2})
+	gone.Acks = ack.Set{}
+	d.task.take(t.Context(), 0, gone)
 	d.evict("a")
-	require.Equal(t, ack.ErrEvicted.Error(), outcomes(gone))
 	d.feed(0, order{"b", 2}, order{"b", 1})
 	d.task.Attach()
 	d.task.Start()
@@ -75,7 +76,8 @@ func TestReordererHoldsUntilTheEnd(t *testing.T) {
 	var left *ack.Root
 	require.NoError(t, d.task.Call(t.Context(), func(context.Context) { left = d.feed(0, order{"b", 9}) }))
 	d.task.Stop(ack.ErrStopped)
-	require.Equal(t, ack.ErrStopped.Error(), outcomes(left))
+	require.Equal(t, "<nil>", outcomes(left))
+	require.Equal(t, 1, d.task.TakeState().Size().Rows)
 }
 
 // Whatever arrives in whatever batches leaves as a stable sort of each branch, every record once.

@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/columnar"
 )
 
-// Retained are the rows that waited in a node for state, a partner or a sink when its domain was rebuilt, and that no
+// Retained are the rows that waited in a node for state or a sink when its domain was rebuilt, and that no
 // source delivers again. They carry no acknowledgements: those end with their execution.
 type Retained struct {
 	from    *Task
@@ -56,9 +56,6 @@ func (t *Task) detach(share ack.Share) (stays bool) {
 	if !share.Awaited() {
 		share.Resolve(nil)
 		return true
-	}
-	if !share.Replayable() {
-		t.lose(1, ack.ErrStopped) // only a part of it is redelivered
 	}
 	share.Resolve(ack.ErrStopped)
 	return false

@@ -21,6 +21,7 @@ import (
 type rows struct {
 	frame     program.Frame
 	low, high []int64
+	marks     []int64
 	keys      batch.Keys
 	acks      ack.Set
 	// order holds the tuples of the selected rows of a reorderer.
@@ -30,7 +31,7 @@ type rows struct {
 // begin makes the rows of a batch, which the task processes until end.
 func (t *Task) begin(b *batch.Batch, state []arrow.Array) *rows {
 	r := &t.rows
-	r.low, r.high, r.keys, r.acks = b.Low, b.High, b.Keys, b.Acks
+	r.low, r.high, r.marks, r.keys, r.acks = b.Low, b.High, b.Marks, b.Keys, b.Acks
 	r.frame.Rows, r.frame.Now, r.frame.Input, r.frame.State = b.Rows, t.env.Clock.Now(), b.Columns, state
 	return r
 }
@@ -96,12 +97,13 @@ func (r *rows) fork() *rows {
 // gather makes a batch of result columns for the selected rows; it takes over their shares and
 // settles the others with success.
 func (r *rows) gather(schema *arrow.Schema, columns []arrow.Array, selected []int32) *batch.Batch {
-	b := &batch.Batch{Schema: schema, Columns: columns, Rows: r.frame.Rows, Low: r.low, High: r.high, Keys: r.keys, Acks: r.acks}
+	b := &batch.Batch{Schema: schema, Columns: columns, Rows: r.frame.Rows, Low: r.low, High: r.high, Marks: r.marks, Keys: r.keys, Acks: r.acks}
 	if selected == nil {
 		return b
 	}
 	b.Rows = len(selected)
 	b.Low, b.High = batch.TakeTimes(r.low, r.high, selected)
+	b.Marks = batch.TakeMarks(r.marks, selected)
 	b.Keys = r.keys.Take(selected)
 	b.Acks = r.acks.Take(selected)
 	return b

@@ -1,45 +1,187 @@
 package node
 
 import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/nodestate"
 )
 
 // State is what a stopped processor leaves to its successor. It has one owner at a time.
-type State interface {
-	// PassTo lets a task that has not started continue from the state. It returns false, and changes
-	// nothing, when the state would mean something else to that task.
-	PassTo(t *Task) bool
-	// Bytes returns the size of the state.
-	Bytes() int64
-	// OpenWindows counts the windows and rows that are lost if the state is discarded.
-	OpenWindows() (windows, rows int)
+type State struct {
+	transform keptTransform
+	custody   *custody
 }
+
+// Size is what a state holds. Rows are lost if it is discarded.
+type Size struct {
+	Windows, Rows int
+	Bytes         int64
+}
+
+// keptTransform is the part of a State that belongs to one kind of processor.
+type keptTransform interface {
+	// passTo lets a task that has not started continue from the state. It returns false, and changes
+	// nothing, when the state would mean something else to that task.
+	passTo(t *Task) bool
+	size() Size
+	// discard unpins the branches.
+	discard()
+}
+
+// noState is the state of a transform that has none beside its custody.
+type noState struct{}
+
+func (noState) passTo(*Task) bool                                  { return true }
+func (noState) size() Size                                         { return Size{} }
+func (noState) discard()                                           {}
+func (noState) capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
+func (noState) saving(bool)                                        {}
+func (noState) shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
+func (noState) add(nodestate.Section)                              {}
+func (noState) finish(map[uint64]*branch.Key) keptTransform        { return noState{} }
 
 // TakeState returns the state of a stopped task; nil when its kind has none.
-func (t *Task) TakeState() State { return t.work.takeState() }
-
-// Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
-func (t *Task) Saved() nodestate.Part { return t.work.savedPart() }
-
-// Restoring collects the saved state of one processor.
-type Restoring interface {
-	// Shape returns the columns in which the state is saved.
-	Shape() nodestate.Shape
-	// Add applies one section.
-	Add(from nodestate.Section)
-	// State returns what was restored; live holds the living branches by incarnation.
-	State(live map[uint64]*branch.Key) State
+func (t *Task) TakeState() *State {
+	if t.custody == nil {
+		return nil
+	}
+	return &State{t.work.takeState(), t.custody}
 }
 
-// NewRestoring begins a restore. It returns nil for a kind that saves nothing.
-func NewRestoring(plan revision.ProcessorOperation) Restoring {
-	return revision.VisitProcessorOperation[Restoring](plan, restorers{})
+// Size returns what the state holds, with the results that no consumer has taken.
+func (s *State) Size() Size {
+	size := s.transform.size()
+	s.custody.mu.Lock()
+	defer s.custody.mu.Unlock()
+	o := &s.custody.outbox
+	o.collect()
+	for r := range o.all {
+		if r.attempt == nil {
+			size.Rows += cmp.Or(len(r.left), r.count)
+		}
+	}
+	size.Bytes += o.bytes
+	return size
+}
+
+// PassTo lets a task that has not started continue from the state. It returns what had to be purged, because it
+// would mean something else to that task.
+func (s *State) PassTo(t *Task) (purged Size) {
+	if t.custody == nil {
+		return s.Discard()
+	}
+	t.keep(s.custody)
+	s.custody.mu.Lock()
+	defer s.custody.mu.Unlock()
+	s.custody.outbox.collect()
+	s.custody.outbox.due = time.Time{}
+	if s.transform.passTo(t) {
+		return Size{}
+	}
+	return s.Purge()
+}
+
+// Purge empties the state of the transform and returns what it held. Finished results stay.
+func (s *State) Purge() Size {
+	size := s.transform.size()
+	s.transform.discard()
+	s.transform = noState{}
+	return size
+}
+
+// Discard ends the state and returns what it held.
+func (s *State) Discard() Size {
+	size := s.Size()
+	s.Purge()
+	s.custody.mu.Lock()
+	defer s.custody.mu.Unlock()
+	o := &s.custody.outbox
+	for _, r := range slices.Collect(o.all) {
+		o.remove(r)
+	}
+	return size
+}
+
+// Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
+func (t *Task) Saved() nodestate.Part {
+	if t.custody == nil {
+		return nil
+	}
+	return savedPart{t.custody, t.work.savedPart()}
+}
+
+// SavesAfterStop reports whether sources may still wait for a write of the state when the task has stopped. Its
+// checkpointer then goes on to the successor.
+func (t *Task) SavesAfterStop() bool { return t.custody != nil && t.needs == 0 }
+
+// Restoring collects the saved state of one processor.
+type Restoring struct {
+	transform restoredTransform
+	custody   restoredCustody
+}
+
+// restoredTransform collects the part that belongs to one kind of processor.
+type restoredTransform interface {
+	// shape returns the columns of the entries, and those of the named tables.
+	shape() (nodestate.Shape, map[string]*arrow.Schema)
+	add(from nodestate.Section)
+	finish(live map[uint64]*branch.Key) keptTransform
+}
+
+// NewRestoring begins a restore. It returns nil for a node that saves nothing.
+func NewRestoring(in *revision.ExecutionRevision, planned *revision.Node) *Restoring {
+	plan, isProcessor := planned.Plan.(*revision.Processor)
+	if !isProcessor {
+		return nil
+	}
+	transform := revision.VisitProcessorOperation[restoredTransform](plan.Operation, restorers{in, planned})
+	if transform == nil {
+		return nil
+	}
+	return &Restoring{transform, restoredCustody{custody: newCustody()}}
 }
 
 // restorers is the visitor of NewRestoring.
-type restorers struct{}
+type restorers struct {
+	revision *revision.ExecutionRevision
+	planned  *revision.Node
+}
+
+// Shape returns the columns in which the state is saved.
+func (r *Restoring) Shape() nodestate.Shape {
+	shape, tables := r.transform.shape()
+	shape.Named = func(name string, found *arrow.Schema) *arrow.Schema {
+		return cmp.Or(tables[name], r.custody.shape(name, found))
+	}
+	return shape
+}
+
+// Add applies one section.
+func (r *Restoring) Add(from nodestate.Section) {
+	r.transform.add(from)
+	for _, table := range from.Named {
+		r.custody.add(table)
+	}
+}
+
+// State returns what was restored; live holds the living branches by incarnation.
+func (r *Restoring) State(live map[uint64]*branch.Key) *State {
+	return &State{r.transform.finish(live), r.custody.finish()}
+}
+
+// meaningOf returns the name that the control plane gives to the state of a node.
+func meaningOf(planned *revision.Node) string {
+	if planned.State == nil {
+		return ""
+	}
+	return planned.State.Text
+}
 
 // transformOf returns the transform of a task if it is a processor of kind T.
 func transformOf[T transform](t *Task) (found T, is bool) {
@@ -49,10 +191,12 @@ func transformOf[T transform](t *Task) (found T, is bool) {
 	return found, is
 }
 
-func dropEnded[State any](states map[*branch.Key]State, drop func(*branch.Key)) {
+// endedOf lists the branches of a state that were evicted.
+func endedOf[State any](states map[*branch.Key]State) (keys []*branch.Key) {
 	for key := range states {
 		if key.Evicted() {
-			drop(key)
+			keys = append(keys, key)
 		}
 	}
+	return keys
 }

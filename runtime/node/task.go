@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/watermark"
 )
 
 // Task is the goroutine of one node: it takes batches from the inboxes, runs the operation, wakes
@@ -24,7 +25,7 @@ type Task struct {
 	work     operation
 	clock    clock.Clock // of the operation's deadlines
 	outputs  []*output
-	// errors are the send sides of error routes; they buffer like outputs but take no rows of
+	// errors are the send sides of error and timeout routes; they buffer like outputs but take no rows of
 	// their own.
 	errors  []*output
 	inputs  []*input
@@ -39,6 +40,23 @@ type Task struct {
 	// messageErrors and generalErrors count for DESCRIBE.
 	messageErrors, generalErrors atomic.Uint64
 
+	// key and branches are those of a branched processor.
+	key      *revision.Schema
+	branches *branch.Registry
+	// custody is nil for a kind without saved state. During a change of the transform, staging keeps the output of the
+	// routes back, owing lets it be stored, and taking tells that the rows in process were taken over.
+	custody                *custody
+	staging, owing, taking bool
+
+	// progress is that of the source of an ingestor; nil elsewhere.
+	progress *watermark.Source
+	// needs are those of the task, and asked those of the tasks downstream. See Link.
+	needs    needs
+	asked    atomic.Uint32
+	upstream atomic.Pointer[upstream]
+	barriers barriers
+	worked   int // what was taken from the backlog so far
+
 	accounts accounts
 
 	notify   chan struct{}
@@ -52,10 +70,11 @@ type Task struct {
 	// frozen keeps the timers of a processor from running.
 	frozen atomic.Bool
 	// working is true while a batch is being processed; pending counts buffered rows after it.
-	working atomic.Bool
-	pending atomic.Int64
-	moves   atomic.Uint64
-	lost    int // rows that ended with the task for good
+	working        atomic.Bool
+	pending        atomic.Int64
+	moves          atomic.Uint64
+	retained, late atomic.Int64 // rows; see Retains and Late
+	lost           int          // rows that ended with the task for good
 }
 
 // input is one consumed relay.
@@ -78,10 +97,12 @@ type request struct {
 const requestQueue = 16
 
 func newTask(env *Environment, identity revision.Identity) *Task {
-	return &Task{
+	t := &Task{
 		env: env, identity: identity, clock: env.Clock, unrouted: newErrorCounter(env, identity, revision.ErrorActionLog),
 		notify: make(chan struct{}, 1), requests: make(chan request, requestQueue), ended: make(chan struct{}),
 	}
+	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
+	return t
 }
 
 // Identity returns the kind and name of the node.
@@ -91,6 +112,7 @@ func (t *Task) Identity() revision.Identity { return t.identity }
 // of a graph are attached before the first one runs, because a relay without consumers acknowledges rows at once.
 func (t *Task) Attach() {
 	t.openAccounts()
+	t.namePaths()
 	for _, in := range t.inputs {
 		in.relay.Attach(in.consumer)
 	}
@@ -174,6 +196,7 @@ func (t *Task) Flush(ctx context.Context) error {
 			t.processCollected(ctx, i)
 		}
 		t.work.flush(ctx)
+		t.awaitWrite(ctx)
 		for out := range t.buffered() {
 			out.flushAll(ctx)
 		}
@@ -233,6 +256,12 @@ func (t *Task) Moves() uint64 { return t.moves.Load() }
 // Pending is the number of rows that are collected, or in the route buffers.
 func (t *Task) Pending() int { return int(t.pending.Load()) }
 
+// Retains returns the number of rows in the state, with the results that no consumer has taken yet.
+func (t *Task) Retains() int { return int(t.retained.Load()) }
+
+// Late returns the number of late rows that a window processor has met.
+func (t *Task) Late() int64 { return t.late.Load() }
+
 // Queued is the number of batches in the inboxes.
 func (t *Task) Queued() int {
 	queued := 0
@@ -255,6 +284,7 @@ func (t *Task) run(ctx context.Context) {
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
 	t.work.forgetEnded()
+	t.release(ctx)
 	t.processInherited(ctx)
 	for ctx.Err() == nil {
 		t.serve(ctx)
@@ -311,7 +341,9 @@ func (t *Task) step(ctx context.Context) bool {
 		t.adoptOffered(ctx) // after Take: the batch may be younger than the change
 		t.take(ctx, i, b)
 	}
-	if !worked && t.work.poll(ctx) {
+	if worked {
+		t.worked++
+	} else if t.work.poll(ctx) {
 		worked = true
 		t.moves.Add(1)
 	}
@@ -336,18 +368,30 @@ func (t *Task) wake(ctx context.Context) {
 	t.adoptOffered(ctx)
 	t.states.retry(ctx)
 	t.processDue(ctx)
-	now := t.clock.Now()
-	if deadline, pending := t.work.deadline(); pending && deadline <= now {
-		t.work.tick(ctx, now)
-	}
+	t.release(ctx)
+	t.tick(ctx)
 	for out := range t.buffered() {
 		out.flushDue(ctx)
+	}
+	t.passBarriers()
+}
+
+func (t *Task) tick(ctx context.Context) {
+	for again := true; again; again = ctx.Err() == nil && t.work.overdue() {
+		now := t.clock.Now()
+		if deadline, pending := t.work.deadline(); !pending || deadline > now {
+			return
+		}
+		t.work.tick(ctx, now)
 	}
 }
 
 // sleep is the time on the wall until something is due.
 func (t *Task) sleep() time.Duration {
 	wait := time.Hour
+	if again, pending := t.untilAgain(); pending {
+		wait = again
+	}
 	if deadline, pending := t.work.deadline(); pending {
 		wait = min(wait, t.clock.Until(deadline))
 	}
@@ -366,7 +410,11 @@ func (t *Task) sleep() time.Duration {
 
 // measure publishes the count of collected and buffered rows for drains and metrics.
 func (t *Task) measure() {
-	pending := t.work.held()
+	pending, stored, bytes := t.custody.measure()
+	if t.custody != nil {
+		t.retained.Store(int64(stored + t.work.retains()))
+	}
+	pending += t.work.held()
 	for _, in := range t.inputs {
 		pending += in.collect.rows()
 	}
@@ -374,7 +422,7 @@ func (t *Task) measure() {
 		pending += out.pending()
 	}
 	t.pending.Store(int64(pending))
-	t.account()
+	t.account(bytes)
 }
 
 // internal reports a defect that affected whole batches.

@@ -2,10 +2,12 @@ package node
 
 import (
 	"context"
+	"math"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
+	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -15,6 +17,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
+	"nervix/runtime/watermark"
 )
 
 // windowProcessor aggregates the rows of each concrete branch over windows.
@@ -24,20 +27,43 @@ type windowProcessor struct {
 	task      *Task
 	plan      *revision.WindowProcessor
 	arguments *program.Values
-	// paced lets rows be ahead of domain time: ingestors of a paced domain have refused those beyond SKEW.
-	paced bool
+	grid      grid
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
-	windows   map[*branch.Key]*window
-	found     []*window          // those of the batch in process, in the order of its key table
-	bytes     int64              // of all retained rows
-	due       timerHeap[*window] // to close while idle
-	emitted   emissions
-	row       int32 // the arriving row of the batch in process
+	windowStates
+	found   []*window // those of the batch in process, in the order of its key table
+	probe   probe
+	resumed *upstream // whose only source knows the latest time
+	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
+	nextProbe, earliestProbe int64
+	lateRows                 prometheus.Counter
+	emitted                  emissions
+	row                      int32 // the arriving row of the batch in process
 	// owners and buckets serve percentiles.
 	owners  []int
 	buckets []uint32
 	saved   savedWindows
+}
+
+// windowStates is what a window processor passes to its successor.
+type windowStates struct {
+	meaning string
+	windows map[*branch.Key]*window
+	due     timerHeap[*window]
+	// closed is the time, of the kind that due holds, up to which windows are over. It never goes back.
+	closed  int64
+	running runningTime
+	// latest is the latest time of a row of ALIGNED windows, which came at the running time arrived.
+	latest, arrived int64
+	// origin is the version of the START AT that closed belongs to.
+	origin uint64
+
+	rows, pins  int
+	bytes, late int64
+}
+
+func newWindowStates() windowStates {
+	return windowStates{windows: map[*branch.Key]*window{}, closed: watermark.None, latest: watermark.None}
 }
 
 // emissions are finished windows that wait for the routes.
@@ -45,7 +71,6 @@ type emissions struct {
 	columns   []outcome // one per accumulator
 	low, high []int64
 	keys      []*branch.Key
-	groups    [][]ack.Share
 	rows      []int32 // of the batch in process that completed each; none on idle closing
 	failed    []failedWindow
 }
@@ -57,7 +82,8 @@ type failedWindow struct {
 }
 
 func newWindowProcessor(task *Task, plan *revision.WindowProcessor, arguments *program.Values) *windowProcessor {
-	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windows: map[*branch.Key]*window{}, owners: owners(plan.Accumulators)}
+	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windowStates: newWindowStates(), owners: owners(plan.Accumulators)}
+	w.grid, w.nextProbe = gridOf(plan), math.MinInt64
 	w.reset()
 	return w
 }
@@ -79,38 +105,51 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 	}
 	r.restrictRoutes(ctx, w.task, &result)
 	values := newArguments(result.Columns)
-	held := r.acks.Tracked() && !r.acks.Unobserved()
-	failures := w.task.env.Tracker.Failures()
-	w.find(r.keys, failures)
+	if w.find(r.keys); w.plan.Width.Duration > 0 {
+		w.running.read(r.frame.Now, w.task.upstream.Load())
+	}
+	late := w.late
+	var refused []failedRow
 	for i := range r.count() {
-		row := i
-		if r.frame.Selection != nil {
-			row = int(r.frame.Selection[i])
-		}
-		if accumulator, cause := w.unfit(values, i); cause != nil {
-			w.refuse(ctx, r, int32(row), accumulator, cause)
-			continue
-		}
-		var share ack.Share
-		if held && r.acks.Row(row).Awaited() {
-			if share = r.acks.Remove(row); failures > 0 && dismiss(share) {
-				continue
-			}
-		}
+		w.row = rowAt(r.frame.Selection, i)
 		state := w.found[0]
 		if r.keys.Row != nil {
-			state = w.found[r.keys.Row[row]]
+			state = w.found[r.keys.Row[w.row]]
 		}
-		w.row = int32(row)
-		w.arrive(state, r.low[row], values, i, share, r.frame.Now)
+		switch accumulator, cause := w.unfit(values, i); {
+		case cause != nil:
+			refused = append(refused, w.failure(w.row, int32(w.plan.Accumulators[accumulator].Argument), cause))
+		case w.plan.Alignment == nil:
+			w.arrive(state, r.low[w.row], values, i, r.frame.Now)
+		case !w.arriveAligned(state, r.low[w.row], r.mark(w.row), values, i, r.frame.Now):
+			refused = append(refused, failedRow{row: w.row, code: string(failure.CodeLateRow), operation: program.OperationWindow.String(), index: -1, cause: errLate})
+		}
+	}
+	for _, state := range w.found {
+		w.arm(state)
 	}
 	clear(w.found)
+	if w.late > late {
+		w.lateRows.Add(float64(w.late - late))
+		w.task.late.Store(w.late)
+	}
+	w.fail(ctx, r, refused)
 	r.acks.Resolve(nil)
 	w.emit(ctx, r.frame.Now, &r.frame)
 }
 
-// find looks the windows of a batch up and reviews them, once per branch.
-func (w *windowProcessor) find(keys batch.Keys, failures uint64) {
+var errLate = &failure.LateRow{}
+
+// mark returns the watermark that a row was read at.
+func (r *rows) mark(row int32) int64 {
+	if r.marks == nil {
+		return watermark.None
+	}
+	return r.marks[row]
+}
+
+// find looks the windows of a batch up, once per branch.
+func (w *windowProcessor) find(keys batch.Keys) {
 	w.found = w.found[:0]
 	table := keys.Table
 	if len(table) == 0 {
@@ -121,9 +160,6 @@ func (w *windowProcessor) find(keys batch.Keys, failures uint64) {
 		if state == nil {
 			state = newWindow(key, len(w.plan.Arguments.Blocks))
 			w.windows[key] = state
-		}
-		if failures > 0 {
-			w.review(state, failures)
 		}
 		w.found = append(w.found, state)
 	}
@@ -137,9 +173,11 @@ var unbranched [1]*branch.Key
 func (w *windowProcessor) unfit(values arguments, row int) (accumulator int, cause failure.Failure) {
 	for i := range w.plan.Accumulators {
 		accumulator := &w.plan.Accumulators[i]
-		argument := &values[accumulator.Argument]
-		switch {
-		case accumulator.Aggregate == revision.AggregateCount:
+		switch accumulator.Aggregate {
+		case revision.AggregateCount, revision.AggregateWindowStart, revision.AggregateWindowEnd:
+			continue
+		}
+		switch argument := &values[accumulator.Argument]; {
 		case argument.isNull(row):
 			return i, &failure.WindowNullArgument{Function: accumulator.Aggregate.String()}
 		case accumulator.Aggregate == revision.AggregatePercentile && argument.reals != nil && !finite(argument.reals[row]):
@@ -151,59 +189,106 @@ func (w *windowProcessor) unfit(values arguments, row int) (accumulator int, cau
 
 func finite(value float64) bool { return value-value == 0 }
 
-// refuse fails a row that an accumulator cannot take; it does not enter the window.
-func (w *windowProcessor) refuse(ctx context.Context, r *rows, row int32, accumulator int, cause failure.Failure) {
-	share := r.acks.Remove(int(row))
-	share.Fork(len(w.task.outputs) - 1)
-	failed := []failedRow{{
-		row: row, code: "evaluation", operation: program.OperationWindow.String(), index: int32(w.plan.Accumulators[accumulator].Argument),
-		fields: w.plan.Arguments.Fields, share: share,
-		cause: cause,
-	}}
+// failure describes a row that an argument keeps out of its window, or a window whose aggregate failed.
+func (w *windowProcessor) failure(row, argument int32, cause failure.Failure) failedRow {
+	return failedRow{row: row, code: "evaluation", operation: program.OperationWindow.String(), index: argument, fields: w.plan.Arguments.Fields, cause: cause}
+}
+
+// fail gives rows to the message policy of every route.
+func (w *windowProcessor) fail(ctx context.Context, r *rows, failed []failedRow) {
+	if len(failed) == 0 {
+		return
+	}
 	for _, out := range w.task.outputs {
 		out.failed.apply(ctx, r, failed, nil)
 	}
 }
 
 // arrive closes the windows that end before a row, adds the row, and closes the window if that fills it.
-func (w *windowProcessor) arrive(state *window, low int64, values arguments, row int, share ack.Share, now int64) {
-	before := state.bytes
-	w.saved.change(state)
-	if w.plan.Width.Duration > 0 && !w.paced {
-		if low = min(low, now); state.start > now {
+func (w *windowProcessor) arrive(state *window, at int64, values arguments, row int, now int64) {
+	timed := w.plan.Width.Duration > 0
+	if timed {
+		if at = min(at, now); state.latest > now {
 			state.rewind(now)
 		}
 	}
-	for state.over(w.plan.Width, low) {
-		w.close(state, low, now)
+	for state.over(w.plan.Width, at) {
+		w.close(state, at, now)
 	}
-	state.append(low, values, row, share)
+	switch {
+	case state.rows() == 0:
+		state.start, state.latest, state.arrived = at, at, w.running.total
+	case at > state.latest:
+		state.latest, state.arrived = at, w.running.total
+	case timed && at < state.start:
+		w.late++
+	}
+	w.retain(state, &state.pane, at, values, row)
 	for state.full(w.plan.Width) {
-		w.close(state, low, now)
+		w.close(state, at, now)
 	}
-	w.bytes += state.bytes - before
-	w.arm(state)
+}
+
+// retain adds a row to a pane of a branch.
+func (w *windowProcessor) retain(state *window, to *pane, at int64, values arguments, row int) {
+	w.saved.change(state)
+	if to != &state.pane && to.saved == to.rows() && w.saved.kept {
+		state.grown = append(state.grown, to)
+	}
+	before := to.bytes
+	to.append(at, values, row)
+	w.rows, w.bytes = w.rows+1, w.bytes+to.bytes-before
+	if w.task.taking && !state.pinned {
+		state.key.Pin()
+		state.pinned, w.pins = true, w.pins+1
+	}
+}
+
+func (s *windowStates) unpin(state *window) {
+	if state.pinned {
+		state.key.Unpin()
+		state.pinned, s.pins = false, s.pins-1
+	}
 }
 
 // close emits a window at a time of its clock and steps it.
 func (w *windowProcessor) close(state *window, at, now int64) {
 	w.saved.change(state)
-	index := int32(len(w.emitted.low))
+	w.finish(state, &state.pane, at, now)
+	before := state.bytes
+	leaving := state.leaving(w.plan.Step, state.full(w.plan.Width))
+	w.depart(state, &state.pane, leaving, at)
+	state.leave(leaving)
+	state.restart()
+	state.rewritten = true
+	if w.rows, w.bytes = w.rows-leaving, w.bytes+state.bytes-before; state.rows() == 0 {
+		w.unpin(state)
+	}
+}
+
+// finish computes the aggregates over the rows of the earliest window of a branch.
+func (w *windowProcessor) finish(state *window, rows *pane, at, now int64) {
+	index, low := int32(len(w.emitted.low)), rows.lowest()
 	for i := range w.plan.Accumulators {
-		if w.plan.Accumulators[i].Aggregate == revision.AggregatePercentile {
-			w.percentile(state, i, at, &w.emitted.columns[i])
-		} else if cause := state.aggregate(&w.plan.Accumulators[i], &w.emitted.columns[i]); cause != nil {
-			w.emitted.failed = append(w.emitted.failed, failedWindow{row: index, cause: cause})
+		switch accumulator, out := &w.plan.Accumulators[i], &w.emitted.columns[i]; accumulator.Aggregate {
+		case revision.AggregatePercentile:
+			w.percentile(state, rows, i, at, out)
+		case revision.AggregateWindowStart:
+			start, _ := state.bounds(w.plan.Width)
+			appendSigned(out.builder, start)
+		case revision.AggregateWindowEnd:
+			_, end := state.bounds(w.plan.Width)
+			appendSigned(out.builder, end)
+		default:
+			if cause := rows.aggregate(accumulator, out); cause != nil {
+				w.emitted.failed = append(w.emitted.failed, failedWindow{row: index, cause: cause})
+			}
 		}
 	}
-	w.emitted.low = append(w.emitted.low, state.lowest())
+	w.emitted.low = append(w.emitted.low, low)
 	w.emitted.high = append(w.emitted.high, now)
 	w.emitted.rows = append(w.emitted.rows, w.row)
 	w.emitted.keys = append(w.emitted.keys, state.key)
-	w.emitted.groups = append(w.emitted.groups, state.forkShares())
-	leaving := state.leaving(w.plan.Step, state.full(w.plan.Width))
-	w.depart(state, leaving, at)
-	state.leave(leaving)
 }
 
 // state returns the materialized states of finished windows: those that the completing rows of a frame
@@ -230,14 +315,13 @@ func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Fra
 	}
 	done := w.emitted
 	w.reset()
-	r := &rows{low: done.low, high: done.high, keys: tableOf(done.keys), acks: ack.Join(done.groups)}
+	r := &rows{low: done.low, high: done.high, keys: tableOf(done.keys)}
 	r.frame.Rows, r.frame.Now = count, now
 	r.frame.Aggregate = make([]arrow.Array, len(done.columns))
 	for i := range done.columns {
 		column, err := done.columns[i].column()
 		if err != nil {
 			w.task.internal(err, count)
-			r.acks.Resolve(err)
 			return
 		}
 		r.frame.Aggregate[i] = column
@@ -245,7 +329,6 @@ func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Fra
 	state, err := w.state(&done, r.keys, from)
 	if err != nil {
 		w.task.internal(err, count)
-		r.acks.Resolve(err)
 		return
 	}
 	r.frame.State = state
@@ -270,13 +353,9 @@ func (w *windowProcessor) failWindows(ctx context.Context, r *rows, list []faile
 			continue
 		}
 		broken[f.row] = true
-		share := r.acks.Remove(int(f.row))
-		share.Fork(len(w.task.outputs) - 1)
-		failed = append(failed, failedRow{row: f.row, code: "evaluation", operation: program.OperationWindow.String(), index: -1, fields: w.plan.Arguments.Fields, cause: f.cause, share: share})
+		failed = append(failed, w.failure(f.row, -1, f.cause))
 	}
-	for _, out := range w.task.outputs {
-		out.failed.apply(ctx, r, failed, nil)
-	}
+	w.fail(ctx, r, failed)
 	whole := make([]int32, 0, r.frame.Rows)
 	for row := range int32(r.frame.Rows) {
 		if !broken[row] {
@@ -308,64 +387,46 @@ func tableOf(list []*branch.Key) batch.Keys {
 	return keys
 }
 
-// arm schedules the idle closing of a window with a duration bound.
+// arm schedules the closing of the earliest window of a branch.
 func (w *windowProcessor) arm(state *window) {
-	if w.plan.Width.Duration == 0 {
-		return
-	}
-	if state.rows() == 0 {
+	switch end := clock.Add(state.start, w.plan.Width.Duration); {
+	case w.plan.Width.Duration == 0:
+	case len(state.panes) > 0:
+		w.due.arm(state, end)
+	case state.rows() > 0:
+		w.due.arm(state, clock.Add(state.arrived, clock.Sub(end, state.latest)))
+	default:
 		w.due.disarm(state)
-		return
 	}
-	w.due.arm(state, clock.Add(state.start, w.plan.Width.Duration))
 }
 
 func (w *windowProcessor) remembered() (int64, bool) { return w.bytes, true }
-
-func (w *windowProcessor) deadline() (int64, bool) { return w.due.next() }
-
-func (w *windowProcessor) tick(ctx context.Context, now int64) {
-	for {
-		state := w.due.expired(now)
-		if state == nil {
-			break
-		}
-		w.review(state, w.task.env.Tracker.Failures())
-		before := state.bytes
-		for state.over(w.plan.Width, now) {
-			w.close(state, now, now)
-		}
-		w.bytes += state.bytes - before
-		w.arm(state)
-	}
-	w.emit(ctx, now, nil)
-}
+func (w *windowProcessor) retains() int              { return w.rows }
+func (w *windowProcessor) owes() bool                { return w.pins > 0 }
 
 func (w *windowProcessor) drop(keys []*branch.Key) {
+	before, taken := w.rows, 0
 	for _, key := range keys {
-		w.dropBranch(key)
-	}
-}
-
-func (w *windowProcessor) dropBranch(key *branch.Key) {
-	if state := w.windows[key]; state != nil {
+		state := w.windows[key]
+		if state == nil {
+			continue
+		}
+		size := state.size()
+		if w.rows, w.bytes = w.rows-size.Rows, w.bytes-size.Bytes; state.pinned {
+			taken += size.Rows
+		}
 		w.due.disarm(state)
-		state.release(ack.ErrEvicted)
-		w.bytes -= state.bytes
+		w.unpin(state)
 		w.saved.end(state)
 		if delete(w.windows, key); len(w.windows) == 0 {
 			w.windows = map[*branch.Key]*window{} // a map keeps the room of everything that it ever held
 		}
 	}
+	w.task.lose(before-w.rows, ack.ErrEvicted)
+	w.task.discarded(taken, branchEnded)
 }
 
-func (w *windowProcessor) stop(err error) {
-	for _, state := range w.windows {
-		for _, share := range state.shares {
-			if share.Awaited() && !share.Replayable() {
-				w.task.lose(1, err) // it is not kept, and only a part of it is redelivered
-			}
-		}
-		state.release(err)
-	}
+func (w *windowProcessor) stop(error) {
+	w.running.read(w.task.clock.Now(), w.task.upstream.Load())
+	w.saved.stopped = true
 }

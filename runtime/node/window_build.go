@@ -2,18 +2,37 @@ package node
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 
+	"nervix/generated/metric"
 	"nervix/generated/revision"
-	"nervix/runtime/branch"
 	"nervix/runtime/program"
+	"nervix/runtime/watermark"
 )
 
 func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) transform {
 	w := newWindowProcessor(b.task, plan, b.values(&plan.Arguments, b.inputSide(), program.OperationWindow))
-	w.paced = b.env.Revision.Clock != nil
-	w.keySchema = b.derivedRoutes(program.Schemas{Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})
+	w.meaning = windowMeaning(b.planned, plan)
+	if origin := b.env.Revision.Origin; origin != nil {
+		w.origin = origin.Version
+	}
+	if b.task.needs = needsPositions; plan.Width.Duration > 0 {
+		b.task.needs |= needsProgress
+		w.lateRows = b.env.Metrics.LateRowsTotal.With(metric.TargetLabels{
+			Domain: b.env.Revision.Domain, TargetKind: b.planned.Identity.Kind.String(), Target: b.planned.Identity.Name,
+		})
+	}
+	if plan.Alignment != nil {
+		b.task.needs |= needsMarks
+	}
+	w.keySchema = b.derivedRoutes(program.Schemas{Input: b.input, Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})
 	return w
+}
+
+// windowMeaning names the retained rows as their saved form does, so that a change keeps what a restart would keep.
+func windowMeaning(planned *revision.Node, plan *revision.WindowProcessor) string {
+	return cmp.Or(meaningOf(planned), string(plan.StateFingerprint))
 }
 
 // aggregateSchema is the shape of the AGGREGATE source.
@@ -35,52 +54,55 @@ func (w *windowProcessor) sameAs(next transform) bool {
 
 func (w *windowProcessor) adopt(next transform) { w.keySchema = next.(*windowProcessor).keySchema }
 
-func (w *windowProcessor) forgetEnded() { dropEnded(w.windows, w.dropBranch) }
+func (w *windowProcessor) forgetEnded() { w.drop(endedOf(w.windows)) }
 
-// takeState leaves out the rows that a source awaits: they were acknowledged negatively and are delivered again.
-func (w *windowProcessor) takeState() State {
-	windows := map[*branch.Key]*window{}
-	for key, state := range w.windows {
-		kept := state.copy()
-		if (len(kept.times) > 0 || kept.departed != nil) && !key.Evicted() {
-			windows[key] = kept.window(key)
-		}
-	}
-	return keptWindows{w.plan, windows}
-}
+func (w *windowProcessor) takeState() keptTransform { return &keptWindows{w.plan, w.windowStates} }
 
-// keptWindows is the State of a window processor.
+// keptWindows is the state of a window processor that does not run.
 type keptWindows struct {
-	plan    *revision.WindowProcessor
-	windows map[*branch.Key]*window
+	plan *revision.WindowProcessor
+	windowStates
 }
 
-func (k keptWindows) Bytes() (size int64) {
+func (k *keptWindows) size() Size {
+	size := Size{Rows: k.rows, Bytes: k.bytes}
 	for _, kept := range k.windows {
-		size += kept.bytes
+		size.Windows += kept.size().Windows
 	}
 	return size
 }
 
-func (k keptWindows) OpenWindows() (windows, rows int) {
+func (k *keptWindows) discard() {
 	for _, kept := range k.windows {
-		windows, rows = windows+min(kept.rows(), 1), rows+kept.rows()
+		k.unpin(kept)
 	}
-	return windows, rows
 }
 
-// PassTo leaves the times of the rows alone even if the domain clock was set back: they are event times.
-func (k keptWindows) PassTo(t *Task) bool {
+// passTo leaves the times of the rows alone even if the domain clock was set back: they are event times.
+func (k *keptWindows) passTo(t *Task) bool {
 	w, same := transformOf[*windowProcessor](t)
-	if !same || !bytes.Equal(k.plan.StateFingerprint, w.plan.StateFingerprint) {
+	if !same || k.meaning != w.meaning {
 		return false
 	}
-	for key, kept := range k.windows {
-		if !key.Evicted() {
-			w.bytes += kept.bytes
-			w.windows[key] = kept
-			w.arm(kept)
+	// START AT reads the past again on purpose, and a watermark is never later than domain time.
+	if k.origin != w.origin || k.plan.Alignment != nil && k.closed > t.clock.Now() {
+		k.origin, k.closed, k.latest = w.origin, watermark.None, watermark.None
+		k.seal()
+	}
+	k.running = runningTime{total: k.running.total}
+	w.windowStates = k.windowStates
+	for _, kept := range w.windows {
+		w.arm(kept)
+	}
+	t.late.Store(w.late)
+	return true
+}
+
+// seal keeps the retained rows out of the ALIGNED windows that have closed, which may now open again.
+func (k *keptWindows) seal() {
+	for _, kept := range k.windows {
+		for _, p := range kept.panes {
+			p.first = max(p.first, kept.start)
 		}
 	}
-	return true
 }

@@ -45,7 +45,7 @@ func owners(list []revision.Accumulator) []int {
 }
 
 // depart keeps the values of the rows that leave the window now.
-func (w *windowProcessor) depart(state *window, leaving int, at int64) {
+func (w *windowProcessor) depart(state *window, rows *pane, leaving int, at int64) {
 	for i, owner := range w.owners {
 		if owner != i {
 			continue
@@ -53,17 +53,18 @@ func (w *windowProcessor) depart(state *window, leaving int, at int64) {
 		if state.departed == nil {
 			state.departed = make([]departures, len(w.owners))
 		}
+		state.rewritten = true
 		accumulator, kept := &w.plan.Accumulators[i], &state.departed[i]
 		kept.prune(at)
 		for row := range leaving {
 			kept.until = append(kept.until, clock.Add(at, accumulator.Histogram.Delay))
-			kept.values = append(kept.values, state.values[accumulator.Argument].number(row))
+			kept.values = append(kept.values, rows.values[accumulator.Argument].number(row))
 		}
 	}
 }
 
 // percentile appends the midpoint of the bucket that holds the rank. There is at least one row.
-func (w *windowProcessor) percentile(state *window, index int, at int64, out *outcome) {
+func (w *windowProcessor) percentile(state *window, rows *pane, index int, at int64, out *outcome) {
 	accumulator := &w.plan.Accumulators[index]
 	h := accumulator.Histogram
 	if uint64(cap(w.buckets)) < h.Buckets {
@@ -71,9 +72,9 @@ func (w *windowProcessor) percentile(state *window, index int, at int64, out *ou
 	}
 	w.buckets = w.buckets[:h.Buckets]
 	clear(w.buckets)
-	count := len(state.times)
-	values := &state.values[accumulator.Argument]
-	for row := range state.times {
+	count := len(rows.times)
+	values := &rows.values[accumulator.Argument]
+	for row := range rows.times {
 		w.buckets[bucketOf(h, values.number(row))]++
 	}
 	if owner := w.owners[index]; owner >= 0 && state.departed != nil {

@@ -10,7 +10,6 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 )
 
 // histograms is a window over one F64 argument with percentiles of ten buckets from 0 to 100.
@@ -27,7 +26,7 @@ func histograms(delay int64, percents ...float64) *windowProcessor {
 
 func arrived(state *window, list ...float64) {
 	for _, value := range list {
-		state.append(0, arguments{{reals: []float64{value}}}, 0, ack.Share{})
+		state.append(0, arguments{{reals: []float64{value}}}, 0)
 	}
 }
 
@@ -36,7 +35,7 @@ func percentiles(w *windowProcessor, state *window, clock int64) []float64 {
 	var found []float64
 	for i := range w.plan.Accumulators {
 		out := &outcome{builder: array.NewFloat64Builder(memory.DefaultAllocator)}
-		w.percentile(state, i, clock, out)
+		w.percentile(state, &state.pane, i, clock, out)
 		found = append(found, out.builder.NewArray().(*array.Float64).Value(0))
 	}
 	return found
@@ -48,7 +47,7 @@ func TestPercentiles(t *testing.T) {
 	arrived(state, 10, 20, 30)
 	require.Equal(t, []float64{25, 35, 15, 35}, percentiles(w, state, 0))
 	require.Equal(t, []int{-1, -1, -1, -1}, w.owners)
-	w.depart(state, 1, 5)
+	w.depart(state, &state.pane, 1, 5)
 	state.leave(1)
 	require.Nil(t, state.departed)
 	require.Equal(t, []float64{35, 35, 25, 35}, percentiles(w, state, 5))
@@ -58,7 +57,7 @@ func TestDepartedValuesCountForTheirDelay(t *testing.T) {
 	w, state := histograms(10, 0, 100), newWindow(nil, 1)
 	require.Equal(t, []int{0, 0}, w.owners)
 	arrived(state, 10, 20, 30)
-	w.depart(state, 2, 5)
+	w.depart(state, &state.pane, 2, 5)
 	state.leave(2)
 	require.Equal(t, []float64{15, 35}, percentiles(w, state, 14))
 	require.Equal(t, []float64{35, 35}, percentiles(w, state, 15))

@@ -1,8 +1,7 @@
 package node
 
 import (
-	"context"
-	"math"
+	"maps"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -11,20 +10,21 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/nodestate"
-	"nervix/runtime/relay"
 )
 
 // savedWindows is what a window processor knows of its saved form: for every branch incarnation the
 // rows of its open window and the values that left it and still count.
-// Rows that a source awaits are not saved: they are redelivered.
+// A write adds the rows that came since the last one. Those of closed ALIGNED windows are left out on restore.
 type savedWindows struct {
 	kept  bool // a checkpointer saves the windows
 	fresh []*window
 	gone  []uint64
+	// running and late are what was saved last; stopped tells that they change no more.
+	running, late int64
+	stopped       bool
 }
 
 func (s *savedWindows) change(w *window) {
@@ -55,9 +55,16 @@ const (
 	departedValue
 )
 
-// savedStart stands for an accumulator in the departed value whose until is the start of its window. It is
-// written only when that is not the time of the first row, so that the shape of release 1 holds it.
-const savedStart = math.MaxUint32
+// Named tables: one row for each branch, and one for the processor. Release 1 wrote neither.
+const (
+	branchesTable = "windows"
+	clockTable    = "clock"
+)
+
+var (
+	savedBranches = nodestate.IntegerSchema("incarnation", "start", "latest", "arrived", "pinned")
+	savedClock    = nodestate.IntegerSchema("running", "closed", "latest", "arrived", "origin", "late")
+)
 
 var savedDepartures = arrow.NewSchema([]arrow.Field{
 	departedIncarnation: {Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64},
@@ -74,6 +81,9 @@ func windowShape(plan *revision.WindowProcessor) nodestate.Shape {
 	}
 	for _, argument := range plan.ArgumentTypes {
 		fields = append(fields, arrow.Field{Name: "argument", Type: seriesType(argument), Nullable: true})
+	}
+	if plan.Alignment != nil {
+		fields = append(fields, arrow.Field{Name: "first window", Type: arrow.PrimitiveTypes.Int64})
 	}
 	return nodestate.Shape{Rows: arrow.NewSchema(fields, nil), Departed: savedDepartures}
 }
@@ -93,77 +103,79 @@ func seriesType(t datatype.Type) arrow.DataType {
 	return columnar.ArrowType(t)
 }
 
-// capturedWindow is a copy of the rows that nobody awaits.
-type capturedWindow struct {
-	incarnation uint64
-	start       int64
-	times       []int64
-	values      []series
-	departed    []departures
+// capturedWindows are copies of the rows and departed values of all branches that changed.
+type capturedWindows struct {
+	pane
+	incarnations []uint64
+	firsts       []int64
+	departed     *array.RecordBuilder
+	branches     []int64
 }
 
-// capture returns what changed since the previous call, on the goroutine of the task.
+func (w *windowProcessor) savedPart() savedTransform { return w }
+func (w *windowProcessor) saving(bool)               {}
+
 func (w *windowProcessor) capture(whole bool) nodestate.Changes {
-	fresh := w.saved.fresh
-	changes := nodestate.Changes{}
+	saved := &w.saved
+	changes := nodestate.Changes{Live: w.rows + 2*len(w.windows), Gone: saved.gone}
 	if whole {
-		fresh = nil
-		for _, open := range w.windows {
-			fresh = append(fresh, open)
+		saved.fresh, changes.Gone = slices.Collect(maps.Values(w.windows)), nil
+	}
+	if len(saved.fresh) > 0 {
+		c := &capturedWindows{pane: pane{values: make([]series, len(w.plan.ArgumentTypes))}, departed: array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)}
+		for _, open := range saved.fresh {
+			if whole || open.unsaved { // or else it has ended
+				if open.rewritten && !whole {
+					changes.Gone = append(changes.Gone, open.key.Life())
+				}
+				c.add(open, whole || open.rewritten)
+			}
 		}
-	} else {
-		changes.Gone = w.saved.gone
+		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return c.tables(windowShape(w.plan).Rows) }
+		changes.AddIntegers(branchesTable, savedBranches, c.branches)
 	}
-	var captured []capturedWindow
-	for _, open := range fresh {
-		if !whole && !open.unsaved {
-			continue // it ended
-		}
-		open.unsaved = false
-		changes.Gone = append(changes.Gone, open.key.Life())
-		captured = append(captured, open.copy())
+	silence := w.running.total - saved.running
+	aged := w.rows > 0 && silence > 0 && (saved.stopped || silence >= w.plan.Width.Duration/16)
+	if w.plan.Width.Duration > 0 && (whole || aged || len(saved.fresh) > 0 || w.late != saved.late) {
+		changes.AddIntegers(clockTable, savedClock, []int64{w.running.total, w.closed, w.latest, w.arrived, int64(w.origin), w.late})
+		saved.running, saved.late = w.running.total, w.late
 	}
-	for _, open := range w.windows {
-		changes.Live += open.rows() + 1
-	}
-	w.saved = savedWindows{kept: true}
-	if len(captured) > 0 {
-		shape := windowShape(w.plan)
-		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return tablesOf(shape.Rows, captured) }
-	}
+	saved.kept, saved.fresh, saved.gone = true, nil, nil
 	return changes
 }
 
-func (w *window) copy() capturedWindow {
-	c := capturedWindow{incarnation: w.key.Life(), start: w.start, times: slices.Clone(w.times), values: make([]series, len(w.values))}
-	for i := range w.values {
-		c.values[i] = w.values[i].clone()
-	}
-	for _, kept := range w.departed {
-		c.departed = append(c.departed, departures{slices.Clone(kept.until), slices.Clone(kept.values)})
-	}
-	if w.shares == nil {
-		return c
-	}
-	var unawaited []int32
-	for row, share := range w.shares {
-		if share == (ack.Share{}) {
-			unawaited = append(unawaited, int32(row))
+// add copies the new rows of a branch, or all of it.
+func (c *capturedWindows) add(w *window, all bool) {
+	panes := w.grown
+	if all {
+		panes = w.panes
+		for accumulator, kept := range w.departed {
+			for n, until := range kept.until {
+				appendDeparted(c.departed, w.key.Life(), uint32(accumulator), until, kept.values[n])
+			}
 		}
 	}
-	if c.times = take(c.times, unawaited); len(c.times) > 0 {
-		c.start = max(c.start, slices.Min(c.times))
+	c.addRows(w, &w.pane, all)
+	for _, p := range panes {
+		c.addRows(w, p, all)
 	}
-	for i := range c.values {
-		c.values[i].keep(unawaited)
+	if w.rows() > 0 || len(w.panes) > 0 {
+		c.branches = append(c.branches, int64(w.key.Life()), w.start, w.latest, w.arrived, flag(w.pinned))
 	}
-	return c
+	w.unsaved, w.rewritten, w.grown = false, false, nil
 }
 
-func (s *series) clone() series {
-	return series{
-		integers: slices.Clone(s.integers), naturals: slices.Clone(s.naturals), reals: slices.Clone(s.reals),
-		texts: slices.Clone(s.texts), lists: slices.Clone(s.lists),
+func (c *capturedWindows) addRows(w *window, p *pane, all bool) {
+	if all {
+		p.saved = 0
+	}
+	if p.saved < p.rows() {
+		c.extend(p, p.saved)
+	}
+	for ; p.saved < p.rows(); p.saved++ {
+		if c.incarnations = append(c.incarnations, w.key.Life()); p != &w.pane {
+			c.firsts = append(c.firsts, p.first)
+		}
 	}
 }
 
@@ -192,50 +204,18 @@ func (s *series) keep(rows []int32) {
 	}
 }
 
-// window gives the rows back as an open window.
-func (c *capturedWindow) window(key *branch.Key) *window {
-	w := &window{key: key, start: c.start, times: c.times, values: c.values, departed: c.departed, bytes: 8 * int64(len(c.times))}
-	for i := range w.values {
-		w.bytes += w.values[i].size()
-	}
-	return w
-}
-
-// tablesOf returns the saved form of windows.
-func tablesOf(shape *arrow.Schema, list []capturedWindow) (rows, departed nodestate.Table, err error) {
-	builder := array.NewRecordBuilder(memory.DefaultAllocator, shape)
-	lists := make([][]arrow.Array, shape.NumFields())
-	gone := array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)
-	for i := range list {
-		w := &list[i]
-		for _, time := range w.times {
-			builder.Field(savedIncarnation).(*array.Uint64Builder).Append(w.incarnation)
-			builder.Field(savedTime).(*array.Int64Builder).Append(time)
-		}
-		for argument := range w.values {
-			field := savedArguments + argument
-			lists[field] = append(lists[field], w.values[argument].lists...)
-			w.values[argument].appendAll(builder.Field(field))
-		}
-		if len(w.times) > 0 && w.start != w.times[0] {
-			appendDeparted(gone, w.incarnation, savedStart, w.start, 0)
-		}
-		for accumulator := range w.departed {
-			for n, until := range w.departed[accumulator].until {
-				appendDeparted(gone, w.incarnation, uint32(accumulator), until, w.departed[accumulator].values[n])
-			}
-		}
-	}
+// tables returns the saved form.
+func (c *capturedWindows) tables(shape *arrow.Schema) (rows, departed nodestate.Table, err error) {
+	list := append([]series{savedIncarnation: {naturals: c.incarnations}, savedTime: {integers: c.times}}, c.values...)
+	list = append(list, series{integers: c.firsts})
 	columns := make([]arrow.Array, shape.NumFields())
 	for field := range columns {
-		if lists[field] == nil {
-			columns[field] = builder.Field(field).NewArray()
-		} else if columns[field], err = columnar.Concat(lists[field]); err != nil {
+		if columns[field], err = list[field].column(shape.Field(field).Type); err != nil {
 			return rows, departed, err
 		}
 	}
 	return nodestate.Table{Schema: shape, Columns: columns},
-		nodestate.Table{Schema: savedDepartures, Columns: gone.NewRecordBatch().Columns()}, nil
+		nodestate.Table{Schema: savedDepartures, Columns: c.departed.NewRecordBatch().Columns()}, nil
 }
 
 func appendDeparted(to *array.RecordBuilder, incarnation uint64, accumulator uint32, until int64, value float64) {
@@ -245,8 +225,12 @@ func appendDeparted(to *array.RecordBuilder, incarnation uint64, accumulator uin
 	to.Field(departedValue).(*array.Float64Builder).Append(value)
 }
 
-// appendAll writes the values that are not collections.
-func (s *series) appendAll(to array.Builder) {
+// column returns the values as a column of their seriesType.
+func (s *series) column(kind arrow.DataType) (arrow.Array, error) {
+	if s.lists != nil {
+		return columnar.Concat(s.lists)
+	}
+	to := array.NewBuilder(memory.DefaultAllocator, kind)
 	switch b := to.(type) {
 	case *array.Int64Builder:
 		b.AppendValues(s.integers, nil)
@@ -257,77 +241,74 @@ func (s *series) appendAll(to array.Builder) {
 	case *array.StringBuilder:
 		b.AppendValues(s.texts, nil)
 	}
-}
-
-func (w *windowProcessor) savedPart() nodestate.Part { return taskWindows{w.task, w} }
-
-// taskWindows saves the windows of a task.
-type taskWindows struct {
-	task    *Task
-	windows *windowProcessor
-}
-
-// Urgent never delivers: rows that a source awaits are not saved.
-func (s taskWindows) Urgent() <-chan struct{} { return nil }
-
-// Kept has nothing to begin: the first capture is complete.
-func (s taskWindows) Kept() {}
-
-// Released has nothing to end: the windows end with their task.
-func (s taskWindows) Released() {}
-
-// Capture runs between two batches of the task, or after its end.
-func (s taskWindows) Capture(ctx context.Context, whole bool) (nodestate.Changes, error) {
-	captured := new(nodestate.Changes)
-	done := false
-	err := s.task.Call(ctx, func(context.Context) { *captured, done = s.windows.capture(whole), true })
-	if err != relay.ErrClosed {
-		if err != nil {
-			return nodestate.Changes{}, err
-		}
-		return *captured, nil
-	}
-	// The task has ended, perhaps right after it had answered.
-	if !done {
-		*captured = s.windows.capture(whole)
-	}
-	return *captured, nil
+	return to.NewArray(), nil
 }
 
 // restoredWindows collects saved windows by incarnation.
 type restoredWindows struct {
-	plan *revision.WindowProcessor
+	keptWindows
 	list map[uint64]*window
 }
 
-func (restorers) VisitWindowProcessor(plan *revision.WindowProcessor) Restoring {
-	return &restoredWindows{plan: plan, list: map[uint64]*window{}}
+func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restoredTransform {
+	states := newWindowStates()
+	states.meaning = windowMeaning(r.planned, plan)
+	return &restoredWindows{keptWindows: keptWindows{plan, states}, list: map[uint64]*window{}}
 }
 
-func (r *restoredWindows) Shape() nodestate.Shape { return windowShape(r.plan) }
+func (r *restoredWindows) shape() (nodestate.Shape, map[string]*arrow.Schema) {
+	return windowShape(r.plan), map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock}
+}
 
-func (r *restoredWindows) Add(from nodestate.Section) {
+func (r *restoredWindows) add(from nodestate.Section) {
 	for _, incarnation := range from.Gone {
 		delete(r.list, incarnation)
 	}
-	if rows := from.Rows.Rows(); rows > 0 {
-		incarnations, times := from.Rows.Columns[savedIncarnation].(*array.Uint64), from.Rows.Columns[savedTime].(*array.Int64)
-		values := newArguments(from.Rows.Columns[savedArguments:])
-		for row := range rows {
-			r.window(incarnations.Value(row)).append(times.Value(row), values, row, ack.Share{})
+	if from.Rows.Rows() > 0 {
+		r.addRows(from.Rows)
+	}
+	if from.Departed.Rows() > 0 {
+		r.addDeparted(from.Departed)
+	}
+	for _, table := range from.Named {
+		switch cell := table.Integers; table.Name {
+		case branchesTable:
+			for row, incarnation := range cell(0) {
+				w := r.window(uint64(incarnation))
+				w.start, w.latest, w.arrived, w.pinned = cell(1)[row], cell(2)[row], cell(3)[row], cell(4)[row] != 0
+				for len(w.panes) > 0 && w.panes[0].last < w.start {
+					w.panes[0], w.panes = nil, w.panes[1:]
+				}
+			}
+		case clockTable:
+			r.running.total, r.closed, r.latest, r.arrived = cell(0)[0], cell(1)[0], cell(2)[0], cell(3)[0]
+			r.origin, r.late = uint64(cell(4)[0]), cell(5)[0]
 		}
 	}
-	if from.Departed.Rows() == 0 {
-		return
-	}
-	columns := from.Departed.Columns
-	incarnations, accumulators := columns[departedIncarnation].(*array.Uint64), columns[departedAccumulator].(*array.Uint32)
-	until, values := columns[departedUntil].(*array.Int64), columns[departedValue].(*array.Float64)
-	for row := range from.Departed.Rows() {
-		if accumulators.Value(row) == savedStart {
-			r.window(incarnations.Value(row)).start = until.Value(row)
+}
+
+// addRows also finds the start and the latest time of a window of release 1, whose rows count as just arrived.
+func (r *restoredWindows) addRows(from nodestate.Table) {
+	incarnations, firsts := from.Columns[savedIncarnation].(*array.Uint64), savedArguments+len(r.plan.ArgumentTypes)
+	values, aligned := newArguments(from.Columns[savedArguments:firsts]), gridOf(r.plan)
+	for row, at := range from.Integers(savedTime) {
+		w := r.window(incarnations.Value(row))
+		if r.plan.Alignment != nil {
+			w.paneOf(from.Integers(firsts)[row], aligned.last(at), len(values)).append(at, values, row)
 			continue
 		}
+		if w.append(at, values, row); w.rows() == 1 {
+			w.start, w.latest = at, at
+		}
+		w.latest = max(w.latest, at)
+	}
+}
+
+func (r *restoredWindows) addDeparted(from nodestate.Table) {
+	columns := from.Columns
+	incarnations, accumulators := columns[departedIncarnation].(*array.Uint64), columns[departedAccumulator].(*array.Uint32)
+	until, values := columns[departedUntil].(*array.Int64), columns[departedValue].(*array.Float64)
+	for row := range from.Rows() {
 		accumulator := int(accumulators.Value(row))
 		if accumulator >= len(r.plan.Accumulators) {
 			continue // of another plan, which the fingerprint excludes
@@ -350,14 +331,19 @@ func (r *restoredWindows) window(incarnation uint64) *window {
 	return w
 }
 
-// State returns the windows of branches that are still alive.
-func (r *restoredWindows) State(live map[uint64]*branch.Key) State {
-	windows := map[*branch.Key]*window{}
+// finish returns the windows of branches that are still alive.
+func (r *restoredWindows) finish(live map[uint64]*branch.Key) keptTransform {
 	for incarnation, w := range r.list {
-		if key, alive := live[incarnation]; alive {
-			w.key = key
-			windows[key] = w
+		key, alive := live[incarnation]
+		if !alive {
+			continue
+		}
+		size := w.size()
+		w.key, r.windows[key] = key, w
+		if r.rows, r.bytes = r.rows+size.Rows, r.bytes+size.Bytes; w.pinned {
+			key.Pin()
+			r.pins++
 		}
 	}
-	return keptWindows{r.plan, windows}
+	return &r.keptWindows
 }

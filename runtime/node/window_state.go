@@ -12,25 +12,39 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 )
 
-// window is the retained rows of one concrete branch, in arrival order.
+// window is the state of one concrete branch.
 type window struct {
-	timer  // to close while idle
-	key    *branch.Key
-	start  int64 // of the open window; only late rows are older
-	times  []int64
-	shares []ack.Share // empty while no row is awaited by its source
-	values []series
+	// timer is the end of the earliest ALIGNED window, and otherwise the running time at which silence closes the window.
+	timer
+	key   *branch.Key
+	start int64 // of the earliest open window; only late rows are older
+	// pane holds the rows of a window that starts at its first row. ALIGNED windows use panes, by last and first.
+	pane
+	panes []*pane
+	// latest is the latest time of a row, which came at the running time arrived.
+	latest, arrived int64
 	// departed are the values that left and still count, by accumulator; nil without any.
 	departed []departures
 
-	bytes    int64  // of the retained rows
-	reviewed uint64 // the count of failures at which no row was abandoned
-	unsaved  bool
+	// pinned tells that some row was taken over from its source.
+	pinned bool
+	// unsaved tells that the branch has changed, and rewritten that its saved rows no longer count.
+	unsaved, rewritten bool
+	grown              []*pane // those of panes that have rows to be saved
+}
+
+// pane is retained rows in arrival order.
+type pane struct {
+	times  []int64
+	values []series
+	bytes  int64
+	// first and last are the starts of the ALIGNED windows that count the rows.
+	first, last int64
+	saved       int // the leading rows that were captured
 }
 
 // series holds one argument's values of the retained rows, in the slice that fits its type. The
@@ -45,82 +59,66 @@ type series struct {
 }
 
 func newWindow(key *branch.Key, arguments int) *window {
-	return &window{key: key, values: make([]series, arguments)}
+	return &window{key: key, pane: pane{values: make([]series, arguments)}}
 }
 
-func (w *window) rows() int { return len(w.times) }
+// size returns what the branch retains.
+func (w *window) size() Size {
+	size := Size{Windows: min(w.rows(), 1) + len(w.panes), Rows: w.rows(), Bytes: w.bytes}
+	for _, p := range w.panes {
+		size.Rows, size.Bytes = size.Rows+p.rows(), size.Bytes+p.bytes
+	}
+	return size
+}
 
-func (w *window) lowest() int64 {
+func (p *pane) rows() int { return len(p.times) }
+
+func (p *pane) lowest() int64 {
 	low := int64(math.MaxInt64)
-	for _, time := range w.times {
+	for _, time := range p.times {
 		low = min(low, time)
 	}
 	return low
 }
 
-func (w *window) append(time int64, values arguments, row int, share ack.Share) {
-	if w.times = append(w.times, time); len(w.times) == 1 {
-		w.start = time
-	}
-	if share != (ack.Share{}) && w.shares == nil {
-		w.shares = make([]ack.Share, len(w.times)-1, cap(w.times))
-	}
-	if w.shares != nil {
-		w.shares = append(w.shares, share)
-	}
-	w.bytes += 8
-	for i := range w.values {
-		w.bytes += values[i].appendTo(&w.values[i], row)
+func (p *pane) append(time int64, values arguments, row int) {
+	p.times = append(p.times, time)
+	p.bytes += 8
+	for i := range p.values {
+		p.bytes += values[i].appendTo(&p.values[i], row)
 	}
 }
 
-// leave removes the first rows and succeeds their shares.
-func (w *window) leave(leaving int) {
-	if w.shares != nil {
-		for _, share := range w.shares[:leaving] {
-			share.Resolve(nil)
-		}
-		w.shares = shift(w.shares, leaving)
-	}
-	w.times = shift(w.times, leaving)
-	w.restart()
-	w.bytes -= 8 * int64(leaving)
-	for i := range w.values {
-		w.bytes -= w.values[i].shift(leaving)
+// leave removes the first rows.
+func (p *pane) leave(leaving int) {
+	p.times = shift(p.times, leaving)
+	p.bytes -= 8 * int64(leaving)
+	for i := range p.values {
+		p.bytes -= p.values[i].shift(leaving)
 	}
 }
 
 // keep forgets all but the given rows, and puts them in that order.
-func (w *window) keep(rows []int32) {
-	w.times, w.bytes = take(w.times, rows), 8*int64(len(rows))
-	if w.shares != nil {
-		w.shares = take(w.shares, rows)
-	}
-	w.restart()
-	for i := range w.values {
-		w.values[i].keep(rows)
-		w.bytes += w.values[i].size()
+func (p *pane) keep(rows []int32) {
+	p.times, p.bytes = take(p.times, rows), 8*int64(len(rows))
+	for i := range p.values {
+		p.values[i].keep(rows)
+		p.bytes += p.values[i].size()
 	}
 }
 
-// forkShares opens one more share of every retained row and gives them: the emission that
-// contains the rows settles them.
-func (w *window) forkShares() []ack.Share {
-	if w.shares == nil {
-		return nil
+// extend appends copies of the rows of another pane, from one row on.
+func (p *pane) extend(other *pane, from int) {
+	p.times = append(p.times, other.times[from:]...)
+	for i := range p.values {
+		s, more := &p.values[i], &other.values[i]
+		s.integers, s.naturals = appendFrom(s.integers, more.integers, from), appendFrom(s.naturals, more.naturals, from)
+		s.reals, s.texts, s.lists = appendFrom(s.reals, more.reals, from), appendFrom(s.texts, more.texts, from), appendFrom(s.lists, more.lists, from)
 	}
-	group := make([]ack.Share, len(w.shares))
-	for i, share := range w.shares {
-		share.Fork(1)
-		group[i] = share
-	}
-	return group
 }
 
-func (w *window) release(err error) {
-	for _, share := range w.shares {
-		share.Resolve(err)
-	}
+func appendFrom[T any](list, more []T, from int) []T {
+	return append(list, more[min(from, len(more)):]...)
 }
 
 // shift drops the first n elements and reuses the storage.
@@ -264,26 +262,33 @@ func (o *outcome) column() (arrow.Array, error) {
 }
 
 // aggregate appends the accumulator's value over the retained rows.
-func (w *window) aggregate(plan *revision.Accumulator, out *outcome) failure.Failure {
+func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failure {
 	to := out.builder
-	s := &w.values[plan.Argument]
+	s := &p.values[plan.Argument]
 	switch plan.Aggregate {
 	case revision.AggregateCount:
-		appendValue(to, plan.Type.Kind, int64(len(w.times)))
+		appendValue(to, plan.Type.Kind, int64(len(p.times)))
 		return nil
 	case revision.AggregateSum:
 		return s.sum(plan.Type.Kind, to)
+	case revision.AggregateAvg:
+		return appendFinite(to, "AVG", s.mean(len(p.times)))
+	case revision.AggregateStddev:
+		return appendFinite(to, "STDDEV", s.deviation(len(p.times)))
+	case revision.AggregateCountDistinct:
+		appendValue(to, plan.Type.Kind, int64(s.distinct()))
+		return nil
 	}
 	var at int
 	switch plan.Aggregate {
 	case revision.AggregateFirst:
-		at = w.extreme(func(a, b int) bool { return w.times[a] < w.times[b] })
+		at = p.extreme(func(a, b int) bool { return p.times[a] < p.times[b] })
 	case revision.AggregateLast:
-		at = w.extreme(func(a, b int) bool { return w.times[a] >= w.times[b] })
+		at = p.extreme(func(a, b int) bool { return p.times[a] >= p.times[b] })
 	case revision.AggregateMin:
-		at = w.extreme(func(a, b int) bool { return s.compare(a, b) < 0 })
+		at = p.extreme(func(a, b int) bool { return s.compare(a, b) < 0 })
 	case revision.AggregateMax:
-		at = w.extreme(func(a, b int) bool { return s.compare(a, b) > 0 })
+		at = p.extreme(func(a, b int) bool { return s.compare(a, b) > 0 })
 	}
 	if s.lists != nil {
 		out.lists = append(out.lists, s.lists[at])
@@ -294,9 +299,9 @@ func (w *window) aggregate(plan *revision.Accumulator, out *outcome) failure.Fai
 }
 
 // extreme finds the row that beats all others; ties keep the earlier arrival unless beats says so.
-func (w *window) extreme(beats func(a, b int) bool) int {
+func (p *pane) extreme(beats func(a, b int) bool) int {
 	best := 0
-	for row := 1; row < len(w.times); row++ {
+	for row := 1; row < len(p.times); row++ {
 		if beats(row, best) {
 			best = row
 		}

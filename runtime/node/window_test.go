@@ -12,36 +12,6 @@ import (
 	"nervix/runtime/batch"
 )
 
-// Event times come from outside. At the ends of their range a window neither closes for ever nor is
-// it due for ever.
-func TestWindowsAtTheEndsOfTime(t *testing.T) {
-	bound := revision.WindowBound{Duration: 10}
-	w := newWindowProcessor(nil, &revision.WindowProcessor{Width: bound, Step: bound}, nil)
-	for _, times := range [][]int64{
-		{math.MaxInt64 - 5}, {math.MaxInt64}, {math.MinInt64}, {math.MaxInt64, math.MinInt64, math.MaxInt64},
-	} {
-		state := newWindow(nil, 0)
-		for _, time := range times {
-			state.append(time, nil, 0, ack.Share{})
-		}
-		w.arm(state)
-		const now = 1 << 60
-		if due := w.due.expired(now); due != nil {
-			require.Same(t, state, due)
-			for closed := 0; state.over(bound, now); closed++ {
-				require.Less(t, closed, len(times))
-				state.leave(state.leaving(bound, false))
-			}
-			w.arm(state)
-		}
-		require.Nil(t, w.due.expired(now))
-		for state.rows() > 0 {
-			state.leave(state.leaving(bound, false))
-		}
-		w.arm(state)
-	}
-}
-
 // A domain whose drain took too long saves its windows with a context that has ended.
 func TestWindowsOfAnEndedTaskAreCaptured(t *testing.T) {
 	bound := revision.WindowBound{Messages: 10}
@@ -70,9 +40,9 @@ func TestBranchThatEndsDuringAnExchangeLeavesNoWindow(t *testing.T) {
 	b.Acks = ack.Set{}
 	d.task.take(t.Context(), 0, b)
 	next := d.prepare(plan)
-	require.True(t, d.task.TakeState().PassTo(next))
+	require.Zero(t, d.task.TakeState().PassTo(next))
 	require.Positive(t, stateBytes(next))
-	d.evict("a")
+	d.env.Branches[0].End()
 	next.Attach()
 	next.Start()
 	next.Stop(ack.ErrStopped)
@@ -89,8 +59,8 @@ func TestStepBeyondTheLargestInt(t *testing.T) {
 	require.Zero(t, stateBytes(d.task))
 }
 
-// A batch may mix rows of sources with and without acknowledgement. The successor gets those that do not come again.
-func TestWindowKeepsTheUnawaitedRowsOfAMixedBatch(t *testing.T) {
+// A batch may mix rows of sources with and without acknowledgement. The successor gets all of them.
+func TestWindowKeepsAllRowsOfAMixedBatch(t *testing.T) {
 	bound := revision.WindowBound{Messages: 10}
 	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
 	mixed := func() *batch.Batch {
@@ -100,21 +70,34 @@ func TestWindowKeepsTheUnawaitedRowsOfAMixedBatch(t *testing.T) {
 	}
 	b := mixed()
 	d.task.take(t.Context(), 0, b)
-	kept := d.task.TakeState().(keptWindows).windows
-	require.Len(t, kept, 1)
-	require.Equal(t, 2, kept[b.Keys.Key(0)].rows())
+	require.Equal(t, 3, d.task.TakeState().Size().Rows)
 	d.task.giveUp(mixed(), ack.ErrStopped)
 	require.Equal(t, 2, d.task.lost)
 }
 
-// An awaited row ends with its window. It is lost when it was also made from a row that does not come again.
-func TestWindowCountsTheLossOfAMixedResult(t *testing.T) {
-	bound := revision.WindowBound{Messages: 10}
-	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{Width: bound, Step: bound}})
-	b, _ := d.batch(order{"a", 1}, order{"a", 2}, order{"a", 3})
-	awaited := ack.Records(ack.NewRoot(2, nil))
-	b.Acks = ack.Join([][]ack.Share{{awaited.Row(0)}, {awaited.Row(1), {}}, nil})
-	d.task.take(t.Context(), 0, b)
-	d.task.work.stop(ack.ErrStopped)
-	require.Equal(t, 1, d.task.lost)
+// Event times come from outside. At the ends of their range a window neither closes for ever nor is
+// it due for ever.
+func TestWindowsAtTheEndsOfTime(t *testing.T) {
+	for _, alignment := range []*revision.Alignment{nil, {Offset: 2}} {
+		for _, times := range [][]int64{
+			{math.MaxInt64 - 5}, {math.MaxInt64}, {math.MinInt64}, {math.MinInt64 + 4, math.MinInt64}, {math.MaxInt64, math.MinInt64, math.MaxInt64},
+		} {
+			d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.WindowProcessor{
+				Width: revision.WindowBound{Duration: 10}, Step: revision.WindowBound{Duration: 3}, Alignment: alignment,
+			}})
+			future := 0
+			for _, time := range times {
+				b, _ := d.batch(order{"a", 1})
+				b.Low[0] = time
+				d.task.take(t.Context(), 0, b)
+				if alignment != nil && time > 0 {
+					future++
+				}
+			}
+			d.at(1 << 60)
+			require.Equal(t, future, d.task.Retains(), "%v %v", alignment, times)
+			due, pending := d.task.work.deadline()
+			require.False(t, pending && due <= 1<<60)
+		}
+	}
 }

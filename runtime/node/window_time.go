@@ -1,6 +1,8 @@
 package node
 
 import (
+	"slices"
+
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 )
@@ -18,13 +20,21 @@ func (w *window) full(width revision.WindowBound) bool {
 	return width.Messages > 0 && uint64(len(w.times)) >= width.Messages
 }
 
+// bounds returns the start and the end of the earliest window. Those of a number of rows are their times.
+func (w *window) bounds(width revision.WindowBound) (start, end int64) {
+	if width.Duration == 0 {
+		return w.lowest(), slices.Max(w.times)
+	}
+	return w.start, clock.Add(w.start, width.Duration)
+}
+
 // restart begins the next window at the earliest row that remains.
 func (w *window) restart() { w.start = max(w.start, w.lowest()) }
 
 // rewind clamps a window that lies ahead of domain time: the clock was set back, or release 1 has stored a
 // row from the future. The window would otherwise take every row as late and never close.
 func (w *window) rewind(now int64) {
-	w.start = now
+	w.start, w.latest, w.rewritten = min(w.start, now), now, true
 	for i, time := range w.times {
 		w.times[i] = min(time, now)
 	}

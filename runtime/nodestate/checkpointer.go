@@ -24,6 +24,8 @@ type Changes struct {
 	Gone []uint64
 	// Tables gives the rows; it runs beside the flow of rows. Nil gives none.
 	Tables func() (rows, departed Table, err error)
+	// Named give further tables in the same way.
+	Named []func() (Named, error)
 	// Live is the number of rows of the complete state.
 	Live int
 	// Settled is called with the outcome of the write; it may be nil.
@@ -31,7 +33,9 @@ type Changes struct {
 }
 
 // empty reports whether nothing changed.
-func (c *Changes) empty() bool { return len(c.Gone) == 0 && c.Tables == nil && c.Settled == nil }
+func (c *Changes) empty() bool {
+	return len(c.Gone) == 0 && c.Tables == nil && c.Named == nil && c.Settled == nil
+}
 
 // Config is what a checkpointer works with.
 type Config struct {
@@ -40,6 +44,8 @@ type Config struct {
 	Part    Part
 	// Interval is the longest time between a change and its capture.
 	Interval time.Duration
+	// First makes durable what the captured state refers to, before that is written. It may be nil.
+	First func(ctx context.Context) error
 	// Saved observes every write: the time that it took, its bytes, and whether it failed. Nil
 	// observes nothing.
 	Saved func(elapsed time.Duration, bytes int, err error)
@@ -100,7 +106,7 @@ func (k *Checkpointer) Save(ctx context.Context) error {
 		return nil
 	}
 	start := time.Now()
-	bytes, err := k.write(&changes)
+	bytes, err := k.write(ctx, &changes)
 	if changes.Settled != nil {
 		changes.Settled(err)
 	}
@@ -111,16 +117,29 @@ func (k *Checkpointer) Save(ctx context.Context) error {
 }
 
 // write stores captured changes and decides whether the next ones must be complete.
-func (k *Checkpointer) write(changes *Changes) (bytes int, err error) {
+func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, err error) {
 	whole := k.whole
 	k.whole = true // until it has gone well
+	if k.First != nil {
+		if err := k.First(ctx); err != nil {
+			return 0, err
+		}
+	}
 	section := Section{Gone: changes.Gone}
 	if changes.Tables != nil {
 		if section.Rows, section.Departed, err = changes.Tables(); err != nil {
 			return 0, written(k.Place.String(), err)
 		}
 	}
-	encoded, err := section.encode(k.Place)
+	rows := section.Rows.Rows() + section.Departed.Rows() + len(section.Gone)
+	for _, table := range changes.Named {
+		named, err := table()
+		if err != nil {
+			return 0, written(k.Place.String(), err)
+		}
+		section.Named, rows = append(section.Named, named), rows+named.Rows()
+	}
+	encoded, err := section.encode()
 	if err != nil {
 		return 0, written(k.Place.String(), err)
 	}
@@ -134,13 +153,17 @@ func (k *Checkpointer) write(changes *Changes) (bytes int, err error) {
 		return bytes, err
 	}
 	k.sections += uint64(len(encoded))
-	k.stored += section.Rows.Rows() + section.Departed.Rows() + len(section.Gone)
-	k.whole = k.stored > 2*changes.Live+slack || k.sections > sectionLimit
+	k.stored += rows
+	k.whole = k.stored > 2*changes.Live+slack || k.sections > sectionLimit+uint64(changes.Live/rowsPerSection)
 	return bytes, nil
 }
 
-// sectionLimit bounds the sections of a place, which a load reads one by one.
-const sectionLimit = 1 << 10
+// sectionLimit bounds the sections of a place, which a load reads one by one. A large state may have one more
+// for every rowsPerSection, so that it is not rewritten again and again while it grows by small writes.
+const (
+	sectionLimit   = 1 << 10
+	rowsPerSection = 32
+)
 
 // Stop ends the checkpointer after it made everything up to now durable, as far as the context allows.
 func (k *Checkpointer) Stop(ctx context.Context) error {

@@ -1,6 +1,7 @@
 // Package nodestate keeps the state of nodes that outlives the process: which concrete branches are
 // alive, the latest rows of materialized relays, the recent keys of deduplicators, the rows of open
-// windows and what DESCRIBE sums up.
+// windows and correlators, results that no consumer has taken yet, and what
+// DESCRIBE sums up.
 //
 // A Store holds, for each Place, the sections that its owner wrote since the last complete one. A
 // Checkpointer asks a Part for what changed, at most once in an interval, and makes it durable beside the
@@ -10,5 +11,5 @@
 // The positions of sources whose domain owns them are records of their own. They are written when a
 // source asks, because it acknowledges by them.
 //
-// The package never looks into rows, and never keeps batches, buffers or acknowledgements.
+// The package never looks into rows, and never keeps acknowledgements.
 package nodestate

@@ -2,14 +2,12 @@ package nodestate
 
 import (
 	"encoding/binary"
-	"errors"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/zeebo/xxh3"
 
 	"nervix/generated/canonical"
 	"nervix/generated/checkpoint"
-	"nervix/generated/failure"
 )
 
 // Section is a change of a state: the entries of some branch incarnations no longer count, then rows
@@ -17,23 +15,36 @@ import (
 type Section struct {
 	Gone           []uint64
 	Rows, Departed Table
+	// Named are applied last, in their order.
+	Named []Named
+}
+
+// Named is rows of a further table of a state. A load may bring them in several pieces.
+type Named struct {
+	Name string
+	Table
 }
 
 // Shape is the columns of the sections of a state.
-type Shape struct{ Rows, Departed *arrow.Schema }
+type Shape struct {
+	Rows, Departed *arrow.Schema
+	// Named returns the columns that a table must have, given those that it has; nil for an unknown table.
+	Named func(name string, found *arrow.Schema) *arrow.Schema
+}
 
 // Bounds of one section. A record may have canonical.MaxBytes; sections that turn out longer are
 // divided.
 const (
-	sectionRows = 1 << 14
-	sectionGone = canonical.MaxElements / 2
+	sectionRows  = 1 << 14
+	sectionBytes = canonical.MaxBytes / 2
+	sectionGone  = canonical.MaxElements / 2
 )
 
 // checksumBytes end every stored section.
 const checksumBytes = 8
 
 // encode returns the stored forms of a section that may be larger than one record.
-func (s Section) encode(place Place) ([][]byte, error) {
+func (s Section) encode() ([][]byte, error) {
 	var list [][]byte
 	for len(s.Gone) > sectionGone {
 		part, err := encodeSection(checkpoint.Section{Gone: s.Gone[:sectionGone]})
@@ -49,19 +60,27 @@ func (s Section) encode(place Place) ([][]byte, error) {
 		}
 		list = append(list, part)
 	}
-	rows, err := encodeRows(place, s.Rows, func(stream []byte) checkpoint.Section { return checkpoint.Section{Rows: stream} })
+	rows, err := encodeRows(s.Rows, func(stream []byte) checkpoint.Section { return checkpoint.Section{Rows: stream} })
 	if err != nil {
 		return nil, err
 	}
-	departed, err := encodeRows(place, s.Departed, func(stream []byte) checkpoint.Section { return checkpoint.Section{Departed: stream} })
+	departed, err := encodeRows(s.Departed, func(stream []byte) checkpoint.Section { return checkpoint.Section{Departed: stream} })
 	if err != nil {
 		return nil, err
 	}
-	return append(append(list, rows...), departed...), nil
+	list = append(append(list, rows...), departed...)
+	for _, named := range s.Named {
+		rows, err := encodeRows(named.Table, func(stream []byte) checkpoint.Section { return checkpoint.Section{Table: named.Name, Rows: stream} })
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, rows...)
+	}
+	return list, nil
 }
 
 // encodeRows divides rows into sections that are short enough.
-func encodeRows(place Place, t Table, wrap func(stream []byte) checkpoint.Section) ([][]byte, error) {
+func encodeRows(t Table, wrap func(stream []byte) checkpoint.Section) ([][]byte, error) {
 	var list [][]byte
 	for from, size := 0, sectionRows; from < t.Rows(); {
 		to := min(from+size, t.Rows())
@@ -69,18 +88,21 @@ func encodeRows(place Place, t Table, wrap func(stream []byte) checkpoint.Sectio
 		if err != nil {
 			return nil, err
 		}
-		part, err := encodeSection(wrap(stream))
-		var refused *canonical.Error
-		switch {
-		case errors.As(err, &refused) && to-from > 1:
+		if len(stream) > sectionBytes && to-from > 1 {
 			size = (to - from) / 2
 			continue
-		case errors.As(err, &refused):
-			return nil, &failure.RecordTooLarge{Record: "one row of " + place.String(), Size: uint64(len(stream)), Limit: canonical.MaxBytes}
-		case err != nil:
-			return nil, err
 		}
-		list, from = append(list, part), to
+		for from = to; len(stream) > 0; {
+			piece := min(len(stream), sectionBytes)
+			section := wrap(stream[:piece])
+			stream = stream[piece:]
+			section.Continued = len(stream) > 0
+			part, err := encodeSection(section)
+			if err != nil {
+				return nil, err
+			}
+			list = append(list, part)
+		}
 	}
 	return list, nil
 }
@@ -93,8 +115,14 @@ func encodeSection(s checkpoint.Section) ([]byte, error) {
 	return binary.LittleEndian.AppendUint64(data, xxh3.Hash(data)), nil
 }
 
-// decodeSection reads a stored section.
-func decodeSection(data []byte, shape Shape) (Section, error) {
+// decoder reads the stored sections of a place in order.
+type decoder struct {
+	shape Shape
+	begun []byte // the rows of sections that are continued
+}
+
+// section reads a stored section. One that is continued is empty.
+func (d *decoder) section(data []byte) (Section, error) {
 	if len(data) < checksumBytes {
 		return Section{}, checksumError{}
 	}
@@ -102,23 +130,37 @@ func decodeSection(data []byte, shape Shape) (Section, error) {
 	if xxh3.Hash(body) != sum {
 		return Section{}, checksumError{}
 	}
-	return decodeBody(body, shape)
+	return d.body(body)
 }
 
-// decodeBody reads a section without its checksum.
-func decodeBody(body []byte, shape Shape) (Section, error) {
+// body reads a section without its checksum.
+func (d *decoder) body(body []byte) (Section, error) {
 	stored, err := checkpoint.DecodeSection(body)
 	if err != nil {
 		return Section{}, err
 	}
+	if d.begun != nil {
+		stored.Rows, d.begun = append(d.begun, stored.Rows...), nil
+	}
+	if stored.Continued {
+		d.begun = stored.Rows
+		return Section{}, nil
+	}
 	s := Section{Gone: stored.Gone}
-	if s.Rows, err = decodeTable(stored.Rows, shape.Rows); err != nil {
+	if stored.Table != "" {
+		if d.shape.Named == nil {
+			return Section{}, shapeError{}
+		}
+		table, err := decodeTable(stored.Rows, func(found *arrow.Schema) *arrow.Schema { return d.shape.Named(stored.Table, found) })
+		if table.Rows() > 0 {
+			s.Named = []Named{{stored.Table, table}}
+		}
+		return s, err
+	}
+	if s.Rows, err = decodeTable(stored.Rows, func(*arrow.Schema) *arrow.Schema { return d.shape.Rows }); err != nil {
 		return Section{}, err
 	}
-	if len(stored.Departed) > 0 && shape.Departed == nil {
-		return Section{}, shapeError{}
-	}
-	s.Departed, err = decodeTable(stored.Departed, shape.Departed)
+	s.Departed, err = decodeTable(stored.Departed, func(*arrow.Schema) *arrow.Schema { return d.shape.Departed })
 	return s, err
 }
 

@@ -76,12 +76,13 @@ func (s *Store) Load(place Place, meaning Meaning, shape Shape, apply func(Secti
 		}
 		return false, &failure.ForeignState{State: place.String()}
 	}
+	decode := decoder{shape: shape}
 	for number := range header.Sections {
 		data, err := view.Get(place.section(number))
 		if err != nil {
 			return false, err
 		}
-		section, err := decodeSection(data, shape)
+		section, err := decode.section(data)
 		if err == nil {
 			err = apply(section)
 		}

@@ -181,9 +181,9 @@ func TestLargeStatesAreDivided(t *testing.T) {
 
 	part.set(1, string(make([]byte, 17<<20)))
 	checkpointer = store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
-	var large *failure.RecordTooLarge
-	require.ErrorAs(t, checkpointer.Save(t.Context()), &large)
-	require.Error(t, checkpointer.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context()))
+	got, _ = read(t, store, meaning)
+	require.Len(t, got[1], 17<<20, "a row may be larger than a section")
 }
 
 // State of another meaning is not read but told of; a new checkpointer replaces it.
@@ -331,11 +331,11 @@ func FuzzSection(f *testing.F) {
 		f.Add(data)
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		section, err := decodeBody(data, numbers)
+		section, err := (&decoder{shape: numbers}).body(data)
 		if err != nil {
 			return
 		}
-		_, err = section.encode(place)
+		_, err = section.encode()
 		require.NoError(t, err)
 		for row := range section.Rows.Rows() {
 			_ = section.Rows.Columns[1].ValueStr(row)

@@ -6,6 +6,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/runtime/arrowipc"
 )
@@ -56,7 +57,7 @@ type shapeError struct{}
 func (shapeError) Error() string { return "its rows have other columns" }
 
 // decodeTable reads rows that must have the columns of a schema.
-func decodeTable(stream []byte, schema *arrow.Schema) (Table, error) {
+func decodeTable(stream []byte, expected func(found *arrow.Schema) *arrow.Schema) (Table, error) {
 	if len(stream) == 0 {
 		return Table{}, nil
 	}
@@ -64,7 +65,8 @@ func decodeTable(stream []byte, schema *arrow.Schema) (Table, error) {
 	if err != nil {
 		return Table{}, err
 	}
-	if record.Schema().NumFields() != schema.NumFields() {
+	schema := expected(record.Schema())
+	if schema == nil || record.Schema().NumFields() != schema.NumFields() {
 		return Table{}, shapeError{}
 	}
 	for i, field := range schema.Fields() {
@@ -74,3 +76,38 @@ func decodeTable(stream []byte, schema *arrow.Schema) (Table, error) {
 	}
 	return Table{Schema: schema, Columns: record.Columns()}, nil
 }
+
+// IntegerSchema returns the columns of a table of integers.
+func IntegerSchema(names ...string) *arrow.Schema {
+	fields := make([]arrow.Field, len(names))
+	for i, name := range names {
+		fields[i] = arrow.Field{Name: name, Type: arrow.PrimitiveTypes.Int64}
+	}
+	return arrow.NewSchema(fields, nil)
+}
+
+// IntegerColumns returns the columns of cells that are listed row by row.
+func IntegerColumns(width int, cells []int64) []arrow.Array {
+	columns := make([]arrow.Array, width)
+	for column := range columns {
+		builder := array.NewInt64Builder(memory.DefaultAllocator)
+		builder.Reserve(len(cells) / width)
+		for at := column; at < len(cells); at += width {
+			builder.UnsafeAppend(cells[at])
+		}
+		columns[column] = builder.NewArray()
+	}
+	return columns
+}
+
+// AddIntegers adds a table of integers that are listed row by row, unless it is empty.
+func (c *Changes) AddIntegers(name string, schema *arrow.Schema, cells []int64) {
+	if len(cells) > 0 {
+		c.Named = append(c.Named, func() (Named, error) {
+			return Named{name, Table{schema, IntegerColumns(schema.NumFields(), cells)}}, nil
+		})
+	}
+}
+
+// Integers returns the values of a column of I64.
+func (t Table) Integers(column int) []int64 { return t.Columns[column].(*array.Int64).Int64Values() }

@@ -29,7 +29,7 @@ classes:
   - {name: Protocol, disposition: Failed, exit: 3, grpc: InvalidArgument, doc: "A frame or record breaks the contract between the two sides."}
   - {name: Unavailable, disposition: Failed, exit: 3, grpc: Unavailable, causes: true, doc: "The node or the way to it is not available now; nothing was started."}
   - {name: External, disposition: Failed, exit: 1, grpc: Unavailable, causes: true, doc: "A system outside of the cluster refused or failed."}
-  - {name: Row, disposition: Failed, exit: 1, grpc: InvalidArgument, doc: "One message failed at run time; the error policy of its route applies."}
+  - {name: Row, disposition: Failed, exit: 1, grpc: InvalidArgument, doc: "One message failed by its own content; the error policy of its route applies, and its source does not deliver it again."}
   - {name: Storage, disposition: Failed, exit: 1, grpc: DataLoss, causes: true, doc: "Durable state cannot be read or written."}
   - {name: Configuration, disposition: Failed, exit: 2, grpc: InvalidArgument, causes: true, doc: "A flag, environment variable or file given to a binary is not usable."}
   - {name: Preview, disposition: PreviewRefused, exit: 1, grpc: FailedPrecondition, doc: "COMMIT does not match the preview the client has seen."}

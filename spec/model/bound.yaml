@@ -9,6 +9,7 @@ bounds:
   - {name: Instances, subject: INSTANCES, most: 1024, doc: Each instance of a source has its own goroutine and its own subscription or connections.}
   - {name: Elements, subject: the number of elements, most: 2097152, doc: "An ARRAY with all its dimensions multiplied, or an axis of a tensor. A null ARRAY takes as much memory as any other."}
   - {name: Buckets, subject: the buckets of a histogram, most: 65536, doc: Every window of every branch holds them.}
+  - {name: Overlap, subject: the ALIGNED windows that cover one row, most: 100000, doc: "WIDTH divided by STEP. A single row is emitted in so many windows."}
   - {name: TimeRate, subject: TIME RATE, most: 1000000000000000000, doc: The speed of a paced clock.}
   - {name: SampleRate, subject: SAMPLE RATE, most: 1, doc: The share of batches that a subscription keeps.}
   - {name: ClientBatch, subject: MAX MESSAGES, most: 65536, doc: The records of a batch to clients.}

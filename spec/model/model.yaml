@@ -96,6 +96,9 @@ enums:
   - name: IcebergStorage
     doc: Where an Iceberg table keeps its files.
     values: [{name: S3, doc: Amazon S3.}, {name: GCS, doc: Google Cloud Storage.}, {name: AZURE_BLOB, doc: Azure Blob Storage.}]
+  - name: Tombstones
+    doc: What becomes of a Kafka record without a value.
+    values: [{name: SKIP, doc: It is acknowledged and makes no row.}, {name: KEEP, doc: It becomes a row whose fields are all null.}, {name: FAIL, doc: It is a general error of the ingestor.}]
 structs:
   - name: Duration
     samples: [{Text: 1ms, Nanoseconds: 1000000}, {Text: 20s, Nanoseconds: 20000000000}, {Text: 1m, Nanoseconds: 60000000000}, {Text: 2h, Nanoseconds: 7200000000000}]

@@ -46,6 +46,11 @@ structs:
     fields:
       - {name: Messages, type: u64, bound: Count, doc: Row count; 0 when absent.}
       - {name: Duration, type: "?Duration", doc: Event time span.}
+  - name: WindowAlignment
+    doc: "ALIGNED: windows start at multiples of STEP since 1970-01-01T00:00Z, and the watermark closes them."
+    fields:
+      - {name: Offset, type: "?Duration", doc: "Moves every start to a later time; 22h gives the days of UTC+2."}
+      - {name: Lateness, type: "?Duration", doc: How far the watermark must have passed the end of a window; 0 when absent.}
   - name: WindowRoute
     doc: One TO of a window processor, which emits by its STEP and not by a flush.
     fields:
@@ -62,11 +67,12 @@ structs:
       - {name: Inputs, type: "[]Input", min: 1, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: At least one.}
       - {name: Collect, type: "?Collect", quiesce: DYNAMIC, aspect: collection, doc: Input collection.}
       - {name: Filter, type: "?Expression", quiesce: DYNAMIC, aspect: filter, doc: FILTER WHERE.}
-      - {name: Width, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: "When a window is complete. A duration runs from the time of its first row; a row at or after the end belongs to the next window. A row before the start counts in the open window. In an unpaced domain a row from the future counts at domain time."}
+      - {name: Width, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: "When a window is complete. A duration runs from the time of its first row; a row at or after the end belongs to the next window. A row before the start counts in the open window. A row from the future counts at domain time."}
       - {name: Step, type: WindowBound, quiesce: ENTITY_PAUSE, aspect: window model, doc: "What leaves after an emission; with both kinds, by the one that closed the window."}
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]WindowRoute", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
+      - {name: Alignment, type: "?WindowAlignment", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for windows that start at their first row.}
   - name: TimeoutDrop
     doc: A row without partner is dropped.
     fields: []

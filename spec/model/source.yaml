@@ -42,6 +42,7 @@ structs:
       - {name: ConsumerGroup, type: "?string", pattern: external, doc: "Verbatim group; absent for OFFSET BY DOMAIN."}
       - {name: Instances, type: u64, bound: Instances, min: 1, doc: Members of the group.}
       - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
+      - {name: Tombstones, type: Tombstones, doc: ON TOMBSTONE; SKIP when it is not written.}
   - name: HTTPSource
     doc: FROM HTTP, a poll.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: An HTTP client.}, {name: Every, type: Duration, doc: Time between polls.}]

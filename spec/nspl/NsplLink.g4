@@ -27,7 +27,8 @@ ingestSource
     | websocketsSource
     | syslogSource
     ;
-kafkaSource : KAFKA clientRef TOPIC externalName OFFSET BY kafkaOffset instances? MODE logMode ;
+kafkaSource : KAFKA clientRef TOPIC externalName OFFSET BY kafkaOffset instances? tombstoneRule? MODE logMode ;
+tombstoneRule : ON TOMBSTONE ( SKIP_WORD | KEEP | FAIL ) ;
 kafkaOffset : CONSUMER GROUP externalName | DOMAIN ;
 natsSource
     : NATS clientRef SUBJECT externalName QUEUE GROUP externalName instances MODE noAckSequential

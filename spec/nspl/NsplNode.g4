@@ -45,7 +45,10 @@ createWindow
     : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching stateDependency*
       windowRoute+
     ;
-windowExtent : WIDTH windowBounds STEP windowBounds ;
+windowExtent : WIDTH windowBounds STEP windowBounds windowAlignment? ;
+windowAlignment : ALIGNED windowOffset? windowLateness? ;
+windowOffset : OFFSET duration ;
+windowLateness : LATENESS duration ;
 windowBounds
     : messageBound durationBound?
     | durationBound messageBound?

@@ -20,7 +20,7 @@ enums:
     values: [{name: PASSIVE, doc: Definitions stay inspectable; nothing runs.}, {name: RUNNING, doc: Sources and tasks run.}]
   - name: ErrorAction
     doc: What a policy does with a failure.
-    values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report and acknowledge negatively.}, {name: SEND, doc: Route an error record; message errors only.}]
+    values: [{name: IGNORE, doc: Acknowledge and record nothing.}, {name: LOG, doc: Report; only a failure that can pass is acknowledged negatively.}, {name: SEND, doc: Route an error record; message errors only.}]
   - name: WireType
     doc: External JSON and CBOR types.
     values: [{name: STRING, doc: Text.}, {name: NUMBER, doc: Any number.}, {name: INTEGER, doc: Integral number.}, {name: OBJECT, doc: Object.}, {name: ARRAY, doc: Array.}, {name: BOOLEAN, doc: Truth value.}, {name: "NULL", doc: Null only.}]
@@ -44,13 +44,16 @@ enums:
     values: [{name: BACKPRESSURE, doc: The sender waits.}, {name: OLDEST, doc: The oldest record is dropped.}, {name: NEWEST, doc: The newest record is dropped.}]
   - name: Aggregate
     doc: Window accumulators.
-    values: [{name: COUNT, doc: Rows.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}]
+    values: [{name: COUNT, doc: Rows.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}, {name: AVG, doc: Mean.}, {name: STDDEV, doc: Sample standard deviation.}, {name: COUNT_DISTINCT, doc: Different values.}, {name: WINDOW_START, doc: Start of the window; it has no argument.}, {name: WINDOW_END, doc: End of the window; it has no argument.}]
   - name: StateAbsence
     doc: What happens to rows whose branch has no materialized state.
     values: [{name: WAIT, doc: They wait for it.}, {name: SKIP, doc: They are dropped and succeed.}, {name: DEFAULT, doc: A constant record stands for it.}]
   - name: MatchOrder
     doc: Which matching row becomes the partner.
     values: [{name: EARLIEST, doc: The one that waits longest.}, {name: LATEST, doc: The one that came last.}]
+  - name: Tombstones
+    doc: What becomes of a Kafka record without a value.
+    values: [{name: SKIP, doc: It is acknowledged and makes no row.}, {name: KEEP, doc: It becomes a row whose fields are all null.}, {name: FAIL, doc: It is a general error of the ingestor.}]
 structs:
   - name: Field
     doc: One column.
@@ -223,7 +226,7 @@ structs:
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}, {name: QueueGroup, type: string, doc: Queue group.}, {name: Instances, type: u64, doc: Subscriptions.}]
   - name: KafkaSource
     doc: Kafka topic.
-    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}]
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}]
   - name: Quiesce
     doc: What the external source meets during a hold.
     fields: [{name: Mode, type: QuiesceMode, doc: The mode.}, {name: MaxBytes, type: u64, doc: Bound of BUFFER.}, {name: Overflow, type: Overflow, doc: Treatment of a full BUFFER.}, {name: RetryAfter, type: i64, doc: Nanoseconds told by REJECT.}]
@@ -288,6 +291,10 @@ structs:
       - {name: ArgumentTypes, type: "[]datatype.Type", doc: Their types.}
       - {name: Accumulators, type: "[]Accumulator", doc: "Columns of the AGGREGATE source, in order."}
       - {name: StateFingerprint, type: bytes, doc: Identity of the window model; retained rows of another one are not restored.}
+      - {name: Alignment, type: "?Alignment", doc: Absent for windows that start at their first row.}
+  - name: Alignment
+    doc: Windows that start at multiples of their step.
+    fields: [{name: Offset, type: i64, doc: Nanoseconds by which every start is later; less than the step.}, {name: Lateness, type: i64, doc: Nanoseconds by which the watermark must have passed an end.}]
   - name: Processor
     doc: What all processors share.
     fields:

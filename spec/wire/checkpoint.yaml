@@ -31,6 +31,8 @@ structs:
       - {name: Gone, type: "[]u64", doc: Branch incarnations whose entries of earlier sections no longer count; 0 is the unbranched one.}
       - {name: Rows, type: bytes, doc: Entries; empty for none.}
       - {name: Departed, type: bytes, doc: Values that left a window and still count in its histograms; empty for none.}
+      - {name: Table, type: string, doc: The table that Rows belong to; empty for the entries.}
+      - {name: Continued, type: bool, doc: "Rows go on in the next section: one row is larger than a section."}
   - name: Series
     doc: |
       One summary of what DESCRIBE shows: of an edge of a node, or of

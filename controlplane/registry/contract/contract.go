@@ -81,6 +81,7 @@ type Reorderer struct {
 // Window aggregates rows; its aggregates stand in the constructions of the routes.
 type Window struct {
 	Width, Step model.WindowBound
+	Alignment   *model.WindowAlignment
 }
 
 // Inference runs a model over rows.

@@ -27,6 +27,7 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 		return nil
 	}
 	resolved.Timestamp = r.timestamp(m.Timestamp, resolved.Rows)
+	r.tombstones(m.Source, resolved.Rows)
 	around := frame{input: resolved.Rows}
 	if use != nil {
 		resolved.Metadata = metadataShape(use.Source)
@@ -42,6 +43,19 @@ func (r *resolver) VisitIngestor(m *model.Ingestor) Contract {
 	}
 	resolved.GeneralRoute = r.generalRoute(m.GeneralRoute, &around)
 	return resolved
+}
+
+// tombstones checks that a row of nulls fits the schema where tombstones are kept.
+func (r *resolver) tombstones(source model.Source, rows *typing.Shape) {
+	if kafka, is := source.(*model.KafkaSource); !is || kafka.Tombstones != model.TombstonesKeep {
+		return
+	}
+	for _, field := range rows.Fields {
+		if !field.Nullable {
+			r.report.Add("source.tombstones", &failure.MisplacedClause{Clause: "ON TOMBSTONE KEEP", Requirement: "needs OPTIONAL fields only, and '" + field.Name + "' is required"})
+			return
+		}
+	}
 }
 
 // incoming resolves the rows that a source gives: those of its codec, or those of the schema of a

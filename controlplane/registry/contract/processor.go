@@ -29,13 +29,15 @@ type form struct {
 	flush   model.Flush
 	flushed bool
 	failed  model.MessageError
+	// late tells that the error route gets late rows, which it must be able to read.
+	late bool
 }
 
 func routeForms(routes []model.Route) []form {
 	forms := make([]form, len(routes))
 	for i := range routes {
 		route, path := &routes[i], at("", "routes", i)
-		forms[i] = form{path, route.Relay, route.Construction, path + ".construction", route.Flush, true, route.MessageError}
+		forms[i] = form{path, route.Relay, route.Construction, path + ".construction", route.Flush, true, route.MessageError, false}
 	}
 	return forms
 }
@@ -44,7 +46,7 @@ func setRouteForms(routes []model.SetRoute) []form {
 	forms := make([]form, len(routes))
 	for i := range routes {
 		route, path := &routes[i], at("", "routes", i)
-		forms[i] = form{path, route.Relay, model.Construction{Set: route.Set, Where: route.Where}, path, route.Flush, true, route.MessageError}
+		forms[i] = form{path, route.Relay, model.Construction{Set: route.Set, Where: route.Where}, path, route.Flush, true, route.MessageError, false}
 	}
 	return forms
 }
@@ -145,7 +147,7 @@ func (r *resolver) route(m *form, branch string, around *frame, place func(*fram
 	where := place(around, relay)
 	resolved := Route{Relay: relay, Flush: m.flush, Construction: r.construct(m.constructionPath, &m.construction, where)}
 	failed := frame{left: around.left, right: around.right, states: around.states}
-	if where.set != clause.WindowSet {
+	if where.set != clause.WindowSet || m.late {
 		// A row of a window has many inputs.
 		failed.input = around.input
 	}

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"nervix/controlplane/registry/typing"
+	"nervix/generated/bound"
 	"nervix/generated/clause"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -12,15 +13,17 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 	r.bound("width", "WIDTH", &m.Width)
 	r.bound("step", "STEP", &m.Step)
 	r.withinWidth(&m.Width, &m.Step)
+	r.aligned(m)
 	forms := make([]form, len(m.Routes))
 	for i := range m.Routes {
 		route, path := &m.Routes[i], at("", "routes", i)
 		forms[i] = form{path: path, relay: route.Relay, construction: model.Construction{Set: route.Set, Where: route.Where}, constructionPath: path, failed: route.MessageError}
+		forms[i].late = m.Alignment != nil
 	}
 	before := r.report.Count()
 	resolved := r.processor(
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, forms},
-		func(*frame) Operation { return &Window{Width: m.Width, Step: m.Step} },
+		func(*frame) Operation { return &Window{Width: m.Width, Step: m.Step, Alignment: m.Alignment} },
 		func(f *frame, relay *Relay) *site {
 			return &site{frame: *f, node: "a window processor", output: relay.Shape, set: clause.WindowSet, where: clause.WindowWhere}
 		},
@@ -63,6 +66,17 @@ func (r *resolver) withinWidth(width, step *model.WindowBound) {
 		r.report.Add("step.duration", &failure.OutOfRange{Subject: "STEP", Requirement: "must not use DURATION, which WIDTH does not declare"})
 	case step.Duration.Nanoseconds > width.Duration.Nanoseconds:
 		r.report.Add("step.duration", &failure.OutOfRange{Subject: "STEP", Requirement: "must not exceed WIDTH"})
+	}
+}
+
+// aligned checks that ALIGNED windows have durations only, and that few enough of them cover one row.
+func (r *resolver) aligned(m *model.WindowProcessor) {
+	switch width, step := m.Width.Duration, m.Step.Duration; {
+	case m.Alignment == nil:
+	case m.Width.Messages > 0 || width == nil || step == nil:
+		r.report.Add("alignment", &failure.OutOfRange{Subject: "ALIGNED", Requirement: "needs WIDTH and STEP of DURATION only, without MESSAGES"})
+	case step.Nanoseconds > 0 && width.Nanoseconds/step.Nanoseconds > int64(bound.Overlap.Most):
+		r.report.Add("width.duration", &failure.OutOfRange{Subject: "WIDTH of ALIGNED windows", Requirement: "must be at most " + bound.Overlap.Text + " times STEP"})
 	}
 }
 

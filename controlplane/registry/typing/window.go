@@ -26,6 +26,10 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 	if !ok {
 		return nil
 	}
+	if len(arguments) == 0 {
+		// Every aggregate has an argument to walk through. That of a window's bound is never computed.
+		arguments = []Expression{&Constant{facts: facts{Facts{Type: datatype.Type{Kind: datatype.KindI64}}}}}
+	}
 	known := facts{combine(called, result, arguments[:1])}
 	if called.ID == function.PercentileLinearHistogram {
 		histogram, ok := v.histogram(called, arguments)
@@ -44,6 +48,12 @@ var aggregateKinds = map[function.ID]revision.Aggregate{
 	function.Max:   revision.AggregateMax,
 	function.First: revision.AggregateFirst,
 	function.Last:  revision.AggregateLast,
+
+	function.Avg:           revision.AggregateAvg,
+	function.Stddev:        revision.AggregateStddev,
+	function.CountDistinct: revision.AggregateCountDistinct,
+	function.WindowStart:   revision.AggregateWindowStart,
+	function.WindowEnd:     revision.AggregateWindowEnd,
 }
 
 // histogram reads the constants of a percentile; false after recording violations.

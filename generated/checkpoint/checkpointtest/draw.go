@@ -72,8 +72,10 @@ func DrawSection(t *rapid.T, depth int) *checkpoint.Section {
 		Gone: canonicaltest.List(t, "Gone", 0, 3, func() uint64 {
 			return rapid.Uint64().Draw(t, "Gone")
 		}),
-		Rows:     rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Rows"),
-		Departed: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Departed"),
+		Rows:      rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Rows"),
+		Departed:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Departed"),
+		Table:     canonicaltest.Text().Draw(t, "Table"),
+		Continued: rapid.Bool().Draw(t, "Continued"),
 	}
 }
 

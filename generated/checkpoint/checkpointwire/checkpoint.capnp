@@ -48,6 +48,10 @@ struct Section {
   # Entries; empty for none.
   departed @2 :Data;
   # Values that left a window and still count in its histograms; empty for none.
+  table @3 :Text;
+  # The table that Rows belong to; empty for the entries.
+  continued @4 :Bool;
+  # Rows go on in the next section: one row is larger than a section.
 }
 
 struct Series {

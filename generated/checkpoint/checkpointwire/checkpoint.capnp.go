@@ -281,12 +281,12 @@ type Section capnp.Struct
 const Section_TypeID = 0xc960e9d6c2d6daab
 
 func NewSection(s *capnp.Segment) (Section, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return Section(st), err
 }
 
 func NewRootSection(s *capnp.Segment) (Section, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return Section(st), err
 }
 
@@ -366,12 +366,38 @@ func (s Section) SetDeparted(v []byte) error {
 	return capnp.Struct(s).SetData(2, v)
 }
 
+func (s Section) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Section) HasTable() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Section) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Section) SetTable(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s Section) Continued() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Section) SetContinued(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
 // Section_List is a list of Section.
 type Section_List = capnp.StructList[Section]
 
 // NewSection creates a new list of Section.
 func NewSection_List(s *capnp.Segment, sz int32) (Section_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
 	return capnp.StructList[Section](l), err
 }
 

@@ -1387,6 +1387,25 @@ func DrawWindowBound(t *rapid.T, depth int) *model.WindowBound {
 	}
 }
 
+// WindowAlignment draws values of any shape.
+func WindowAlignment() *rapid.Generator[*model.WindowAlignment] {
+	return rapid.Custom(func(t *rapid.T) *model.WindowAlignment {
+		return DrawWindowAlignment(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWindowAlignment draws a value that nests freely for depth levels.
+func DrawWindowAlignment(t *rapid.T, depth int) *model.WindowAlignment {
+	return &model.WindowAlignment{
+		Offset: canonicaltest.Maybe(t, "Offset", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+		Lateness: canonicaltest.Maybe(t, "Lateness", depth > 0, func() *model.Duration {
+			return DrawDuration(t, depth-1)
+		}),
+	}
+}
+
 // WindowRoute draws values of any shape.
 func WindowRoute() *rapid.Generator[*model.WindowRoute] {
 	return rapid.Custom(func(t *rapid.T) *model.WindowRoute {
@@ -1437,6 +1456,9 @@ func DrawWindowProcessor(t *rapid.T, depth int) *model.WindowProcessor {
 		}),
 		Routes: canonicaltest.List(t, "Routes", 1, max(1, min(3, depth)), func() model.WindowRoute {
 			return *DrawWindowRoute(t, depth-1)
+		}),
+		Alignment: canonicaltest.Maybe(t, "Alignment", depth > 0, func() *model.WindowAlignment {
+			return DrawWindowAlignment(t, depth-1)
 		}),
 	}
 }
@@ -2283,6 +2305,7 @@ func DrawKafkaSource(t *rapid.T, depth int) *model.KafkaSource {
 				return DrawNoAckParallel(t, depth-1)
 			}
 		}(),
+		Tombstones: model.Tombstones(rapid.Uint8Range(0, 2).Draw(t, "Tombstones")),
 	}
 }
 

@@ -340,6 +340,16 @@ enum IcebergStorage {
   # Azure Blob Storage.
 }
 
+enum Tombstones {
+  # What becomes of a Kafka record without a value.
+  skip @0;
+  # It is acknowledged and makes no row.
+  keep @1;
+  # It becomes a row whose fields are all null.
+  fail @2;
+  # It is a general error of the ingestor.
+}
+
 struct Change {
   # One changed aspect of a Model.
   path @0 :Text;
@@ -1081,6 +1091,15 @@ struct WindowBound {
   # Event time span.
 }
 
+struct WindowAlignment {
+  # ALIGNED: windows start at multiples of STEP since 1970-01-01T00:00Z, and the watermark closes
+  # them.
+  offset @0 :Duration;
+  # Moves every start to a later time; 22h gives the days of UTC+2.
+  lateness @1 :Duration;
+  # How far the watermark must have passed the end of a window; 0 when absent.
+}
+
 struct WindowRoute {
   # One TO of a window processor, which emits by its STEP and not by a flush.
   relay @0 :Text;
@@ -1107,8 +1126,8 @@ struct WindowProcessor {
   # FILTER WHERE.
   width @5 :WindowBound;
   # When a window is complete. A duration runs from the time of its first row; a row at or after
-  # the end belongs to the next window. A row before the start counts in the open window. In an
-  # unpaced domain a row from the future counts at domain time.
+  # the end belongs to the next window. A row before the start counts in the open window. A row
+  # from the future counts at domain time.
   step @6 :WindowBound;
   # What leaves after an emission; with both kinds, by the one that closed the window.
   branching @7 :Branching;
@@ -1117,6 +1136,8 @@ struct WindowProcessor {
   # Dependencies in written order.
   routes @9 :List(WindowRoute);
   # At least one.
+  alignment @10 :WindowAlignment;
+  # Absent for windows that start at their first row.
 }
 
 struct TimeoutDrop {
@@ -1634,6 +1655,8 @@ struct KafkaSource {
   # Members of the group.
   mode @5 :SourceMode;
   # ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
+  tombstones @6 :Tombstones;
+  # ON TOMBSTONE; SKIP when it is not written.
 }
 
 struct HTTPSource {

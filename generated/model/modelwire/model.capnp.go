@@ -1266,6 +1266,55 @@ func NewIcebergStorage_List(s *capnp.Segment, sz int32) (IcebergStorage_List, er
 	return capnp.NewEnumList[IcebergStorage](s, sz)
 }
 
+type Tombstones uint16
+
+// Tombstones_TypeID is the unique identifier for the type Tombstones.
+const Tombstones_TypeID = 0xb80bb3041d3c6fa6
+
+// Values of Tombstones.
+const (
+	Tombstones_skip Tombstones = 0
+	Tombstones_keep Tombstones = 1
+	Tombstones_fail Tombstones = 2
+)
+
+// String returns the enum's constant name.
+func (c Tombstones) String() string {
+	switch c {
+	case Tombstones_skip:
+		return "skip"
+	case Tombstones_keep:
+		return "keep"
+	case Tombstones_fail:
+		return "fail"
+
+	default:
+		return ""
+	}
+}
+
+// TombstonesFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func TombstonesFromString(c string) Tombstones {
+	switch c {
+	case "skip":
+		return Tombstones_skip
+	case "keep":
+		return Tombstones_keep
+	case "fail":
+		return Tombstones_fail
+
+	default:
+		return 0
+	}
+}
+
+type Tombstones_List = capnp.EnumList[Tombstones]
+
+func NewTombstones_List(s *capnp.Segment, sz int32) (Tombstones_List, error) {
+	return capnp.NewEnumList[Tombstones](s, sz)
+}
+
 type Change capnp.Struct
 
 // Change_TypeID is the unique identifier for the type Change.
@@ -9143,6 +9192,105 @@ func NewWindowBound_List(s *capnp.Segment, sz int32) (WindowBound_List, error) {
 	return capnp.StructList[WindowBound](l), err
 }
 
+type WindowAlignment capnp.Struct
+
+// WindowAlignment_TypeID is the unique identifier for the type WindowAlignment.
+const WindowAlignment_TypeID = 0xbcf817a001b18b7b
+
+func NewWindowAlignment(s *capnp.Segment) (WindowAlignment, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return WindowAlignment(st), err
+}
+
+func NewRootWindowAlignment(s *capnp.Segment) (WindowAlignment, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return WindowAlignment(st), err
+}
+
+func ReadRootWindowAlignment(msg *capnp.Message) (WindowAlignment, error) {
+	root, err := msg.Root()
+	return WindowAlignment(root.Struct()), err
+}
+
+func (s WindowAlignment) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (WindowAlignment) DecodeFromPtr(p capnp.Ptr) WindowAlignment {
+	return WindowAlignment(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s WindowAlignment) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s WindowAlignment) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s WindowAlignment) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s WindowAlignment) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s WindowAlignment) Offset() (Duration, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Duration(p.Struct()), err
+}
+
+func (s WindowAlignment) HasOffset() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s WindowAlignment) SetOffset(v Duration) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewOffset sets the offset field to a newly
+// allocated Duration struct, preferring placement in s's segment.
+func (s WindowAlignment) NewOffset() (Duration, error) {
+	ss, err := NewDuration(capnp.Struct(s).Segment())
+	if err != nil {
+		return Duration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s WindowAlignment) Lateness() (Duration, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Duration(p.Struct()), err
+}
+
+func (s WindowAlignment) HasLateness() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s WindowAlignment) SetLateness(v Duration) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewLateness sets the lateness field to a newly
+// allocated Duration struct, preferring placement in s's segment.
+func (s WindowAlignment) NewLateness() (Duration, error) {
+	ss, err := NewDuration(capnp.Struct(s).Segment())
+	if err != nil {
+		return Duration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// WindowAlignment_List is a list of WindowAlignment.
+type WindowAlignment_List = capnp.StructList[WindowAlignment]
+
+// NewWindowAlignment creates a new list of WindowAlignment.
+func NewWindowAlignment_List(s *capnp.Segment, sz int32) (WindowAlignment_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[WindowAlignment](l), err
+}
+
 type WindowRoute capnp.Struct
 
 // WindowRoute_TypeID is the unique identifier for the type WindowRoute.
@@ -9289,12 +9437,12 @@ type WindowProcessor capnp.Struct
 const WindowProcessor_TypeID = 0xa29ca306befa32f7
 
 func NewWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 9})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 10})
 	return WindowProcessor(st), err
 }
 
 func NewRootWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 9})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 10})
 	return WindowProcessor(st), err
 }
 
@@ -9540,13 +9688,36 @@ func (s WindowProcessor) NewRoutes(n int32) (WindowRoute_List, error) {
 	err = capnp.Struct(s).SetPtr(8, l.ToPtr())
 	return l, err
 }
+func (s WindowProcessor) Alignment() (WindowAlignment, error) {
+	p, err := capnp.Struct(s).Ptr(9)
+	return WindowAlignment(p.Struct()), err
+}
+
+func (s WindowProcessor) HasAlignment() bool {
+	return capnp.Struct(s).HasPtr(9)
+}
+
+func (s WindowProcessor) SetAlignment(v WindowAlignment) error {
+	return capnp.Struct(s).SetPtr(9, capnp.Struct(v).ToPtr())
+}
+
+// NewAlignment sets the alignment field to a newly
+// allocated WindowAlignment struct, preferring placement in s's segment.
+func (s WindowProcessor) NewAlignment() (WindowAlignment, error) {
+	ss, err := NewWindowAlignment(capnp.Struct(s).Segment())
+	if err != nil {
+		return WindowAlignment{}, err
+	}
+	err = capnp.Struct(s).SetPtr(9, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
 
 // WindowProcessor_List is a list of WindowProcessor.
 type WindowProcessor_List = capnp.StructList[WindowProcessor]
 
 // NewWindowProcessor creates a new list of WindowProcessor.
 func NewWindowProcessor_List(s *capnp.Segment, sz int32) (WindowProcessor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 9}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 10}, sz)
 	return capnp.StructList[WindowProcessor](l), err
 }
 
@@ -15123,6 +15294,14 @@ func (s KafkaSource) NewMode() (SourceMode, error) {
 	}
 	err = capnp.Struct(s).SetPtr(3, capnp.Struct(ss).ToPtr())
 	return ss, err
+}
+
+func (s KafkaSource) Tombstones() Tombstones {
+	return Tombstones(capnp.Struct(s).Uint16(2))
+}
+
+func (s KafkaSource) SetTombstones(v Tombstones) {
+	capnp.Struct(s).SetUint16(2, uint16(v))
 }
 
 // KafkaSource_List is a list of KafkaSource.

@@ -1150,7 +1150,8 @@ func DrawKafkaSource(t *rapid.T, depth int) *revision.KafkaSource {
 		ConsumerGroup: canonicaltest.Pointer(t, "ConsumerGroup", true, func() string {
 			return canonicaltest.Text().Draw(t, "ConsumerGroup")
 		}),
-		Instances: rapid.Uint64().Draw(t, "Instances"),
+		Instances:  rapid.Uint64().Draw(t, "Instances"),
+		Tombstones: revision.Tombstones(rapid.Uint8Range(0, 2).Draw(t, "Tombstones")),
 	}
 }
 
@@ -1344,7 +1345,7 @@ func DrawAccumulator(t *rapid.T, depth int) *revision.Accumulator {
 		Histogram: canonicaltest.Maybe(t, "Histogram", depth > 0, func() *revision.Histogram {
 			return DrawHistogram(t, depth-1)
 		}),
-		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 6).Draw(t, "Aggregate")),
+		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 11).Draw(t, "Aggregate")),
 		Argument:  rapid.Uint32().Draw(t, "Argument"),
 		Type:      *datatypetest.DrawType(t, depth-1),
 	}
@@ -1370,6 +1371,24 @@ func DrawWindowProcessor(t *rapid.T, depth int) *revision.WindowProcessor {
 			return *DrawAccumulator(t, depth-1)
 		}),
 		StateFingerprint: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "StateFingerprint"),
+		Alignment: canonicaltest.Maybe(t, "Alignment", depth > 0, func() *revision.Alignment {
+			return DrawAlignment(t, depth-1)
+		}),
+	}
+}
+
+// Alignment draws values of any shape.
+func Alignment() *rapid.Generator[*revision.Alignment] {
+	return rapid.Custom(func(t *rapid.T) *revision.Alignment {
+		return DrawAlignment(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAlignment draws a value that nests freely for depth levels.
+func DrawAlignment(t *rapid.T, _ int) *revision.Alignment {
+	return &revision.Alignment{
+		Offset:   rapid.Int64().Draw(t, "Offset"),
+		Lateness: rapid.Int64().Draw(t, "Lateness"),
 	}
 }
 

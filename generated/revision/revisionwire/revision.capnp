@@ -122,7 +122,7 @@ enum ErrorAction {
   ignore @0;
   # Acknowledge and record nothing.
   log @1;
-  # Report and acknowledge negatively.
+  # Report; only a failure that can pass is acknowledged negatively.
   send @2;
   # Route an error record; message errors only.
 }
@@ -233,6 +233,16 @@ enum Aggregate {
   # Value of the latest row.
   percentile @6;
   # Percentile of a linear histogram.
+  avg @7;
+  # Mean.
+  stddev @8;
+  # Sample standard deviation.
+  countDistinct @9;
+  # Different values.
+  windowStart @10;
+  # Start of the window; it has no argument.
+  windowEnd @11;
+  # End of the window; it has no argument.
 }
 
 enum StateAbsence {
@@ -251,6 +261,16 @@ enum MatchOrder {
   # The one that waits longest.
   latest @1;
   # The one that came last.
+}
+
+enum Tombstones {
+  # What becomes of a Kafka record without a value.
+  skip @0;
+  # It is acknowledged and makes no row.
+  keep @1;
+  # It becomes a row whose fields are all null.
+  fail @2;
+  # It is a general error of the ingestor.
 }
 
 struct Unchanged {
@@ -911,6 +931,8 @@ struct KafkaSource {
   # Group that keeps the offsets; absent when the domain owns them.
   instances @4 :UInt64;
   # Consumers.
+  tombstones @5 :Tombstones;
+  # The rule for records without a value.
 }
 
 struct Quiesce {
@@ -1056,6 +1078,16 @@ struct WindowProcessor {
   # Columns of the AGGREGATE source, in order.
   stateFingerprint @5 :Data;
   # Identity of the window model; retained rows of another one are not restored.
+  alignment @6 :Alignment;
+  # Absent for windows that start at their first row.
+}
+
+struct Alignment {
+  # Windows that start at multiples of their step.
+  offset @0 :Int64;
+  # Nanoseconds by which every start is later; less than the step.
+  lateness @1 :Int64;
+  # Nanoseconds by which the watermark must have passed an end.
 }
 
 struct Processor {

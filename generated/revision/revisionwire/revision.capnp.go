@@ -872,13 +872,18 @@ const Aggregate_TypeID = 0xfb076f870be75b06
 
 // Values of Aggregate.
 const (
-	Aggregate_count      Aggregate = 0
-	Aggregate_sum        Aggregate = 1
-	Aggregate_min        Aggregate = 2
-	Aggregate_max        Aggregate = 3
-	Aggregate_first      Aggregate = 4
-	Aggregate_last       Aggregate = 5
-	Aggregate_percentile Aggregate = 6
+	Aggregate_count         Aggregate = 0
+	Aggregate_sum           Aggregate = 1
+	Aggregate_min           Aggregate = 2
+	Aggregate_max           Aggregate = 3
+	Aggregate_first         Aggregate = 4
+	Aggregate_last          Aggregate = 5
+	Aggregate_percentile    Aggregate = 6
+	Aggregate_avg           Aggregate = 7
+	Aggregate_stddev        Aggregate = 8
+	Aggregate_countDistinct Aggregate = 9
+	Aggregate_windowStart   Aggregate = 10
+	Aggregate_windowEnd     Aggregate = 11
 )
 
 // String returns the enum's constant name.
@@ -898,6 +903,16 @@ func (c Aggregate) String() string {
 		return "last"
 	case Aggregate_percentile:
 		return "percentile"
+	case Aggregate_avg:
+		return "avg"
+	case Aggregate_stddev:
+		return "stddev"
+	case Aggregate_countDistinct:
+		return "countDistinct"
+	case Aggregate_windowStart:
+		return "windowStart"
+	case Aggregate_windowEnd:
+		return "windowEnd"
 
 	default:
 		return ""
@@ -922,6 +937,16 @@ func AggregateFromString(c string) Aggregate {
 		return Aggregate_last
 	case "percentile":
 		return Aggregate_percentile
+	case "avg":
+		return Aggregate_avg
+	case "stddev":
+		return Aggregate_stddev
+	case "countDistinct":
+		return Aggregate_countDistinct
+	case "windowStart":
+		return Aggregate_windowStart
+	case "windowEnd":
+		return Aggregate_windowEnd
 
 	default:
 		return 0
@@ -1025,6 +1050,55 @@ type MatchOrder_List = capnp.EnumList[MatchOrder]
 
 func NewMatchOrder_List(s *capnp.Segment, sz int32) (MatchOrder_List, error) {
 	return capnp.NewEnumList[MatchOrder](s, sz)
+}
+
+type Tombstones uint16
+
+// Tombstones_TypeID is the unique identifier for the type Tombstones.
+const Tombstones_TypeID = 0xb88f49f019188aa7
+
+// Values of Tombstones.
+const (
+	Tombstones_skip Tombstones = 0
+	Tombstones_keep Tombstones = 1
+	Tombstones_fail Tombstones = 2
+)
+
+// String returns the enum's constant name.
+func (c Tombstones) String() string {
+	switch c {
+	case Tombstones_skip:
+		return "skip"
+	case Tombstones_keep:
+		return "keep"
+	case Tombstones_fail:
+		return "fail"
+
+	default:
+		return ""
+	}
+}
+
+// TombstonesFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func TombstonesFromString(c string) Tombstones {
+	switch c {
+	case "skip":
+		return Tombstones_skip
+	case "keep":
+		return Tombstones_keep
+	case "fail":
+		return Tombstones_fail
+
+	default:
+		return 0
+	}
+}
+
+type Tombstones_List = capnp.EnumList[Tombstones]
+
+func NewTombstones_List(s *capnp.Segment, sz int32) (Tombstones_List, error) {
+	return capnp.NewEnumList[Tombstones](s, sz)
 }
 
 type Unchanged capnp.Struct
@@ -7309,6 +7383,14 @@ func (s KafkaSource) SetInstances(v uint64) {
 	capnp.Struct(s).SetUint64(8, v)
 }
 
+func (s KafkaSource) Tombstones() Tombstones {
+	return Tombstones(capnp.Struct(s).Uint16(6))
+}
+
+func (s KafkaSource) SetTombstones(v Tombstones) {
+	capnp.Struct(s).SetUint16(6, uint16(v))
+}
+
 // KafkaSource_List is a list of KafkaSource.
 type KafkaSource_List = capnp.StructList[KafkaSource]
 
@@ -8443,12 +8525,12 @@ type WindowProcessor capnp.Struct
 const WindowProcessor_TypeID = 0x89857842c013ba7a
 
 func NewWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 6})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7})
 	return WindowProcessor(st), err
 }
 
 func NewRootWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 6})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7})
 	return WindowProcessor(st), err
 }
 
@@ -8610,13 +8692,104 @@ func (s WindowProcessor) SetStateFingerprint(v []byte) error {
 	return capnp.Struct(s).SetData(5, v)
 }
 
+func (s WindowProcessor) Alignment() (Alignment, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return Alignment(p.Struct()), err
+}
+
+func (s WindowProcessor) HasAlignment() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s WindowProcessor) SetAlignment(v Alignment) error {
+	return capnp.Struct(s).SetPtr(6, capnp.Struct(v).ToPtr())
+}
+
+// NewAlignment sets the alignment field to a newly
+// allocated Alignment struct, preferring placement in s's segment.
+func (s WindowProcessor) NewAlignment() (Alignment, error) {
+	ss, err := NewAlignment(capnp.Struct(s).Segment())
+	if err != nil {
+		return Alignment{}, err
+	}
+	err = capnp.Struct(s).SetPtr(6, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // WindowProcessor_List is a list of WindowProcessor.
 type WindowProcessor_List = capnp.StructList[WindowProcessor]
 
 // NewWindowProcessor creates a new list of WindowProcessor.
 func NewWindowProcessor_List(s *capnp.Segment, sz int32) (WindowProcessor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 6}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7}, sz)
 	return capnp.StructList[WindowProcessor](l), err
+}
+
+type Alignment capnp.Struct
+
+// Alignment_TypeID is the unique identifier for the type Alignment.
+const Alignment_TypeID = 0xafe56e0fd252991e
+
+func NewAlignment(s *capnp.Segment) (Alignment, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Alignment(st), err
+}
+
+func NewRootAlignment(s *capnp.Segment) (Alignment, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Alignment(st), err
+}
+
+func ReadRootAlignment(msg *capnp.Message) (Alignment, error) {
+	root, err := msg.Root()
+	return Alignment(root.Struct()), err
+}
+
+func (s Alignment) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Alignment) DecodeFromPtr(p capnp.Ptr) Alignment {
+	return Alignment(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Alignment) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Alignment) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Alignment) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Alignment) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Alignment) Offset() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s Alignment) SetOffset(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+func (s Alignment) Lateness() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s Alignment) SetLateness(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// Alignment_List is a list of Alignment.
+type Alignment_List = capnp.StructList[Alignment]
+
+// NewAlignment creates a new list of Alignment.
+func NewAlignment_List(s *capnp.Segment, sz int32) (Alignment_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[Alignment](l), err
 }
 
 type Processor capnp.Struct

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
 )
 
 // drainTimeout bounds how long admitted requests may block the stop of a source.
@@ -29,6 +30,7 @@ type Source struct {
 	quiesce  revision.Quiesce
 	headers  bool // those of requests are read
 	framing  connector.Framing
+	progress *watermark.Source
 	ready    chan struct{}
 	slots    chan struct{} // bounds the requests at a time; a held domain must not starve others
 
@@ -61,7 +63,7 @@ func System(table *Table) connector.System {
 			}
 			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
-				secure: config.Endpoint.Secure, framing: config.Framing,
+				secure: config.Endpoint.Secure, framing: config.Framing, progress: config.Progress,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
 			}
 			if config.Delivery.Mode == revision.AckModeParallel {
@@ -102,6 +104,7 @@ func (s *Source) Run(ctx context.Context, admission connector.Admission) error {
 func (s *Source) enter(ctx context.Context) bool {
 	select {
 	case s.slots <- struct{}{}:
+		s.progress.Begin()
 		return true
 	case <-s.stopping.Done():
 		return false
@@ -121,7 +124,10 @@ func (s *Source) join() bool {
 	return true
 }
 
-func (s *Source) leave() { <-s.slots }
+func (s *Source) leave() {
+	s.progress.End()
+	<-s.slots
+}
 
 // errRejected tells that a hold with REJECT turned the records away.
 var errRejected = errors.New("the endpoint is held")

@@ -2,7 +2,8 @@
 //
 // A source is a consumer group with the declared number of members. With acknowledgement it admits
 // a group of records, waits for every outcome and commits the offsets behind what succeeded; a
-// failed record is tried again, with everything behind it in its partition. No offset of a record
+// failed record is tried again alone, and holds back the commit of those behind it.
+// No offset of a record
 // that is not settled is ever committed, whatever a rebalance does. Where the domain owns the offsets
 // there is no group: the source divides the partitions over its consumers itself, follows the topic,
 // and saves through connector.OffsetStore what a group would commit. A sink produces with a bounded

@@ -58,10 +58,10 @@ func acknowledged(mode revision.AckMode, window uint64) revision.Delivery {
 }
 
 // run starts a source and stops it with the test.
-func run(t *testing.T, address string, delivery revision.Delivery, instances uint64, graph *connectortest.Graph) (end func()) {
+func run(t *testing.T, address string, delivery revision.Delivery, instances uint64, graph *connectortest.Graph, settings ...string) (end func()) {
 	graph.Acknowledged = delivery.Mode != revision.AckModeNoAck
 	source, err := System().OpenSource(context.Background(), connector.SourceConfig{
-		Domain: "d", Ingestor: "i", Client: client(address), Delivery: delivery,
+		Domain: "d", Ingestor: "i", Client: client(address, settings...), Delivery: delivery,
 		Source: &revision.KafkaSource{Topic: "t", ConsumerGroup: new("g"), Instances: instances},
 	})
 	require.NoError(t, err)
@@ -135,7 +135,7 @@ func TestSequentialKeepsOneRecordInFlight(t *testing.T) {
 	require.Equal(t, 1, graph.MostInFlight())
 }
 
-func TestParallelRetriesFromTheLowestFailure(t *testing.T) {
+func TestParallelRetriesAFailedRecordAlone(t *testing.T) {
 	cluster := broker(t, topic(2))
 	foreign := admin(t, address(cluster))
 	stuck := make(chan struct{})
@@ -153,9 +153,9 @@ func TestParallelRetriesFromTheLowestFailure(t *testing.T) {
 	delivery := acknowledged(revision.AckModeParallel, 6)
 	delivery.BatchTimeout = int64(patience)
 	run(t, address(cluster), delivery, 1, graph)
-	eventually(t, func() bool { return len(graph.Records()) == 9 })
+	eventually(t, func() bool { return len(graph.Records()) == 7 })
 	require.ElementsMatch(t, append(numbers(0, 5), "x"), graph.Records()[:6])
-	require.Equal(t, []string{"2", "3", "4"}, graph.Records()[6:])
+	require.Equal(t, []string{"2"}, graph.Records()[6:])
 	require.Equal(t, int64(2), committed(t, foreign, 0))
 	require.Equal(t, int64(1), committed(t, foreign, 1))
 	close(stuck)

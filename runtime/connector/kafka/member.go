@@ -1,7 +1,9 @@
 package kafka
 
 import (
+	"cmp"
 	"context"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -9,6 +11,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/connector"
 	"nervix/runtime/header"
 )
@@ -17,6 +20,9 @@ import (
 type taken struct {
 	record *kgo.Record
 	tenure uint64
+	log    *ack.Log
+	// done tells that the graph needs the record no more; it only waits for its commit.
+	done bool
 }
 
 // member is one member of the consumer group, or a consumer with assigned partitions. It belongs to
@@ -26,13 +32,16 @@ type member struct {
 	client    *kgo.Client
 	progress  progress
 	backoff   connector.Backoff
-	impaired  bool // a failure was reported and not cleared yet
+	impaired  atomic.Bool // a failure was reported and not cleared yet
 	group     []taken
 	payloads  [][]byte
 	positions []connector.Position
 	headers   [][]connector.Header
 	arrived   int64
 	held      atomic.Int64 // bytes of the group
+
+	// busy has an element while a group is on its way to its commit.
+	busy chan struct{}
 
 	// tenures numbers the ownership of the partitions, 0 for one that is not owned. The lock is
 	// held over a commit: a partition is not given up in the middle of one.
@@ -42,7 +51,7 @@ type member struct {
 }
 
 func newMember(s *source) *member {
-	return &member{source: s, backoff: connector.NewBackoff(s.delivery.Retry), tenures: map[int32]uint64{}}
+	return &member{source: s, backoff: connector.NewBackoff(s.delivery.Retry), tenures: map[int32]uint64{}, busy: make(chan struct{}, 1)}
 }
 
 func (m *member) assigned(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
@@ -52,14 +61,17 @@ func (m *member) assigned(_ context.Context, _ *kgo.Client, partitions map[strin
 		m.tenure++
 		m.tenures[partition] = m.tenure
 	}
+	m.source.partitions.assign(m, partitions[m.source.plan.Topic])
 }
 
-func (m *member) revoked(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
+// lost gives partitions up without a commit.
+func (m *member) lost(_ context.Context, _ *kgo.Client, partitions map[string][]int32) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	for _, partition := range partitions[m.source.plan.Topic] {
 		delete(m.tenures, partition)
 	}
+	m.source.partitions.release(m, partitions[m.source.plan.Topic])
 }
 
 // owned keeps the records whose partitions have not changed hands. m.mutex is held.
@@ -74,31 +86,25 @@ func (m *member) owned(group []taken) []taken {
 }
 
 func (m *member) run(ctx context.Context) error {
+	records, _ := connector.GroupBounds(m.source.delivery)
 	for {
-		if err := m.gather(ctx); err != nil {
-			return err
+		clear(m.group)
+		m.group = m.group[:0]
+		m.held.Store(0)
+		for len(m.group) == 0 {
+			if err := m.poll(ctx, records); err != nil {
+				return err
+			}
 		}
-		deliver := m.deliver
-		if m.source.delivery.Mode == revision.AckModeNoAck {
-			deliver = m.handOver
-		}
-		if err := deliver(ctx); err != nil {
+		if err := m.deliver(ctx); err != nil {
 			return err
 		}
 	}
 }
 
-// gather fills the group: at least one record, and more until it is full or its time is over.
+// gather adds records to the group until it is full or its time is over.
 func (m *member) gather(ctx context.Context) error {
 	records, wait := connector.GroupBounds(m.source.delivery)
-	clear(m.group)
-	m.group = m.group[:0]
-	m.held.Store(0)
-	for len(m.group) == 0 {
-		if err := m.poll(ctx, records); err != nil {
-			return err
-		}
-	}
 	m.arrived = time.Now().UnixNano()
 	limit, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
@@ -125,12 +131,30 @@ func (m *member) poll(ctx context.Context, records int) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	size := int64(0)
-	fetches.EachRecord(func(record *kgo.Record) {
-		m.group = append(m.group, taken{record, m.tenures[record.Partition]})
-		size += bytesOf(record)
-	})
+	for _, fetch := range fetches {
+		for _, topic := range fetch.Topics {
+			for i := range topic.Partitions {
+				size += m.take(topic.TopicID, topic.Partitions[i].Records)
+			}
+		}
+	}
 	m.held.Add(size)
 	return nil
+}
+
+// take adds records of one partition to the group and returns their size. m.mu is held.
+func (m *member) take(topic [16]byte, records []*kgo.Record) (size int64) {
+	if len(records) == 0 || m.tenures[records[0].Partition] == 0 {
+		return 0
+	}
+	tenure, skips := m.tenures[records[0].Partition], m.source.plan.Tombstones == revision.TombstonesSkip
+	log, settled := m.source.partitions.fetched(topic, records)
+	for _, record := range records {
+		done := record.Offset < settled || record.Attrs.IsControl() || record.Value == nil && skips
+		m.group = append(m.group, taken{record, tenure, log, done})
+		size += bytesOf(record)
+	}
+	return size
 }
 
 // bytesOf is the size of a record as the client counts it.
@@ -147,28 +171,39 @@ func (m *member) holds() int64 { return m.client.BufferedFetchBytes() + m.held.L
 
 // fail reports why the member does not get on.
 func (m *member) fail(err error, delay time.Duration) {
-	m.impaired = true
+	m.impaired.Store(true)
 	m.source.Report(err, delay)
 }
 
 func (m *member) succeed() {
 	m.backoff.Reset()
-	if m.impaired {
-		m.impaired = false
+	m.recovered()
+}
+
+func (m *member) recovered() {
+	if m.impaired.Swap(false) {
 		m.source.Report(nil, 0)
 	}
 }
 
-// admit brings a group into the graph and waits out holds. With acknowledgement it also waits for the outcomes.
+// admit brings the records that are not done into the graph and waits out holds. With acknowledgement it also
+// waits for their outcomes.
 func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, error) {
 	m.payloads, m.positions, m.headers = m.payloads[:0], m.positions[:0], m.headers[:0]
 	for _, t := range group {
+		if t.done {
+			continue
+		}
 		if m.source.headers {
 			m.headers = append(m.headers, headers(t.record))
 		}
 		m.payloads = append(m.payloads, t.record.Value)
-		m.positions = append(m.positions, connector.Position{Topic: t.record.Topic, Partition: t.record.Partition, Offset: t.record.Offset})
+		m.positions = append(m.positions, t.position())
 	}
+	if len(m.payloads) == 0 {
+		return nil, nil
+	}
+	defer clear(m.positions)
 	defer clear(m.payloads)
 	defer clear(m.headers)
 	payloads := connector.Payloads{Records: m.payloads, Positions: m.positions, Headers: m.headers, Arrived: m.arrived}
@@ -177,6 +212,18 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 	}
 	return connector.AdmitAcknowledged(ctx, m.source.admission, payloads, time.Duration(m.source.delivery.AckTimeout))
 }
+
+func (t taken) position() connector.Position {
+	r := t.record
+	at := connector.Position{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Key: r.Key, Tombstone: r.Value == nil, Log: t.log}
+	if r.Timestamp.UnixMilli() != noTimestamp {
+		at.Time = r.Timestamp
+	}
+	return at
+}
+
+// noTimestamp is the time of a record whose producer gave none.
+const noTimestamp = -1
 
 // headers returns the headers of a record whose values are text.
 func headers(record *kgo.Record) []connector.Header {
@@ -187,34 +234,15 @@ func headers(record *kgo.Record) []connector.Header {
 	return list
 }
 
-// handOver admits the group once and marks it for the next commit, without waiting for outcomes.
-func (m *member) handOver(ctx context.Context) error {
-	for {
-		_, err := m.admit(ctx, m.group)
-		if err == nil {
-			break
-		}
-		if err := m.pause(ctx, err); err != nil {
-			return err
-		}
-	}
-	m.succeed()
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	m.progress.mark(records(m.owned(m.group)))
-	return nil
-}
-
 // deliver brings the group through the graph, trying again what failed, until everything is
 // committed or belongs to another member.
 func (m *member) deliver(ctx context.Context) error {
+	m.source.partitions.progress.Begin()
+	defer m.source.partitions.progress.End()
+	if err := m.gather(ctx); err != nil {
+		return err
+	}
 	for left := m.group; ; {
-		m.mu.Lock()
-		left = m.owned(left)
-		m.mu.Unlock()
-		if len(left) == 0 {
-			return nil
-		}
 		failed, err := m.attempt(ctx, left)
 		if ctx.Err() != nil {
 			return context.Cause(ctx)
@@ -243,18 +271,33 @@ func (m *member) pause(ctx context.Context, cause error) error {
 	return nil
 }
 
-// attempt tries a group once and commits what succeeded. It returns the records that must be tried
-// again, with the first reason.
-func (m *member) attempt(ctx context.Context, group []taken) (failed []taken, err error) {
+// attempt tries a group once and commits up to the first failure of each partition. It returns the records from
+// there on, with the first reason. Those that succeeded are done, and only the others are tried again.
+func (m *member) attempt(ctx context.Context, group []taken) (left []taken, cause error) {
+	m.busy <- struct{}{}
+	defer func() { <-m.busy }()
+	m.mu.Lock()
+	group = m.owned(group)
+	m.mu.Unlock()
 	attempt, err := m.admit(ctx, group)
 	if err != nil {
 		return group, err
 	}
-	succeeded, failed, cause := split(group, attempt.Err)
-	if err := m.secure(ctx, succeeded); err != nil {
+	admitted := 0
+	for i := range group {
+		if t := &group[i]; attempt == nil {
+			t.done = true
+		} else if !t.done {
+			err := attempt.Err(admitted)
+			t.done, cause, admitted = err == nil, cmp.Or(cause, err), admitted+1
+		}
+	}
+	last, left := split(group)
+	m.source.partitions.settle(last, left)
+	if err := m.secure(ctx, last); err != nil {
 		return group, err
 	}
-	return failed, cause
+	return left, cause
 }
 
 // secure commits records that succeeded, however often it takes; the graph does not get them again. It
@@ -271,23 +314,23 @@ func (m *member) secure(ctx context.Context, succeeded []taken) error {
 	}
 }
 
-// split separates the records before the lowest failed position of their partition from the rest.
-// Positions of one partition ascend within a group.
-func split(group []taken, outcome func(record int) error) (succeeded, failed []taken, cause error) {
-	broken := map[int32]bool{}
-	for i, t := range group {
-		err := outcome(i)
-		if err != nil && cause == nil {
-			cause = err
+// split returns for each partition the last record before the first one that is not done, and all records behind
+// it. Positions of one partition ascend within a group.
+func split(group []taken) (last, left []taken) {
+	var broken []int32
+	for _, t := range group {
+		switch partition := t.record.Partition; {
+		case slices.Contains(broken, partition):
+			left = append(left, t)
+		case !t.done:
+			broken, left = append(broken, partition), append(left, t)
+		case len(last) > 0 && last[len(last)-1].record.Partition == partition:
+			last[len(last)-1] = t
+		default:
+			last = append(slices.DeleteFunc(last, func(other taken) bool { return other.record.Partition == partition }), t)
 		}
-		if err != nil || broken[t.record.Partition] {
-			broken[t.record.Partition] = true
-			failed = append(failed, t)
-			continue
-		}
-		succeeded = append(succeeded, t)
 	}
-	return succeeded, failed, cause
+	return last, left
 }
 
 // commit stores the positions behind records of partitions that are still owned, and returns those records.
@@ -298,9 +341,19 @@ func (m *member) commit(ctx context.Context, group []taken) ([]taken, error) {
 	if len(group) == 0 {
 		return nil, nil
 	}
+	if m.source.delivery.Mode == revision.AckModeNoAck {
+		m.progress.mark(records(group))
+		return group, nil
+	}
 	limit, cancel := context.WithTimeout(context.WithoutCancel(ctx), commitTimeout)
 	defer cancel()
-	return group, m.progress.commit(limit, records(group))
+	if err := m.progress.commit(limit, records(group)); err != nil {
+		return group, err
+	}
+	for _, t := range group {
+		t.log.Committed.Store(t.record.Offset + 1)
+	}
+	return group, nil
 }
 
 func records(group []taken) []*kgo.Record {
@@ -309,18 +362,4 @@ func records(group []taken) []*kgo.Record {
 		records[i] = t.record
 	}
 	return records
-}
-
-// leave commits marks, leaves the group and closes the client.
-func (m *member) leave(ctx context.Context) {
-	limit, cancel := context.WithTimeout(context.WithoutCancel(ctx), leaveTimeout)
-	defer cancel()
-	if m.source.delivery.Mode == revision.AckModeNoAck {
-		if err := m.client.CommitMarkedOffsets(limit); err != nil {
-			m.fail(err, 0)
-		}
-	}
-	m.client.AllowRebalance()
-	_ = m.client.LeaveGroupContext(limit) // the broker removes a member that could not say goodbye
-	m.client.CloseAllowingRebalance()
 }

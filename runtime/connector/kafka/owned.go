@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -10,15 +9,13 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/generated/checkpoint"
+	"nervix/generated/failure"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
 // topologyAge is how often the partitions of a topic are looked at.
 const topologyAge = time.Second
-
-// errNoOffset tells that nobody says where a partition begins.
-var errNoOffset = errors.New("no offset is saved, and auto.offset.reset is error")
 
 // owned runs the consumers of a source whose domain owns the offsets. It divides the partitions over
 // them, follows the topic, and stops what a change of it concerns before anybody else goes on there.
@@ -141,8 +138,8 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 	if err != nil {
 		return err
 	}
-	initial := starts
-	if slices.ContainsFunc(partitions, func(p int32) bool { _, known := remembered[p]; return !known }) {
+	initial := starts // a partition that was added holds nothing but new records
+	if len(remembered) == 0 {
 		if initial, err = o.initial(ctx, starts, ends); err != nil {
 			return err
 		}
@@ -152,6 +149,9 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		at, known := remembered[partition]
 		if !known {
 			at = initial[partition]
+		}
+		if o.reset == resetNone && o.sameLog(topic.ID) && !slices.Contains(o.busy(), partition) && (at < starts[partition] || at > ends[partition]) {
+			return &failure.NoOffset{Topic: o.plan.Topic}
 		}
 		at = min(max(at, starts[partition]), ends[partition])
 		next.Partitions = append(next.Partitions, checkpoint.PartitionOffset{Partition: partition, Next: at})
@@ -199,7 +199,7 @@ func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[
 	case resetStart:
 		return starts, nil
 	case resetNone:
-		return nil, errNoOffset
+		return nil, &failure.NoOffset{Topic: o.plan.Topic}
 	default:
 		return ends, nil
 	}
@@ -213,15 +213,15 @@ func (o *owned) after(ctx context.Context, instant int64) (map[int32]int64, erro
 }
 
 // listed returns the offset of every partition, or what is wrong with one.
-func (o *owned) listed(listed kadm.ListedOffsets, err error) (map[int32]int64, error) {
+func (s *source) listed(listed kadm.ListedOffsets, err error) (map[int32]int64, error) {
 	if err == nil {
 		err = listed.Error()
 	}
 	if err != nil {
-		return nil, missing(err, o.plan.Topic)
+		return nil, missing(err, s.plan.Topic)
 	}
 	offsets := map[int32]int64{}
-	for partition, at := range listed[o.plan.Topic] {
+	for partition, at := range listed[s.plan.Topic] {
 		offsets[partition] = at.Offset
 	}
 	return offsets, nil
@@ -275,6 +275,9 @@ func (o *owned) consume(ctx context.Context, partitions []int32) error {
 	m.client, m.progress = client, o.ledger
 	defer o.holding.Watch(m.holds)()
 	m.assigned(ctx, client, map[string][]int32{o.plan.Topic: partitions})
+	for partition, offset := range at {
+		o.partitions.begin(partition, offset.EpochOffset().Offset)
+	}
 	return m.run(ctx)
 }
 

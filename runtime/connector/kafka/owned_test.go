@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/generated/checkpoint"
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
@@ -336,6 +337,6 @@ func TestOwnedSourceWaits(t *testing.T) {
 	o = owningOf(address(cluster))
 	o.settings = []string{"auto.offset.reset", "error"}
 	_, end = o.run(t, &graph)
-	require.ErrorContains(t, errors.Unwrap(graph.State()), "no offset is saved")
+	require.ErrorIs(t, graph.State(), failure.CodeNoOffset)
 	end()
 }

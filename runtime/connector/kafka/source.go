@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -25,17 +26,18 @@ const (
 
 type source struct {
 	*connector.Status
-	options  []kgo.Opt
-	plan     *revision.KafkaSource
-	delivery revision.Delivery
-	headers  bool // those of records are read
-	holding  connector.Holding
+	options    []kgo.Opt
+	plan       *revision.KafkaSource
+	delivery   revision.Delivery
+	headers    bool // those of records are read
+	holding    connector.Holding
+	reset      reset
+	partitions *partitions
 
 	// These belong to sources whose domain owns the offsets.
 	offsets    connector.OffsetStore
 	origin     *revision.SourceOrigin
 	clock      clock.Clock
-	reset      reset
 	assignment atomic.Pointer[connector.Assignment]
 
 	admission connector.Admission
@@ -55,9 +57,10 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
 		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, reset: resetOf(config.Client),
 	}
+	s.partitions = newPartitions(config, plan)
 	checked := s.ownedOptions(&watch{}, nil)
 	if plan.ConsumerGroup != nil {
-		checked = s.memberOptions(newMember(s), &watch{})
+		checked = (&groupMember{member: newMember(s)}).options(&watch{})
 	}
 	if err := kgo.ValidateOpts(checked...); err != nil {
 		return nil, (&failure.InvalidClientConfiguration{Client: config.Client.Name}).WithCause(err)
@@ -70,6 +73,8 @@ func (s *source) clientOptions(watch *watch) []kgo.Opt {
 	options := []kgo.Opt{
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()), kgo.FetchMaxBytes(fetchBytes),
 		kgo.Balancers(kgo.CooperativeStickyBalancer()),
+		// The marker behind a transaction is committed too. The partition would seem to have records left otherwise.
+		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords(),
 		kgo.RetryBackoffFn(retryDelay), kgo.WithHooks(watch),
 	}
 	return append(options, s.options...)
@@ -80,23 +85,18 @@ func (s *source) ownedOptions(watch *watch, at map[int32]kgo.Offset) []kgo.Opt {
 	return append(s.clientOptions(watch), kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{s.plan.Topic: at}))
 }
 
-// memberOptions are the options of one group member.
-func (s *source) memberOptions(member *member, watch *watch) []kgo.Opt {
-	options := append(
-		s.clientOptions(watch), kgo.ConsumerGroup(*s.plan.ConsumerGroup), kgo.ConsumeTopics(s.plan.Topic), kgo.BlockRebalanceOnPoll(),
-		kgo.OnPartitionsAssigned(member.assigned), kgo.OnPartitionsRevoked(member.revoked), kgo.OnPartitionsLost(member.revoked),
-	)
-	if s.delivery.Mode == revision.AckModeNoAck {
-		return append(options, kgo.AutoCommitMarks())
-	}
-	return append(options, kgo.DisableAutoCommit())
-}
-
 // Run runs the group members until the context ends.
 func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	s.admission = admission
 	s.ReportTo(admission)
 	defer s.MarkReady()
+	if s.partitions.progress.Dated() {
+		var surveys sync.WaitGroup
+		defer surveys.Wait()
+		surveying, cancel := context.WithCancel(ctx)
+		defer cancel()
+		surveys.Go(func() { s.survey(surveying) })
+	}
 	if s.plan.ConsumerGroup == nil {
 		if err := s.runOwned(ctx); ctx.Err() == nil {
 			return err
@@ -115,48 +115,3 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 
 // Assignment tells which consumer has which partitions, where the domain owns the offsets.
 func (s *source) Assignment() *connector.Assignment { return s.assignment.Load() }
-
-// runMember waits for the topic, then takes part in the group.
-func (s *source) runMember(ctx context.Context) error {
-	m := newMember(s)
-	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
-	if err := s.awaitTopic(ctx, watch); err != nil {
-		return err
-	}
-	client, err := kgo.NewClient(s.memberOptions(m, watch)...)
-	if err != nil {
-		return s.Unavailable(err)
-	}
-	m.client, m.progress = client, groupProgress{client}
-	defer m.leave(ctx)
-	defer s.holding.Watch(m.holds)()
-	return m.run(ctx)
-}
-
-// awaitTopic returns when the topic exists. A group that subscribed to a missing topic would not
-// notice its creation for minutes, and would not say why nothing arrives.
-func (s *source) awaitTopic(ctx context.Context, watch *watch) error {
-	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
-	if err != nil {
-		return s.Unavailable(err)
-	}
-	defer client.Close()
-	backoff := connector.NewBackoff(connector.DefaultRetry)
-	for {
-		err := checkTopic(ctx, client, s.plan.Topic)
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-		if err == nil {
-			s.Report(nil, 0)
-			s.MarkReady()
-			return nil
-		}
-		delay := backoff.Next()
-		s.Report(watch.cause(err), delay)
-		s.MarkReady()
-		if !connector.Pause(ctx, delay) {
-			return context.Cause(ctx)
-		}
-	}
-}

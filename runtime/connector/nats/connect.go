@@ -60,6 +60,7 @@ func newDialer(client *revision.Client, name string, retry revision.Retry) (*dia
 	d := &dialer{address: address, retry: retry}
 	d.options = []nats.Option{
 		nats.Name(name), nats.Timeout(dialTimeout), nats.MaxReconnects(-1), nats.CustomReconnectDelay(d.delay),
+		nats.IgnoreAuthErrorAbort(), // a login that is refused now may be accepted after a rotation
 	}
 	// The scheme tls demands TLS too, then with the authorities of the system.
 	if clienttls.Given(settings, clienttls.Standard) {

@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -55,8 +56,8 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	defer func() {
-		if ctx.Err() != nil {
-			s.disconnect(ctx) // the connection may be cut
+		if ctx.Err() != nil || s.forbidden() != nil {
+			s.disconnect(ctx) // the connection may be cut, or keeps its last error
 		}
 	}()
 	if s.conn != nil {
@@ -115,13 +116,21 @@ func (s *sink) publishCore(ctx context.Context, messages []connector.Message, ou
 	}
 	limit, cancel := context.WithTimeout(ctx, s.window.Timeout)
 	defer cancel()
-	if err := s.conn.FlushWithContext(limit); err != nil {
+	if err := cmp.Or(s.conn.FlushWithContext(limit), s.forbidden()); err != nil {
 		for i := range outcomes {
 			if outcomes[i] == nil {
 				outcomes[i] = s.unavailable(err)
 			}
 		}
 	}
+}
+
+// forbidden returns the server's refusal of the subject. It arrives before the answer to a flush, and fails no call.
+func (s *sink) forbidden() error {
+	if s.conn != nil && errors.Is(s.conn.LastError(), nats.ErrPermissionViolation) {
+		return s.conn.LastError()
+	}
+	return nil
 }
 
 // publishConfirmed publishes through JetStream: a PubAck is what success means.
@@ -151,7 +160,7 @@ func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture) error {
 		case errors.Is(err, jetstream.ErrNoStreamResponse) || errors.Is(err, nats.ErrNoResponders):
 			return s.unavailable(&failure.NoStream{Subject: s.subject})
 		case errors.Is(err, jetstream.ErrAsyncPublishTimeout):
-			return s.unavailable(&failure.Unconfirmed{Waited: s.window.Timeout})
+			return s.unavailable(cmp.Or[error](s.forbidden(), &failure.Unconfirmed{Waited: s.window.Timeout}))
 		}
 		if err = classify(err); connector.IsRecordError(err) {
 			return err

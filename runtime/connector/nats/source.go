@@ -28,6 +28,9 @@ const (
 	stopTimeout = 5 * time.Second
 )
 
+// reconnect keeps the delays short: the server keeps nothing for a source that is away.
+var reconnect = revision.Retry{Backoff: connector.DefaultRetry.Backoff, Max: int64(time.Second)}
+
 type source struct {
 	*connector.Status
 	dialer   *dialer
@@ -51,7 +54,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if !ok {
 		return nil, &failure.Internal{Detail: "a NATS source has another plan"}
 	}
-	dialer, err := newDialer(config.Client, config.Domain+"."+config.Ingestor, connector.DefaultRetry)
+	dialer, err := newDialer(config.Client, config.Domain+"."+config.Ingestor, reconnect)
 	if err != nil {
 		return nil, err
 	}

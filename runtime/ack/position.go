@@ -1,0 +1,48 @@
+package ack
+
+import "sync/atomic"
+
+// Log is a sequence of records that its source can deliver again: a partition in one life of its topic, or the
+// results of a node with state.
+type Log struct {
+	// ID is the same in every process, and is stored.
+	ID uint64
+	// Committed is the offset of the first record that may come again, also after a crash. It goes back only when
+	// somebody has rewound the source on purpose.
+	Committed atomic.Int64
+}
+
+// Position identifies a row across deliveries.
+type Position struct {
+	// Log is nil for a row without a position.
+	Log    *Log
+	Offset int64
+	// Path is a hash of the routes that the row took. One record may reach a node along several paths, and
+	// counts once on each.
+	Path uint32
+}
+
+// Locate gives the records their positions, before any share is handed out.
+func (r *Root) Locate(positions func(record int) (*Log, int64)) { r.positions = positions }
+
+// Position returns the position of the share's row.
+func (s Share) Position() (p Position) {
+	switch {
+	case s.root == nil:
+	case s.root.above != nil:
+		p = s.root.above(int(s.index)).Position()
+	case s.root.positions != nil:
+		p.Log, p.Offset = s.root.positions(int(s.index))
+	}
+	p.Path += s.path
+	return p
+}
+
+// Pass adds a route, given by a hash, to the path of every row.
+func (s Set) Pass(route uint32) {
+	for i := range s.shares {
+		if s.shares[i].root != nil {
+			s.shares[i].path += route
+		}
+	}
+}

@@ -1,0 +1,209 @@
+package kafka
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+const (
+	// revokeTimeout bounds how long a rebalance waits for the group of records that is on its way.
+	revokeTimeout = 2 * time.Second
+	// joinGrace is how long a member that ends waits for a rebalance.
+	joinGrace = 250 * time.Millisecond
+)
+
+// groupMember is a member of a consumer group.
+type groupMember struct {
+	*member
+	// ends are those of the partitions before the source was ready. What is written later is never skipped.
+	ends    map[int32]int64
+	made    chan struct{} // closed when the client is known; callbacks may come earlier
+	joining atomic.Bool
+}
+
+func (g *groupMember) options(watch *watch) []kgo.Opt {
+	s := g.source
+	options := append(
+		s.clientOptions(watch), kgo.ConsumerGroup(*s.plan.ConsumerGroup), kgo.ConsumeTopics(s.plan.Topic), kgo.BlockRebalanceOnPoll(),
+		kgo.OnPartitionsAssigned(g.assigned), kgo.OnPartitionsRevoked(g.revoked), kgo.OnPartitionsLost(g.lost),
+		kgo.AdjustFetchOffsetsFn(g.locate), kgo.WithHooks(g),
+	)
+	if s.delivery.Mode == revision.AckModeNoAck {
+		return append(options, kgo.AutoCommitMarks())
+	}
+	return append(options, kgo.DisableAutoCommit())
+}
+
+// runMember waits for the topic, then takes part in the group.
+func (s *source) runMember(ctx context.Context) (err error) {
+	g := &groupMember{member: newMember(s), made: make(chan struct{})}
+	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
+	if g.ends, err = s.awaitTopic(ctx, watch); err != nil {
+		return err
+	}
+	life, cut := context.WithCancel(context.WithoutCancel(ctx))
+	var cutting sync.WaitGroup
+	defer cutting.Wait()
+	defer cut()
+	if g.client, err = kgo.NewClient(append(g.options(watch), kgo.WithContext(life))...); err != nil {
+		return s.Unavailable(err)
+	}
+	g.progress = groupProgress{g.client}
+	close(g.made)
+	cutting.Go(func() { g.cutJoin(ctx, life, cut) })
+	defer g.leave(life, cut)
+	defer s.holding.Watch(g.holds)()
+	return g.run(ctx)
+}
+
+// awaitTopic returns the ends of the partitions once the topic exists. A group that subscribed to a missing topic
+// would not notice its creation for minutes, and would not say why nothing arrives.
+func (s *source) awaitTopic(ctx context.Context, watch *watch) (map[int32]int64, error) {
+	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
+	if err != nil {
+		return nil, s.Unavailable(err)
+	}
+	defer client.Close()
+	backoff, created := connector.NewBackoff(connector.DefaultRetry), false
+	for {
+		var ends map[int32]int64
+		err := checkTopic(ctx, client, s.plan.Topic)
+		// A topic that was missing holds nothing but new records.
+		if created = created || errors.Is(err, failure.CodeExternalMissing); err == nil && !created {
+			ends, err = s.ends(ctx, client)
+		}
+		if ctx.Err() != nil {
+			return nil, context.Cause(ctx)
+		}
+		if err == nil {
+			s.Report(nil, 0)
+			s.MarkReady()
+			return ends, nil
+		}
+		delay := backoff.Next()
+		s.Report(watch.cause(err), delay)
+		s.MarkReady()
+		if !connector.Pause(ctx, delay) {
+			return nil, context.Cause(ctx)
+		}
+	}
+}
+
+// ends returns for each partition the offset up to which no transaction is open.
+func (s *source) ends(ctx context.Context, client *kgo.Client) (map[int32]int64, error) {
+	limit, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	return s.listed(kadm.NewClient(client).ListCommittedOffsets(limit, s.plan.Topic))
+}
+
+// locate decides where partitions without a committed offset begin. An end is committed before anything is read:
+// after a restart it would lie behind the records that were not settled.
+func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]kgo.Offset) (map[string]map[int32]kgo.Offset, error) {
+	<-g.made
+	s := g.source
+	var before []*kgo.Record
+	for partition, offset := range assigned[s.plan.Topic] {
+		at := offset.EpochOffset().Offset
+		switch {
+		case at >= 0:
+		case s.reset == resetNone:
+			return nil, &failure.NoOffset{Topic: s.plan.Topic}
+		case s.reset == resetEnd:
+			at = g.ends[partition]
+			assigned[s.plan.Topic][partition] = kgo.NewOffset().At(at)
+			before = append(before, &kgo.Record{Topic: s.plan.Topic, Partition: partition, Offset: at - 1, LeaderEpoch: -1})
+		}
+		s.partitions.begin(partition, max(at, 0))
+	}
+	if len(before) > 0 {
+		if err := g.client.CommitRecords(ctx, before...); err != nil {
+			return nil, err
+		}
+	}
+	g.recovered()
+	return assigned, nil
+}
+
+// revoked lets the records on their way be committed first, so that the next owner does not repeat them.
+func (g *groupMember) revoked(ctx context.Context, client *kgo.Client, partitions map[string][]int32) {
+	if len(partitions) == 0 {
+		return
+	}
+	select {
+	case g.busy <- struct{}{}:
+		defer func() { <-g.busy }()
+	case <-time.After(revokeTimeout):
+	case <-ctx.Done():
+	}
+	g.lost(ctx, client, partitions)
+	g.commitMarks(ctx, client)
+}
+
+func (g *groupMember) commitMarks(ctx context.Context, client *kgo.Client) {
+	if g.source.delivery.Mode != revision.AckModeNoAck {
+		return
+	}
+	limit, cancel := context.WithTimeout(ctx, leaveTimeout)
+	defer cancel()
+	if err := client.CommitMarkedOffsets(limit); err != nil && ctx.Err() == nil {
+		g.fail(err, 0)
+	}
+}
+
+// OnBrokerWrite notes that the member waits for the rest of its group.
+func (g *groupMember) OnBrokerWrite(_ kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, err error) {
+	if key == kmsg.JoinGroup.Int16() || key == kmsg.SyncGroup.Int16() {
+		g.joining.Store(err == nil)
+	}
+}
+
+// OnBrokerRead notes that it waits no more.
+func (g *groupMember) OnBrokerRead(_ kgo.BrokerMetadata, key int16, _ int, _, _ time.Duration, _ error) {
+	if key == kmsg.JoinGroup.Int16() || key == kmsg.SyncGroup.Int16() {
+		g.joining.Store(false)
+	}
+}
+
+// cutJoin ends the life of a client that waits for its group when the source ends. The broker answers only after the
+// session of a killed member has run out, and until then the client library neither commits nor leaves.
+func (g *groupMember) cutJoin(ctx, life context.Context, cut context.CancelFunc) {
+	select {
+	case <-ctx.Done():
+	case <-life.Done():
+	}
+	for connector.Pause(life, joinGrace) {
+		if g.joining.Load() {
+			request := kmsg.NewPtrLeaveGroupRequest()
+			request.Group = *g.source.plan.ConsumerGroup
+			request.MemberID, _ = g.client.GroupMetadata()
+			request.Members = []kmsg.LeaveGroupRequestMember{{MemberID: request.MemberID}}
+			limit, cancel := context.WithTimeout(life, time.Second)
+			_, _ = request.RequestWith(limit, g.client) // the broker removes a member that could not say goodbye
+			cancel()
+			cut()
+		}
+	}
+}
+
+// leave commits marks, leaves the group and closes the client.
+func (g *groupMember) leave(life context.Context, cut context.CancelFunc) {
+	limit, cancel := context.WithTimeout(life, leaveTimeout)
+	defer cancel()
+	g.commitMarks(limit, g.client)
+	g.client.AllowRebalance()
+	if g.client.LeaveGroupContext(limit) != nil {
+		cut() // the broker removes a member that could not say goodbye
+	}
+	g.client.CloseAllowingRebalance()
+}

@@ -1,0 +1,181 @@
+package kafka
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/zeebo/xxh3"
+
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
+)
+
+const (
+	// surveyInterval is how often the ends of the partitions are asked for while a window depends on them.
+	surveyInterval = 100 * time.Millisecond
+	// handover is how long after a rebalance a partition without a member here may still come to one.
+	handover = 10 * time.Second
+)
+
+// partitions knows how far the members of a source have come in each partition. It outlives their tenures.
+type partitions struct {
+	progress *watermark.Source
+	// reader names who reads what. It is hashed into stored positions, and must not change.
+	reader       string
+	acknowledged bool
+
+	mu         sync.Mutex
+	list       map[int32]*partition
+	rebalanced time.Time // zero before the first assignment
+}
+
+type partition struct {
+	owner *member
+	topic [16]byte
+	log   *ack.Log // nil before the first record
+	// next is the offset that the owner fetches next, and settled that of the first record that is not done.
+	next, settled int64
+}
+
+func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
+	p := &partitions{progress: config.Progress, reader: plan.Topic, acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}}
+	if plan.ConsumerGroup != nil {
+		p.reader += " group " + *plan.ConsumerGroup
+	} else if config.Origin != nil {
+		p.reader += fmt.Sprint(" start ", config.Origin.Version)
+	}
+	p.progress.Stall(watermark.Joining, true)
+	p.progress.Survey()(unknown)
+	return p
+}
+
+// unknown stands for the partitions that have records to read while nobody can tell.
+var unknown = []int32{-1}
+
+// at returns a partition. p.mu is held.
+func (p *partitions) at(number int32) *partition {
+	if p.list[number] == nil {
+		p.list[number] = &partition{}
+	}
+	return p.list[number]
+}
+
+func (p *partitions) assign(to *member, numbers []int32) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, number := range numbers {
+		p.at(number).owner = to
+	}
+	p.rebalanced = time.Now()
+	p.progress.Stall(watermark.Joining, false)
+}
+
+// release leaves the partitions without an owner, until a rebalance ends with an assignment.
+func (p *partitions) release(from *member, numbers []int32) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, number := range numbers {
+		if at := p.at(number); at.owner == from {
+			at.owner, p.rebalanced = nil, time.Time{}
+		}
+	}
+}
+
+// begin notes the committed offset from which a tenure reads. What was settled beyond it stays so, unless the
+// offset was set back: then only its commit was lost, and is repeated without the records.
+func (p *partitions) begin(number int32, committed int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	at := p.at(number)
+	if at.log == nil || !p.acknowledged || committed < at.log.Committed.Load() {
+		at.settled = committed
+	}
+	if at.next, at.settled = committed, max(at.settled, committed); at.log != nil {
+		at.log.Committed.Store(committed)
+	}
+}
+
+// fetched returns the log of consecutive records of one partition, and the offset before which they are settled.
+func (p *partitions) fetched(topic [16]byte, records []*kgo.Record) (log *ack.Log, settled int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	first := records[0]
+	at := p.at(first.Partition)
+	// Offsets go back when the topic was made anew or its log was cut.
+	if at.log == nil || at.topic != topic || first.Offset < at.next {
+		at.topic, at.settled = topic, first.Offset
+		at.log = &ack.Log{ID: xxh3.HashString(fmt.Sprintf("%s %x %d", p.reader, topic, first.Partition))}
+		at.log.Committed.Store(min(first.Offset, at.next))
+	}
+	at.next = records[len(records)-1].Offset + 1
+	return at.log, at.settled
+}
+
+// settle notes the last records that are done; left are those behind a failure.
+func (p *partitions) settle(last, left []taken) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, t := range last {
+		number := t.record.Partition
+		if at := p.at(number); at.log == t.log {
+			at.settled = max(at.settled, t.record.Offset+1)
+		}
+		if p.progress.Wanted() && !slices.ContainsFunc(left, func(other taken) bool { return other.record.Partition == number }) {
+			p.progress.Settle(number)
+		}
+	}
+}
+
+// behind lists the partitions that have records for this source between their starts and ends.
+func (p *partitions) behind(starts, ends map[int32]int64) (numbers []int32) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	moving := p.rebalanced.IsZero() || time.Since(p.rebalanced) < handover
+	for number, end := range ends {
+		if at := p.at(number); (at.owner != nil || moving) && max(at.settled, starts[number]) < end {
+			numbers = append(numbers, number)
+		}
+	}
+	return numbers
+}
+
+// survey tells the progress of the source which partitions have records to read, until the context ends. Fetches
+// cannot tell: they say nothing of an empty partition, nor of one whose turn has not come.
+func (s *source) survey(ctx context.Context) {
+	client, err := kgo.NewClient(append(s.clientOptions(&watch{}), kgo.MetadataMinAge(topologyAge))...)
+	if err != nil {
+		return // the consumers have the same settings, and report them
+	}
+	defer client.Close()
+	for p := s.partitions; connector.Pause(ctx, surveyInterval); {
+		if p.progress.Wanted() {
+			report := p.progress.Survey()
+			// A broker that hangs must not look like one that has nothing.
+			slow := time.AfterFunc(time.Second, func() { report(unknown) })
+			behind := s.behind(ctx, client)
+			slow.Stop()
+			report(behind)
+		}
+	}
+}
+
+func (s *source) behind(ctx context.Context, client *kgo.Client) []int32 {
+	ends, err := s.ends(ctx, client)
+	if err != nil {
+		return unknown
+	}
+	if len(s.partitions.behind(nil, ends)) == 0 {
+		return nil
+	}
+	limit, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	starts, _ := s.listed(kadm.NewClient(client).ListStartOffsets(limit, s.plan.Topic)) // without them, more seems left
+	return s.partitions.behind(starts, ends)
+}

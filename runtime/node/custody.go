@@ -1,0 +1,221 @@
+package node
+
+import (
+	"context"
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/nodestate"
+)
+
+// custody lets the state of a processor take rows over from their sources. A source would otherwise wait until its
+// rows have left, and a window longer than its in-flight limit would never close.
+//
+// One write holds three things: the state of the transform, the positions of the rows that went into it, and the
+// results that came out. Two invariants make each record count exactly once:
+//
+//   - A source hears of success only after the write that holds the position of its record.
+//   - A result is published only after the write that holds it, and stays stored until its consumers have taken it.
+//
+// Publishing before the write would save a sync. After a crash, the records would then come in another order and
+// fill other windows than those that consumers have already seen.
+//
+// Rows that no source awaits pass without waiting for a write. The custody goes on to the successors of its task.
+type custody struct {
+	urgent chan struct{}
+	task   atomic.Pointer[Task]
+
+	// mu is held while the transform changes and while it is captured. Nothing is published under it, so that a
+	// task at a full relay keeps nobody from saving.
+	mu      sync.Mutex
+	seen    positions
+	outbox  outbox
+	waiting []ack.Set // for the next write
+	// Captures are numbered. The last one that anything waits for is wanted, and the last one that was written durable.
+	captured, wanted, durable uint64
+	failed                    error // of the last write
+}
+
+func newCustody() *custody {
+	c := &custody{urgent: make(chan struct{}, 1), seen: positions{}}
+	c.outbox.log = &ack.Log{ID: rand.Uint64()}
+	return c
+}
+
+// keep gives the task a custody.
+func (t *Task) keep(c *custody) {
+	t.custody = c
+	c.task.Store(t)
+}
+
+func (c *custody) urge() {
+	select {
+	case c.urgent <- struct{}{}:
+	default:
+	}
+}
+
+// want asks for a write and returns its number. The caller holds the lock.
+func (c *custody) want() uint64 {
+	c.wanted = c.captured + 1
+	c.urge()
+	return c.wanted
+}
+
+// guarded runs a change of the transform, then publishes those of its results that need not wait.
+func (t *Task) guarded(ctx context.Context, change func()) {
+	c := t.custody
+	c.mu.Lock()
+	t.staging, t.owing = true, t.work.owes()
+	change()
+	t.staging, t.taking = false, false
+	c.mu.Unlock()
+	t.release(ctx)
+}
+
+// takeOver takes the shares of the rows, and leaves out of the selection what the state has seen before. It pins the
+// branches of the batch; the caller unpins them.
+func (t *Task) takeOver(r *rows) {
+	c := t.custody
+	ended := false
+	for _, key := range r.keys.Table {
+		ended = !key.Pin() || ended
+	}
+	fresh := make([]int32, 0, r.frame.Rows)
+	var last *track
+	for row := range r.frame.Rows {
+		share := r.acks.Row(row)
+		switch {
+		case !share.Awaited():
+			fresh = append(fresh, int32(row))
+		case dismiss(share):
+			r.acks.Remove(row)
+		case c.failed != nil:
+			// A sender without positions would add another copy with each attempt.
+			r.acks.Remove(row).Resolve(c.failed)
+		case ended && r.keys.Key(row).Evicted():
+			r.acks.Remove(row).Resolve(ack.ErrEvicted)
+		case c.seen.add(share.Position(), &last):
+			fresh = append(fresh, int32(row))
+		}
+	}
+	// A repetition waits too: the write that holds its first copy may still fail.
+	c.waiting, r.acks = append(c.waiting, r.acks), ack.Set{}
+	c.want()
+	if len(fresh) < r.frame.Rows {
+		r.frame.Selection = fresh
+	}
+	t.taking, t.owing = true, true
+}
+
+// capture adds the positions and results to the changes of a transform. The caller holds the lock.
+func (c *custody) capture(changes *nodestate.Changes, whole bool) {
+	c.seen.capture(changes, whole)
+	committed := c.outbox.capture(changes, whole)
+	if c.wanted <= c.durable && len(changes.Named) == 0 && c.failed == nil {
+		return
+	}
+	c.captured++
+	number, waiting, settled := c.captured, c.waiting, changes.Settled
+	c.waiting = nil
+	changes.Settled = func(err error) {
+		if settled != nil {
+			settled(err)
+		}
+		for _, set := range waiting {
+			set.Resolve(err)
+		}
+		c.mu.Lock()
+		if c.failed = err; err == nil {
+			c.durable = number
+			c.outbox.log.Committed.Store(committed)
+		}
+		c.mu.Unlock()
+		c.task.Load().wakeUp()
+	}
+}
+
+// skipWrite stands for a write in a process without a store.
+func (c *custody) skipWrite() {
+	select {
+	case <-c.urgent:
+	default:
+		return
+	}
+	var changes nodestate.Changes
+	c.mu.Lock()
+	c.capture(&changes, false)
+	c.mu.Unlock()
+	if changes.Settled != nil {
+		changes.Settled(nil)
+	}
+}
+
+// writing reports whether rows wait for a write that can be expected. The caller holds the lock.
+func (c *custody) writing() bool { return c.wanted > c.durable && c.failed == nil }
+
+// awaitWrite publishes what the next write makes durable. After a failed write the results stay with the state.
+func (t *Task) awaitWrite(ctx context.Context) {
+	for c := t.custody; c != nil && ctx.Err() == nil; {
+		c.mu.Lock()
+		writing := c.writing()
+		c.mu.Unlock()
+		if t.release(ctx); !writing {
+			return
+		}
+		select {
+		case <-t.notify:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// measure returns the work that a drain waits for, and the rows and bytes of the stored results.
+func (c *custody) measure() (pending, rows int, bytes int64) {
+	if c == nil {
+		return 0, 0, 0
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.failed == nil {
+		pending = c.outbox.stagedRows
+	}
+	if c.writing() {
+		pending = max(pending, 1)
+	}
+	return pending, c.outbox.rows, c.outbox.bytes
+}
+
+// savedTransform is the state of a transform that outlives the process.
+type savedTransform interface {
+	// capture returns what changed since the previous call, or everything. The lock of the custody is held.
+	capture(whole bool) nodestate.Changes
+	// saving tells whether a checkpointer runs.
+	saving(on bool)
+}
+
+// savedPart is what a checkpointer keeps of a processor.
+type savedPart struct {
+	custody   *custody
+	transform savedTransform
+}
+
+// Urgent delivers when sources or results wait for a write.
+func (p savedPart) Urgent() <-chan struct{} { return p.custody.urgent }
+
+// Kept implements nodestate.Part.
+func (p savedPart) Kept() { p.transform.saving(true) }
+
+// Released implements nodestate.Part.
+func (p savedPart) Released() { p.transform.saving(false) }
+
+// Capture runs between two changes of the transform.
+func (p savedPart) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
+	p.custody.mu.Lock()
+	defer p.custody.mu.Unlock()
+	changes := p.transform.capture(whole)
+	p.custody.capture(&changes, whole)
+	return changes, nil
+}

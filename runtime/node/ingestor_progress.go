@@ -1,0 +1,84 @@
+package node
+
+import (
+	"context"
+	"sync"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/connector"
+	"nervix/runtime/watermark"
+)
+
+// setPositions gives the records of an attempt their positions, if their source has a log.
+func setPositions(root *ack.Root, positions []connector.Position) {
+	if len(positions) == 0 || positions[0].Log == nil {
+		return
+	}
+	logs, offsets := make([]*ack.Log, len(positions)), make([]int64, len(positions))
+	for i := range positions {
+		logs[i], offsets[i] = positions[i].Log, positions[i].Offset
+	}
+	root.Locate(func(record int) (*ack.Log, int64) { return logs[record], offsets[record] })
+}
+
+// observe tells the progress of the source the times of the selected rows, and gives the rows their marks.
+// positions are those of the rows; empty without partitions.
+func (n *ingestor) observe(r *rows, positions []connector.Position) {
+	progress, marked := n.task.progress, n.task.isAsked(needsMarks)
+	if !progress.Wanted() {
+		if marked && n.plan.TimestampColumn == nil {
+			progress.Arrive(r.low)
+		}
+		return
+	}
+	if marked {
+		r.marks = make([]int64, r.frame.Rows)
+	}
+	times, marks := r.low, r.marks
+	if selected := r.frame.Selection; selected != nil {
+		if times, marks = take(times, selected), batch.TakeMarks(marks, selected); len(positions) > 0 {
+			positions = take(positions, selected)
+		}
+	}
+	observeRuns(progress, positions, times, marks)
+	if marked {
+		for i, row := range r.frame.Selection {
+			r.marks[row] = marks[i]
+		}
+	}
+}
+
+// observeRuns observes each run of ascending offsets of one partition.
+func observeRuns(progress *watermark.Source, positions []connector.Position, times, marks []int64) {
+	if len(positions) == 0 {
+		progress.Observe(0, 0, 0, times, marks)
+	}
+	for len(positions) > 0 {
+		first, n := &positions[0], 1
+		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Offset > positions[n-1].Offset {
+			n++
+		}
+		progress.Observe(first.Partition, first.Offset, positions[n-1].Offset, times[:n], marks)
+		positions, times, marks = positions[n:], times[n:], marks[min(n, len(marks)):]
+	}
+}
+
+// run runs the source until the context ends. Before its startup boundary and after its end it is stalled.
+func (n *ingestor) run(ctx context.Context) {
+	var starting sync.WaitGroup
+	defer starting.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	starting.Go(func() {
+		select {
+		case <-n.source.Ready():
+			n.task.progress.Stall(watermark.Starting, false)
+		case <-ctx.Done():
+		}
+	})
+	if err := n.source.Run(ctx, n); err != nil && ctx.Err() == nil {
+		n.Unready(err, 0)
+	}
+	n.task.progress.Stall(watermark.Disconnected, true)
+}

@@ -1,0 +1,128 @@
+package node
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+)
+
+// grid holds the starts of ALIGNED windows.
+type grid struct{ width, step, offset int64 }
+
+func gridOf(plan *revision.WindowProcessor) grid {
+	if plan.Alignment == nil {
+		return grid{}
+	}
+	return grid{plan.Width.Duration, plan.Step.Duration, plan.Alignment.Offset}
+}
+
+// last returns the start of the last window that covers a time.
+func (g grid) last(at int64) int64 {
+	past := at % g.step
+	if past < 0 {
+		past += g.step
+	}
+	if past -= g.offset; past < 0 {
+		past += g.step
+	}
+	return clock.Sub(at, past)
+}
+
+// first returns the start of the first window that covers a time, which is the first one that ends after it.
+func (g grid) first(at int64) int64 {
+	last := g.last(at)
+	return clock.Sub(last, (g.width-1-(at-last))/g.step*g.step)
+}
+
+// arriveAligned adds a row to those of its windows that are open, and reports whether there were any. mark is the
+// watermark of its partition.
+//
+// A row is stored once, in the pane of the rows that count in the same windows.
+func (w *windowProcessor) arriveAligned(state *window, at, mark int64, values arguments, row int, now int64) bool {
+	first, last := w.grid.first(at), w.grid.last(at)
+	if closed := max(w.closed, clock.Sub(mark, w.plan.Alignment.Lateness)); clock.Add(first, w.grid.width) <= closed {
+		w.late++
+		if first = w.grid.first(closed); first > last {
+			return false
+		}
+	}
+	if len(state.panes) == 0 || first < state.start {
+		state.start = first
+		w.due.arm(state, clock.Add(first, w.grid.width))
+	}
+	w.retain(state, state.paneOf(first, last, len(values)), at, values, row)
+	if at > w.latest && at <= now {
+		w.latest, w.arrived = at, w.running.total
+		if w.due.expired(clock.Sub(at, w.plan.Alignment.Lateness)) != nil {
+			w.nextProbe = w.earliestProbe
+		}
+	}
+	return true
+}
+
+// paneOf returns the pane of the rows that count in the windows with starts from first to last.
+func (w *window) paneOf(first, last int64, arguments int) *pane {
+	if n := len(w.panes); n > 0 && w.panes[n-1].last == last && w.panes[n-1].first == first {
+		return w.panes[n-1]
+	}
+	at, found := slices.BinarySearchFunc(w.panes, last, func(p *pane, last int64) int {
+		return cmp.Or(cmp.Compare(p.last, last), cmp.Compare(p.first, first))
+	})
+	if !found {
+		w.panes = slices.Insert(w.panes, at, &pane{first: first, last: last, values: make([]series, arguments)})
+	}
+	return w.panes[at]
+}
+
+// closeAligned emits the earliest window of a branch, and forgets the rows for which it was the last one.
+func (w *windowProcessor) closeAligned(state *window, now int64) {
+	w.saved.change(state)
+	start, end := state.start, clock.Add(state.start, w.grid.width)
+	w.finish(state, state.covered(start, end), end, now)
+	for len(state.panes) > 0 && state.panes[0].last <= start {
+		p := state.panes[0]
+		w.depart(state, p, p.rows(), end)
+		w.rows, w.bytes = w.rows-p.rows(), w.bytes-p.bytes
+		*p, state.panes[0] = pane{}, nil
+		state.panes = state.panes[1:]
+	}
+	if len(state.panes) == 0 {
+		state.rewritten = true
+		w.due.disarm(state)
+		w.unpin(state)
+		return
+	}
+	next := int64(math.MaxInt64)
+	for _, p := range state.panes {
+		if clock.Sub(p.last, w.grid.width) >= next {
+			break
+		}
+		next = min(next, p.first)
+	}
+	state.start = max(next, w.grid.last(clock.Add(start, w.grid.step)))
+	w.due.arm(state, clock.Add(state.start, w.grid.width))
+}
+
+// covered returns the rows of the earliest window.
+func (w *window) covered(start, end int64) *pane {
+	var list []*pane
+	for _, p := range w.panes {
+		if p.last >= end {
+			break
+		}
+		if p.first <= start {
+			list = append(list, p)
+		}
+	}
+	if len(list) <= 1 {
+		return append(list, w.panes[0])[0] // none only where a start lies before the range of instants
+	}
+	all := &pane{values: make([]series, len(list[0].values))}
+	for _, p := range list {
+		all.extend(p, 0)
+	}
+	return all
+}

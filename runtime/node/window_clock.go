@@ -1,0 +1,178 @@
+package node
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"nervix/runtime/clock"
+	"nervix/runtime/watermark"
+)
+
+// runningTime is the domain time during which a window processor ran and none of its sources was stalled. Only that
+// is silence which closes a window.
+type runningTime struct {
+	total int64
+	// The last reading was at the domain time at. stalled holds what each source of from had told then.
+	at      int64
+	from    *upstream
+	stalled []int64
+	// slow tells that the last reading met a stall.
+	slow bool
+}
+
+// read brings the total up to the domain time now. Stalls that overlap count twice, which only delays.
+func (r *runningTime) read(now int64, from *upstream) {
+	if r.from != nil && now > r.at {
+		passed := now - r.at
+		for i, source := range r.from.sources {
+			stalled := source.Stalled()
+			passed, r.stalled[i] = passed-(stalled-r.stalled[i]), stalled
+		}
+		r.total, r.slow = clock.Add(r.total, max(0, passed)), passed < now-r.at
+	}
+	if r.from != from {
+		r.from, r.stalled = from, r.stalled[:0]
+		for _, source := range from.sources {
+			r.stalled = append(r.stalled, source.Stalled())
+		}
+	}
+	r.at = now
+}
+
+// probe is the barrier that a window processor waits for, with what was true when it was sent.
+type probe struct {
+	*barrier
+	from    *upstream
+	running int64
+	// own is the watermark that holds if no source has delivered anything since it started.
+	own int64
+}
+
+// Wall time between two barriers of ALIGNED windows, and between two looks at a stalled source.
+const (
+	shortestProbe = 10 * time.Millisecond
+	longestProbe  = 250 * time.Millisecond
+)
+
+// mostEmissions bounds the windows that time closes in one batch.
+const mostEmissions = 4096
+
+// domainTime converts a span of wall time.
+func (t *Task) domainTime(span time.Duration) int64 {
+	if paced := t.env.Revision.Clock; paced != nil {
+		return int64(max(1, min(float64(span)*paced.Rate, math.MaxInt64/2)))
+	}
+	return int64(span)
+}
+
+func (w *windowProcessor) start() { w.running.read(w.task.clock.Now(), w.task.upstream.Load()) }
+
+func (w *windowProcessor) deadline() (int64, bool) {
+	due, pending := w.due.next()
+	switch {
+	case w.overdue():
+		return math.MinInt64, true
+	case w.probe.barrier != nil:
+		// A change of the graph may have ended the task at which the barrier stood.
+		return math.MinInt64, w.probe.arrived || w.probe.from != w.task.upstream.Load()
+	case w.plan.Alignment != nil:
+		return w.nextProbe, true
+	}
+	// The running time is read a few times in each window, so that a crash forgets little of it.
+	wait := min(clock.Sub(due, w.running.total), max(w.plan.Width.Duration/16, w.task.domainTime(time.Second)))
+	if w.running.slow && wait > 0 {
+		wait = max(wait, w.task.domainTime(shortestProbe))
+	}
+	return clock.Add(w.running.at, wait), pending
+}
+
+// overdue reports whether a barrier has shown windows to be over that are still open.
+func (w *windowProcessor) overdue() bool { return w.due.expired(w.closed) != nil }
+
+func (w *windowProcessor) tick(ctx context.Context, now int64) {
+	from := w.task.upstream.Load()
+	w.running.read(now, from)
+	if w.resumed != from && len(from.sources) == 1 {
+		from.sources[0].Resume(w.latest)
+	}
+	w.resumed = from
+	answered := w.probe.barrier != nil && w.probe.from == from && w.probe.arrived
+	if answered {
+		w.accept(w.probe)
+	}
+	for w.overdue() && len(w.emitted.low) < mostEmissions {
+		if state := w.due.expired(w.closed); w.plan.Alignment != nil {
+			w.closeAligned(state, now)
+		} else {
+			w.close(state, clock.Add(state.latest, w.closed-state.arrived), now)
+			w.arm(state)
+		}
+	}
+	w.emit(ctx, now, nil)
+	if answered {
+		w.planProbe(now, w.probe.cost)
+	}
+	w.probe = probe{}
+	if !w.overdue() && w.wantsProbe(now) {
+		b := &barrier{hops: from.hops, aligned: w.plan.Alignment != nil, mark: watermark.Any, held: math.MaxInt64}
+		w.probe = probe{b, from, w.running.total, w.ownWatermark(now)}
+		b.send()
+	}
+}
+
+func (w *windowProcessor) wantsProbe(now int64) bool {
+	if w.plan.Alignment != nil {
+		return w.nextProbe <= now
+	}
+	return w.due.expired(w.running.total) != nil
+}
+
+// accept takes over what a barrier has shown.
+func (w *windowProcessor) accept(p probe) {
+	if w.plan.Alignment == nil {
+		w.closed = p.running
+		return
+	}
+	mark := p.mark
+	if mark == watermark.Any {
+		mark = p.own
+	}
+	w.closed = max(w.closed, clock.Sub(min(mark, p.held), w.plan.Alignment.Lateness))
+}
+
+// planProbe times the next barrier for when an idle source reaches the end of the next window.
+func (w *windowProcessor) planProbe(now int64, cost time.Duration) {
+	wait := w.task.domainTime(longestProbe)
+	if due, pending := w.due.next(); pending {
+		wait = min(wait, clock.Sub(due, w.closed))
+	}
+	w.earliestProbe = clock.Add(now, w.task.domainTime(shortestProbe+10*cost))
+	w.nextProbe = max(w.earliestProbe, clock.Add(now, wait))
+}
+
+// ownWatermark lets restored windows close as if their source had gone on idling.
+func (w *windowProcessor) ownWatermark(now int64) int64 {
+	if w.latest != watermark.None {
+		return min(now, clock.Add(w.latest, w.running.total-w.arrived))
+	}
+	if w.due.expired(now) != nil {
+		return now // all rows were from the future
+	}
+	return watermark.None
+}
+
+// earliest returns a time that no later emission is older than.
+func (w *windowProcessor) earliest() int64 {
+	if w.plan.Alignment != nil {
+		if state := w.due.expired(w.closed); state != nil {
+			return state.start
+		}
+		return w.grid.first(w.closed)
+	}
+	low := int64(math.MaxInt64)
+	for _, state := range w.windows {
+		low = min(low, state.lowest())
+	}
+	return low
+}

@@ -1,0 +1,271 @@
+package watermark
+
+import (
+	"math"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"nervix/runtime/clock"
+)
+
+const (
+	// None is the watermark of a source that is complete up to no time.
+	None int64 = math.MinInt64
+	// Any is the watermark of a source that has delivered nothing and has nothing to read.
+	Any int64 = math.MaxInt64
+
+	// current is the age up to which rows are no backlog. It covers times that are cut to whole seconds.
+	current = int64(2 * time.Second)
+	// paceSpan is the time over which the progress of event time is compared with that of domain time.
+	paceSpan = int64(5 * time.Second)
+	// jitter is the silence that moves no watermark: rows do not all take equally long to arrive.
+	jitter = int64(100 * time.Millisecond)
+)
+
+// Cause is a reason why a source delivers nothing although records may wait.
+type Cause uint8
+
+// Causes of a stall.
+const (
+	Paused Cause = 1 << iota
+	Disconnected
+	// Starting lasts until the source has reached its system, and Joining until it knows its partitions.
+	Starting
+	Joining
+)
+
+// Source is the progress of one ingestor. It is safe for concurrent use. What a connector calls does nothing on a
+// nil Source.
+type Source struct {
+	clock clock.Clock
+	// dated tells that rows bring their own times. Otherwise they have that of their arrival.
+	dated  bool
+	wanted atomic.Bool
+
+	mu      sync.Mutex
+	causes  Cause
+	reading int
+	stalled int64 // in sum, up to the domain time at
+	at      int64
+
+	partitions map[int32]*partition
+	// latest is the latest time of all partitions, and since the running time at which it was read.
+	latest, since int64
+	pace          pace
+	// surveyed tells that the connector reports by Survey; bound and behind are its last report.
+	surveyed bool
+	bound    int64
+	behind   []int32
+	given    int64 // the last watermark of a source that is not dated
+}
+
+// pace tells a delayed stream from a backlog. Both keep a source busy with old rows, but the times of the stream
+// advance about as fast as domain time.
+type pace struct {
+	// The span began at the domain time began, with the latest time from.
+	began, from int64
+	steady      bool
+	// live is the domain time up to which the source counts as keeping pace.
+	live int64
+}
+
+func (p *pace) advance(now, latest int64) {
+	if span := clock.Sub(now, p.began); span >= paceSpan {
+		advanced := clock.Sub(latest, p.from)
+		p.began, p.from, p.steady = now, latest, span <= 4*paceSpan && advanced >= span/2 && advanced <= 2*span
+	}
+	if p.steady {
+		p.live = clock.Add(now, current)
+	}
+}
+
+// partition holds the latest times of one sequence of rows.
+type partition struct {
+	// read is the latest time so far, and settled that of the rows that cannot come again.
+	read, settled int64
+	// ahead is the earliest of the rows from the future that came last; Any when the last row was not one.
+	ahead int64
+	// offset is that of the last row, and running the latest time since the source last went back.
+	offset, running int64
+}
+
+// New makes the progress of a source that is starting.
+func New(on clock.Clock, dated bool) *Source {
+	return &Source{
+		clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
+		latest: None, bound: None, given: None, pace: pace{began: None, live: None},
+	}
+}
+
+// Want tells whether any window depends on the source.
+func (s *Source) Want(on bool) { s.wanted.Store(on) }
+
+// Dated reports whether rows bring their own times.
+func (s *Source) Dated() bool { return s != nil && s.dated }
+
+// Wanted reports whether the times of rows are to be observed, and partitions surveyed.
+func (s *Source) Wanted() bool { return s.Dated() && s.wanted.Load() }
+
+// update brings the stall up to the present, then runs a change under the lock.
+func (s *Source) update(change func()) {
+	if s == nil {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	now := max(s.at, s.clock.Now())
+	if s.causes != 0 {
+		s.stalled += now - s.at
+	} else if s.dated && (s.reading > 0 || len(s.behind) > 0) {
+		s.stalled += max(0, now-max(s.at, s.pace.live, clock.Add(s.slowest(s.latest), current)))
+	}
+	s.at = now
+	change()
+}
+
+// Stall begins or ends one cause of a stall.
+func (s *Source) Stall(cause Cause, on bool) {
+	s.update(func() {
+		if s.causes &^= cause; on {
+			s.causes |= cause
+		}
+	})
+}
+
+// Begin tells that the connector has records in hand, such as a body that it admits piece by piece, until End.
+func (s *Source) Begin() { s.read(1) }
+
+// End ends a Begin.
+func (s *Source) End() { s.read(-1) }
+
+func (s *Source) read(change int) {
+	if s.Dated() {
+		s.update(func() { s.reading += change })
+	}
+}
+
+// Stalled returns the domain time that the source has been stalled for, in sum.
+func (s *Source) Stalled() (total int64) {
+	s.update(func() { total = s.stalled })
+	return total
+}
+
+// Started reports whether the source has come far enough to deliver.
+func (s *Source) Started() (started bool) {
+	s.update(func() { started = s.causes&(Starting|Joining) == 0 })
+	return started
+}
+
+func (s *Source) partition(number int32) *partition {
+	p := s.partitions[number]
+	if p == nil {
+		p = &partition{read: None, settled: None, ahead: Any, running: None}
+		s.partitions[number] = p
+	}
+	return p
+}
+
+// Observe takes the times of consecutive rows of a partition, whose first and last offsets are given; both are 0
+// without a log. Unless marks is nil, it gets for each row the latest time before it.
+func (s *Source) Observe(number int32, first, last int64, times, marks []int64) {
+	s.update(func() {
+		p := s.partition(number)
+		if s.surveyed && first <= p.offset {
+			p.running = p.settled // a row that comes again is not late because of those behind it
+		}
+		for row, at := range times {
+			if marks != nil {
+				marks[row] = p.running
+			}
+			if at > s.at {
+				p.ahead = min(p.ahead, at)
+			} else {
+				p.running, p.ahead = max(p.running, at), Any
+			}
+		}
+		p.offset = last
+		s.advance(p, p.running)
+	})
+}
+
+func (s *Source) advance(p *partition, to int64) {
+	if p.read = max(p.read, to); to > s.latest {
+		s.latest, s.since = to, s.at-s.stalled
+		s.pace.advance(s.at, to)
+	}
+}
+
+// Arrive moves times of arrival up to the last watermark. A row without a time of its own is never late.
+func (s *Source) Arrive(times []int64) {
+	s.update(func() {
+		for row, at := range times {
+			times[row] = max(at, s.given)
+		}
+	})
+}
+
+// Settle tells that the rows of a partition that were observed so far do not come again.
+func (s *Source) Settle(number int32) {
+	s.update(func() { p := s.partition(number); p.settled = p.read })
+}
+
+// Survey is called before a connector asks its system which partitions have records that are not settled. It
+// reports them through the returned function. From the first call on, the watermark moves only as far as a
+// report has shown to be safe.
+func (s *Source) Survey() (report func(behind []int32)) {
+	var bound int64
+	s.update(func() { s.surveyed, bound = true, s.idle() })
+	return func(behind []int32) { s.update(func() { s.bound, s.behind = bound, behind }) }
+}
+
+// Watermark returns the time up to which the source has admitted every row that is not late.
+func (s *Source) Watermark() (mark int64) {
+	s.update(func() {
+		switch {
+		case !s.dated:
+			s.given, mark = s.at, s.at
+		case s.surveyed:
+			mark = s.slowest(s.bound)
+		default:
+			mark = s.idle()
+		}
+	})
+	return mark
+}
+
+// Resume tells the source the latest time that a predecessor had read. The partition that had it may have no more
+// records, and the watermark would otherwise go on from the earlier times of the others.
+func (s *Source) Resume(latest int64) {
+	s.update(func() {
+		if latest > s.latest {
+			s.latest, s.since = latest, s.at-s.stalled
+		}
+	})
+}
+
+// slowest lowers a time to those of the partitions that have records to read.
+func (s *Source) slowest(mark int64) int64 {
+	for _, number := range s.behind {
+		mark = min(mark, s.partition(number).settled)
+	}
+	return mark
+}
+
+// idle returns the watermark that holds if there is nothing to read.
+func (s *Source) idle() int64 {
+	for _, p := range s.partitions {
+		// A sender whose clock is fast has only rows from the future. They count when their time has come.
+		if p.ahead <= s.at {
+			s.advance(p, p.ahead)
+			p.ahead = Any
+		}
+	}
+	switch {
+	case s.latest == None && s.causes == 0 && s.reading == 0:
+		return Any
+	case s.latest == None || s.reading > 0 && !s.surveyed:
+		return s.latest
+	}
+	return min(s.at, clock.Add(s.latest, max(0, s.at-s.stalled-s.since-jitter)))
+}
