@@ -98,7 +98,7 @@ type Families struct {
 	LateRowsTotal TargetCounter
 	// RetainedRowsDiscardedTotal: rows that windows, correlators and reorderers retained until a
 	// change, a DROP or the end of their branch discarded them.
-	RetainedRowsDiscardedTotal DomainCounter
+	RetainedRowsDiscardedTotal LossCounter
 	// StateSavesTotal: writes of node state to the store of the node, summaries aside.
 	StateSavesTotal DomainOutcomeCounter
 	// StateSavedBytesTotal: bytes of node state that were written, summaries aside.
@@ -194,7 +194,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		AckOutcomesTotal:            DomainOutcomeCounter{r.counters("nervix_ack_outcomes_total", "Outcomes of source records; a group of a source without acknowledgement counts once.", "domain", "outcome")},
 		RowsLostTotal:               LossCounter{r.counters("nervix_rows_lost_total", "Rows that were given up and that no source delivers again: those of DETACHED consumers, which count as done when their relay has them, and those of sources without acknowledgement.", "loss")},
 		LateRowsTotal:               TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows.", "domain", "target_kind", "target")},
-		RetainedRowsDiscardedTotal:  DomainCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "domain")},
+		RetainedRowsDiscardedTotal:  LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
 		StateSavesTotal:             DomainOutcomeCounter{r.counters("nervix_state_saves_total", "Writes of node state to the store of the node, summaries aside.", "domain", "outcome")},
 		StateSavedBytesTotal:        DomainCounter{r.counters("nervix_state_saved_bytes_total", "Bytes of node state that were written, summaries aside.", "domain")},
 		StateSaveSeconds:            DomainHistogram{r.histograms("nervix_state_save_seconds", "Time from the capture of node state until it is durable.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0}, "domain")},

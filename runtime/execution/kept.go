@@ -211,7 +211,7 @@ func (k *keptState) discarded(identity revision.Identity, size node.Size) {
 		message = fmt.Sprintf("a change dropped %d open window(s) with %d row(s)", size.Windows, size.Rows)
 	}
 	k.saved.config.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(size.Rows))
-	k.saved.config.Metrics.RetainedRowsDiscardedTotal.With(metric.DomainLabels{Domain: k.saved.domain}).Add(float64(size.Rows))
+	k.saved.config.Metrics.RetainedRowsDiscardedTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(size.Rows))
 	k.saved.config.Reporter.Report(report.Event{
 		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: size.Rows, Message: message,
 	})

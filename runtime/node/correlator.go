@@ -7,6 +7,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -357,5 +358,5 @@ func (c *correlator) drop(keys []*branch.Key) {
 		}
 	}
 	c.task.lose(before-c.rows, ack.ErrEvicted)
-	c.task.discarded(taken, branchEnded)
+	c.task.discarded(taken, metric.LossEvicted)
 }

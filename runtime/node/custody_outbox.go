@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"nervix/generated/metric"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
@@ -230,7 +231,7 @@ func (t *Task) attempt(r *result) *batch.Batch {
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.out == nil || r.out.task != t || r.left != nil && slices.ContainsFunc(r.rows.Keys.Table, (*branch.Key).Evicted)
 	if stale && !t.reroute(r) {
-		t.discarded(r.count, "their route is gone or has another schema")
+		t.discarded(r.count, metric.LossStopped)
 		c.outbox.remove(r)
 		return nil
 	}

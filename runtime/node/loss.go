@@ -46,17 +46,17 @@ func (t *Task) reportLoss(err error) {
 }
 
 // discarded counts and reports rows that the state retained.
-func (t *Task) discarded(rows int, reason string) {
+func (t *Task) discarded(rows int, loss string) {
 	if rows == 0 {
 		return
 	}
-	domain := t.env.Revision.Domain
-	t.env.Metrics.RetainedRowsDiscardedTotal.With(metric.DomainLabels{Domain: domain}).Add(float64(rows))
+	reason := "their route is gone or has another schema"
+	if loss == metric.LossEvicted {
+		reason = "their branch was evicted"
+	}
+	t.env.Metrics.RetainedRowsDiscardedTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
 	t.env.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: domain, Node: t.identity, Rows: rows,
+		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: rows,
 		Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
 	})
 }
-
-// branchEnded is the reason for rows that are discarded with their branch.
-const branchEnded = "their branch was evicted"

@@ -10,6 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/failure"
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -423,7 +424,7 @@ func (w *windowProcessor) drop(keys []*branch.Key) {
 		}
 	}
 	w.task.lose(before-w.rows, ack.ErrEvicted)
-	w.task.discarded(taken, branchEnded)
+	w.task.discarded(taken, metric.LossEvicted)
 }
 
 func (w *windowProcessor) stop(error) {

@@ -19,7 +19,7 @@ families:
   - {name: ack_outcomes_total, type: counter, label_set: DomainOutcome, doc: "Outcomes of source records; a group of a source without acknowledgement counts once"}
   - {name: rows_lost_total, type: counter, label_set: Loss, doc: "Rows that were given up and that no source delivers again: those of DETACHED consumers, which count as done when their relay has them, and those of sources without acknowledgement"}
   - {name: late_rows_total, type: counter, label_set: Target, doc: "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows"}
-  - {name: retained_rows_discarded_total, type: counter, label_set: Domain, doc: "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
+  - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
   - {name: state_saves_total, type: counter, label_set: DomainOutcome, doc: "Writes of node state to the store of the node, summaries aside"}
   - {name: state_saved_bytes_total, type: counter, label_set: Domain, doc: "Bytes of node state that were written, summaries aside"}
   - {name: state_save_seconds, type: histogram, label_set: Domain, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30], doc: "Time from the capture of node state until it is durable"}
