@@ -39,7 +39,7 @@ func TestBoundIsTheLastAcceptedValue(t *testing.T) {
 		{"ALTER EMITTER e SET FLUSH EACH 1s MAX BATCH SIZE ?", "7EiB", "8070450532247928833B", "a size must not exceed 7EiB"},
 		{"CREATE SCHEMA s (a VEC<ARRAY<U8, 1, ?>>)", "2097152", "2097153", "the number of elements must not exceed 2097152"},
 		{"CREATE SCHEMA s (a ARRAY<ARRAY<U8, 1024>, ?, 1024>)", "2", "3", "the number of elements must not exceed 2097152"},
-		{"CREATE CLIENT c TYPE KAFKA CONFIG {'Connections.max.idle.ms' = ?}", "'900000'", "'1e999'", "setting 'connections.max.idle.ms' must not exceed 900000"},
+		{"CREATE CLIENT c TYPE KAFKA CONFIG {'Metadata.max.age.ms' = ?}", "'86400000'", "'1e999'", "setting 'metadata.max.age.ms' must not exceed 86400000"},
 	} {
 		for number, want := range map[string][2]string{test.most: {}, test.beyond: {test.message, test.beyond}} {
 			text := strings.Replace(test.text, "?", number, 1)
@@ -84,10 +84,10 @@ func TestExtremeNumbersInAllStatements(t *testing.T) {
 }
 
 func TestLower(t *testing.T) {
-	const text = "CREATE SCHEMA s (a ARRAY<U8, 4096, 1024>); CREATE CLIENT c TYPE KAFKA CONFIG {'connections.max.idle.ms' = '970000', 'other' = '970000'};"
+	const text = "CREATE SCHEMA s (a ARRAY<U8, 4096, 1024>); CREATE CLIENT c TYPE KAFKA CONFIG {'metadata.max.age.ms' = '97000000', 'other' = '97000000'};"
 	lowered, excesses := bounds.Lower(registrytest.Graph(t, text).Models())
 	require.Len(t, excesses, 2)
-	require.Equal(t, registrytest.Graph(t, strings.NewReplacer("4096", "2048", "970000',", "900000',").Replace(text)).Models(), lowered)
+	require.Equal(t, registrytest.Graph(t, strings.NewReplacer("4096", "2048", "97000000',", "86400000',").Replace(text)).Models(), lowered)
 
 	clock, excesses := bounds.LowerClock(&record.DomainClock{Period: 5, Skew: math.MaxInt64, Wall: 7, Rate: 1e300})
 	require.Len(t, excesses, 2)

@@ -22,17 +22,6 @@ const (
 	// PercentileLinearHistogram: percentile over equal buckets between two bounds; leaving values are
 	// removed after a delay.
 	PercentileLinearHistogram
-	// Avg: mean of the values; integers are added exactly.
-	Avg
-	// Stddev: sample standard deviation (divided by n - 1); 0 for a single row.
-	Stddev
-	// CountDistinct: exact number of different values; all NaNs are one value, and so are both zeros.
-	CountDistinct
-	// WindowStart: start of the window; without a DURATION, the earliest time of its rows.
-	WindowStart
-	// WindowEnd: start plus WIDTH, which the window does not cover; without a DURATION, the latest
-	// time of its rows.
-	WindowEnd
 	// ListCount: number of elements, nulls included.
 	ListCount
 	// ListSum: sum of the elements that are not null; null when there is none.
@@ -159,6 +148,17 @@ const (
 	StartsWith
 	// EndsWith: whether the first text ends with the second.
 	EndsWith
+	// Avg: mean of the values; integers are added exactly.
+	Avg
+	// Stddev: sample standard deviation (divided by n - 1); 0 for a single row.
+	Stddev
+	// CountDistinct: exact number of different values; all NaNs are one value, and so are both zeros.
+	CountDistinct
+	// WindowStart: start of the window; without a DURATION, the earliest time of its rows.
+	WindowStart
+	// WindowEnd: start plus WIDTH, which the window does not cover; without a DURATION, the latest
+	// time of its rows.
+	WindowEnd
 	// WriteKey: sets the key of the emitted Kafka record; null is no key.
 	WriteKey
 	// WriteTimestamp: sets the timestamp of the emitted Kafka record, in whole milliseconds; null is
@@ -395,94 +395,6 @@ var functions = []Function{
 				}},
 				Result: Result{Kind: datatype.KindF64},
 				Text:   "(num, const num, const int, const num, const num, const STRING) -> F64",
-			},
-		},
-		Supported:  true,
-		Volatility: Stable,
-	},
-	{
-		Aggregate: true,
-		Contexts:  ContextWindowSet,
-		Group:     "aggregates",
-		ID:        Avg,
-		MayError:  true,
-		Name:      "avg",
-		Null:      NullNever,
-		Signatures: []Signature{
-			{
-				Parameters: []Parameter{{Set: SetNumeric}},
-				Result:     Result{Kind: datatype.KindF64},
-				Text:       "(num) -> F64",
-			},
-		},
-		Supported:  true,
-		Volatility: Stable,
-	},
-	{
-		Aggregate: true,
-		Contexts:  ContextWindowSet,
-		Group:     "aggregates",
-		ID:        Stddev,
-		MayError:  true,
-		Name:      "stddev",
-		Null:      NullNever,
-		Signatures: []Signature{
-			{
-				Parameters: []Parameter{{Set: SetNumeric}},
-				Result:     Result{Kind: datatype.KindF64},
-				Text:       "(num) -> F64",
-			},
-		},
-		Supported:  true,
-		Volatility: Stable,
-	},
-	{
-		Aggregate: true,
-		Contexts:  ContextWindowSet,
-		Group:     "aggregates",
-		ID:        CountDistinct,
-		Name:      "count_distinct",
-		Null:      NullNever,
-		Signatures: []Signature{
-			{
-				Parameters: []Parameter{{
-					Set:      SetScalar,
-					Variable: 2,
-				}},
-				Result: Result{Kind: datatype.KindI64},
-				Text:   "(S) -> I64",
-			},
-		},
-		Supported:  true,
-		Volatility: Stable,
-	},
-	{
-		Aggregate: true,
-		Contexts:  ContextWindowSet,
-		Group:     "aggregates",
-		ID:        WindowStart,
-		Name:      "window_start",
-		Null:      NullNever,
-		Signatures: []Signature{
-			{
-				Result: Result{Kind: datatype.KindDatetime},
-				Text:   "() -> DATETIME",
-			},
-		},
-		Supported:  true,
-		Volatility: Stable,
-	},
-	{
-		Aggregate: true,
-		Contexts:  ContextWindowSet,
-		Group:     "aggregates",
-		ID:        WindowEnd,
-		Name:      "window_end",
-		Null:      NullNever,
-		Signatures: []Signature{
-			{
-				Result: Result{Kind: datatype.KindDatetime},
-				Text:   "() -> DATETIME",
 			},
 		},
 		Supported:  true,
@@ -1522,6 +1434,94 @@ var functions = []Function{
 		},
 		Supported:  true,
 		Volatility: Immutable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        Avg,
+		MayError:  true,
+		Name:      "avg",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        Stddev,
+		MayError:  true,
+		Name:      "stddev",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        CountDistinct,
+		Name:      "count_distinct",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result: Result{Kind: datatype.KindI64},
+				Text:   "(S) -> I64",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        WindowStart,
+		Name:      "window_start",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "() -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Aggregate: true,
+		Contexts:  ContextWindowSet,
+		Group:     "window_statistics",
+		ID:        WindowEnd,
+		Name:      "window_end",
+		Null:      NullNever,
+		Signatures: []Signature{
+			{
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "() -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
 	},
 	{
 		Contexts: ContextInvoke,
