@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/model"
 	"nervix/grammar"
+	"nervix/runtime/instant"
 )
 
 func (d *description) window(m *model.WindowProcessor) {
@@ -42,6 +43,9 @@ func (d *description) window(m *model.WindowProcessor) {
 	d.retained()
 	if local, _ := d.local(); local.Running && m.Width.Duration != nil {
 		d.line("late_rows", local.Late)
+		if local.Watermark != nil {
+			d.line("watermark", string(instant.Append(nil, *local.Watermark)))
+		}
 	}
 	d.localMetrics()
 }

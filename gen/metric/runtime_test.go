@@ -46,7 +46,7 @@ nervix_ack_pending{domain="e"} 1
 # HELP nervix_branch_evictions_total Concrete branches evicted, once per key and node.
 # TYPE nervix_branch_evictions_total counter
 nervix_branch_evictions_total{branch="b",domain="e",physical_node_id="n",reason="lru"} 1
-# HELP nervix_session_events_dropped_total Notices discarded for slow clients, and rows that DROPPING subscriptions lost.
+# HELP nervix_session_events_dropped_total Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost.
 # TYPE nervix_session_events_dropped_total counter
 nervix_session_events_dropped_total 1
 `), "nervix_ack_pending", "nervix_branch_evictions_total", "nervix_session_events_dropped_total"))

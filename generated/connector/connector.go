@@ -178,6 +178,7 @@ var (
 			{Name: "key", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
 			{Name: "timestamp", Type: datatype.Type{Kind: datatype.KindDatetime}, Nullable: true},
 			{Name: "tombstone", Type: datatype.Type{Kind: datatype.KindBool}, Nullable: false},
+			{Name: "key_base64", Type: datatype.Type{Kind: datatype.KindString}, Nullable: true},
 		},
 	}
 	pulsarSource = Source{

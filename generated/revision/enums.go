@@ -15,20 +15,24 @@ const (
 	RecordAttributeTimestamp
 	// A BOOL; true drops the payload.
 	RecordAttributeTombstone
+	// A STRING in Base64.
+	RecordAttributeKeyBase64
 )
 
 // recordAttributeTotal is the number of values of RecordAttribute.
-const recordAttributeTotal = 3
+const recordAttributeTotal = 4
 
 var recordAttributeNames = [recordAttributeTotal]string{
 	"KEY",
 	"TIMESTAMP",
 	"TOMBSTONE",
+	"KEY_BASE64",
 }
 var recordAttributeTexts = [recordAttributeTotal]string{
 	"KEY",
 	"TIMESTAMP",
 	"TOMBSTONE",
+	"KEY_BASE64",
 }
 
 // Valid tells whether v is a declared value.

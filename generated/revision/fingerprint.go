@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e533699e1d5884ef46161c3451b0b38918cbf8a0f725e9f7813e55ad87e88393"
+const Fingerprint = "d49cbdf7b9b002398a4854c0addb0b2d059092fb6214a3082e8b8942459cbdae"

@@ -114,8 +114,8 @@ func (r *Root) Err(i int) error {
 // Failed reports whether any record failed so far.
 func (r *Root) Failed() bool { return r.failed.Load() }
 
-// failures is the number of records that failed so far.
-func (r *Root) failures() int {
+// Failures is the number of records that failed so far.
+func (r *Root) Failures() int {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	return len(r.errors)

@@ -66,7 +66,7 @@ func (t *Tracker) remove(root *Root) {
 	defer t.mu.Unlock()
 	delete(t.open, root)
 	if t.Settled != nil {
-		t.Settled(len(root.records)-root.failures(), root.failures())
+		t.Settled(len(root.records)-root.Failures(), root.Failures())
 	}
 	if len(t.open) == 0 && t.idle != nil {
 		close(t.idle)

@@ -143,6 +143,8 @@ type Attributes struct {
 	Key                  string
 	Timestamp            int64 // nanoseconds since the Unix epoch
 	HasKey, HasTimestamp bool
+	// Base64 tells that Key is the encoding of the bytes to write.
+	Base64 bool
 	// Tombstone tells that the record has no value, whatever the payload is.
 	Tombstone bool
 }

@@ -25,6 +25,7 @@ type logRecord struct {
 	partition          int32
 	tenant             string
 	offset, amount, at int64
+	written            time.Time
 }
 
 // process is a host on a disk that may crash, behind a log whose deliveries and commits the test makes.
@@ -92,7 +93,7 @@ func (p *process) deliver(rows ...logRecord) {
 	var payloads connector.Payloads
 	for _, row := range rows {
 		payloads.Records = append(payloads.Records, fmt.Appendf(nil, `{"tenant":%q,"amount":%d,"at":"%s"}`, row.tenant, row.amount, instant.Append(nil, row.at)))
-		payloads.Positions = append(payloads.Positions, connector.Position{Partition: row.partition, Offset: row.offset, Log: &p.logs[row.partition]})
+		payloads.Positions = append(payloads.Positions, connector.Position{Partition: row.partition, Offset: row.offset, Time: row.written, Log: &p.logs[row.partition]})
 	}
 	attempt, err := p.admission().Admit(p.t.Context(), payloads)
 	require.NoError(p.t, err)

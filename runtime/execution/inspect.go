@@ -31,6 +31,8 @@ type Inspection struct {
 	// Retained counts the rows in the state of the node, also in a stopped domain, and Late the late rows of windows.
 	Retained int
 	Late     int64
+	// Watermark is that of ALIGNED windows; nil while there is none.
+	Watermark *int64
 }
 
 // Inspect returns the local state of a node; false when the node is not installed here.
@@ -42,7 +44,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	}
 	inspection.Running = s.Revision.Mode == revision.BuildModeRunning
 	inspection.Queued, inspection.Pending = found.task.Queued(), found.task.Pending()
-	inspection.Late = found.task.Late()
+	inspection.Late, inspection.Watermark = found.task.Late(), found.task.Watermark()
 	if found.readiness != nil {
 		inspection.Readiness = found.readiness()
 	}

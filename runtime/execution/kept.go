@@ -142,6 +142,8 @@ func (k *keptState) load(env *node.Environment) {
 	for i := range env.Revision.Nodes {
 		if planned := &env.Revision.Nodes[i]; k.nodes[planned.Identity].state == nil {
 			k.keepState(planned.Identity, k.saved.node(env, planned))
+		} else {
+			k.discarded(planned.Identity, k.nodes[planned.Identity].state.Follow(planned))
 		}
 	}
 }
@@ -188,7 +190,7 @@ func (k *keptState) prune(desired *revision.ExecutionRevision) {
 	k.summaries.prune(desired)
 	for identity := range k.nodes {
 		if !slices.ContainsFunc(desired.Nodes, func(planned revision.Node) bool { return planned.Identity == identity }) {
-			k.discarded(identity, k.nodes[identity].state.Discard())
+			k.nodes[identity].state.Discard(func(size node.Size) { k.discarded(identity, size) })
 			k.forget(identity)
 		}
 	}

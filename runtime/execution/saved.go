@@ -45,13 +45,18 @@ func (s saved) load(place nodestate.Place, meaning nodestate.Meaning, shape node
 		return false
 	}
 	found, err := s.config.Store.Load(place, meaning, shape, apply)
+	s.dropUnreadable(place, err)
+	return found
+}
+
+// dropUnreadable reports the failure of a load, if there is one, and purges the place.
+func (s saved) dropUnreadable(place nodestate.Place, err error) {
 	if err != nil {
 		s.report(err)
 		if err := s.config.Store.Purge(place); err != nil {
 			s.report(err)
 		}
 	}
-	return found
 }
 
 func (s saved) report(err error) {
@@ -125,11 +130,22 @@ func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, 
 // node returns the saved state of a processor; nil when there is none.
 func (s saved) node(env *node.Environment, planned *revision.Node) *node.State {
 	restoring := node.NewRestoring(env.Revision, planned)
-	add := func(section nodestate.Section) error {
-		restoring.Add(section)
+	if restoring == nil || s.config.Store == nil {
 		return nil
 	}
-	if restoring == nil || !s.load(nodePlace(s.domain, planned.Identity), meaningOf(planned.State), restoring.Shape(), add) {
+	place := nodePlace(s.domain, planned.Identity)
+	found, err := s.config.Store.Load(place, meaningOf(planned.State), restoring.Shape(), adding(restoring))
+	if errors.Is(err, failure.CodeForeignState) {
+		// The place stays as it is until the node runs and replaces it.
+		rest := node.NewSalvaging()
+		if found, _ := s.config.Store.Salvage(place, rest.Shape(), adding(rest)); found {
+			if state := rest.State(nil); state.Size().Rows > 0 {
+				s.report(err)
+				return state
+			}
+		}
+	}
+	if s.dropUnreadable(place, err); !found {
 		return nil
 	}
 	var registry *branch.Registry
@@ -137,6 +153,13 @@ func (s saved) node(env *node.Environment, planned *revision.Node) *node.State {
 		registry = env.Branches[planned.Branch.Branch]
 	}
 	return restoring.State(lives(registry))
+}
+
+func adding(to *node.Restoring) func(nodestate.Section) error {
+	return func(section nodestate.Section) error {
+		to.Add(section)
+		return nil
+	}
 }
 
 // lives returns the branches that are alive by incarnation; nil when unbranched.

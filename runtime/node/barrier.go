@@ -5,6 +5,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/zeebo/xxh3"
+
 	"nervix/runtime/relay"
 	"nervix/runtime/watermark"
 )
@@ -22,6 +24,8 @@ type barrier struct {
 	aligned bool
 	// mark is the smallest watermark of the sources, and held the earliest time of what nodes on the way retain.
 	mark, held int64
+	// floor is the time before which an idle source holds nobody back.
+	floor int64
 	// cost is the time that it took to find held.
 	cost time.Duration
 
@@ -93,7 +97,9 @@ func (b *barrier) queued(t *Task) {
 	switch {
 	case !b.aligned:
 	case t.progress != nil:
-		b.mark = min(b.mark, t.progress.Watermark())
+		if latest, idle := t.progress.Latest(); !idle || latest == watermark.None || latest >= b.floor {
+			b.mark = min(b.mark, t.progress.Watermark())
+		}
 	case len(t.inputs) == 0:
 		b.mark = min(b.mark, t.env.Clock.Now()) // a generator
 	}
@@ -140,6 +146,7 @@ func (b *barrier) routed(t *Task) {
 type upstream struct {
 	hops    []hop // in the order of the flow; the last one is the task
 	sources []*watermark.Source
+	names   []int64 // hashes of those of the sources, which are stored
 }
 
 // needs is what a kind of processor asks of the nodes upstream.
@@ -202,6 +209,7 @@ func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
 		}
 		if found.hops = append(found.hops, hop{task: at}); at.progress != nil {
 			found.sources = append(found.sources, at.progress)
+			found.names = append(found.names, int64(xxh3.HashString(at.identity.Name)))
 		}
 	}
 	visit(t)

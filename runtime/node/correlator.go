@@ -7,7 +7,6 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
-	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -42,7 +41,6 @@ type correlator struct {
 	pairs    pairs
 
 	schemas    [2]*revision.Schema
-	meaning    string
 	rows, pins int   // that wait, and the sides that pin their branches
 	serial     int64 // of the latest row
 	saved      savedWaiting
@@ -337,16 +335,13 @@ func (c *correlator) expire(ctx context.Context, w *waiting, ended []int32) {
 }
 
 func (c *correlator) drop(keys []*branch.Key) {
-	before, taken := c.rows, 0
+	before := c.rows
 	for _, key := range keys {
 		sides := c.branches[key]
 		if sides == nil {
 			continue
 		}
 		for _, w := range sides {
-			if w.pinned {
-				taken += w.live
-			}
 			for _, row := range w.alive(nil) {
 				c.end(w, row)
 			}
@@ -357,6 +352,5 @@ func (c *correlator) drop(keys []*branch.Key) {
 			c.branches = map[*branch.Key]*[2]*waiting{} // a map keeps the room of everything that it ever held
 		}
 	}
-	c.task.lose(before-c.rows, ack.ErrEvicted)
-	c.task.discarded(taken, metric.LossEvicted)
+	c.task.discarded(before-c.rows, ack.ErrEvicted)
 }

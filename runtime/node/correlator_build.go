@@ -13,7 +13,7 @@ func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform 
 	c := &correlator{
 		task: b.task, plan: plan, where: b.filter(&plan.Where, program.OperationCorrelate),
 		encoded: columnar.RowKeys{Fold: true}, branches: map[*branch.Key]*[2]*waiting{},
-		schemas: [2]*revision.Schema{b.left, b.right}, meaning: meaningOf(b.planned),
+		schemas: [2]*revision.Schema{b.left, b.right},
 	}
 	b.task.needs = needsPositions
 	if l, r := program.EqualityKeys(&plan.Where); l != nil {
@@ -74,7 +74,7 @@ func (c *correlator) discard() {
 // passTo clamps the arrivals to now, because the domain clock may have been set back.
 func (c *correlator) passTo(t *Task) bool {
 	next, same := transformOf[*correlator](t)
-	if !same || next.meaning != c.meaning || t.branches != c.task.branches {
+	if !same || t.meaning != c.task.meaning || t.branches != c.task.branches {
 		return false
 	}
 	next.branches, next.rows, next.bytes, next.pins, next.serial = c.branches, c.rows, c.bytes, c.pins, c.serial

@@ -171,7 +171,7 @@ func (r *restoredWaiting) discard() {}
 // passTo computes the hashes of the keys anew, so that they are no part of the stored format.
 func (r *restoredWaiting) passTo(t *Task) bool {
 	c, same := transformOf[*correlator](t)
-	if !same || c.meaning != r.meaning {
+	if !same || t.meaning != r.meaning {
 		return false
 	}
 	for _, table := range r.tables {

@@ -9,7 +9,6 @@ import (
 	"sync"
 	"time"
 
-	"nervix/generated/metric"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
@@ -32,10 +31,11 @@ type outbox struct {
 	open  list.List // of *result, by offset
 	rows  int
 	bytes int64
-	// again wait for another publication, from the time due.
-	again   []*result
-	due     time.Time
-	backoff time.Duration
+	// again wait for another publication, from the time due. They then leave as one round, which
+	// those that fail meanwhile do not join.
+	again, round []*result
+	due          time.Time
+	backoff      time.Duration
 
 	saved int64   // rows from this offset on were not captured yet
 	taken []int64 // first and end offsets of the results that were taken since the last capture
@@ -43,6 +43,8 @@ type outbox struct {
 	// Consumers settle results on their own goroutines, and may hold the locks of their own custodies.
 	settledMu sync.Mutex
 	settled   []*result
+	// orphaned is told of rows that fail after the state was discarded; nil before.
+	orphaned func(rows int)
 }
 
 // stagedBatch is the output of a route. It is either a stored result, which waits for a write, or plain rows, which
@@ -135,6 +137,17 @@ func (o *outbox) earliest() int64 {
 	return low
 }
 
+// settle notes that the publication of a result has ended.
+func (o *outbox) settle(r *result) {
+	o.settledMu.Lock()
+	defer o.settledMu.Unlock()
+	if o.orphaned != nil {
+		o.orphaned(r.attempt.Failures())
+	} else {
+		o.settled = append(o.settled, r)
+	}
+}
+
 // collect removes the results that were taken, and queues the failed rows of the others.
 func (o *outbox) collect() {
 	o.settledMu.Lock()
@@ -180,9 +193,9 @@ func (t *Task) release(ctx context.Context) {
 	if !t.env.Saves {
 		c.skipWrite()
 	}
-	for ctx.Err() == nil {
+	for first := true; ctx.Err() == nil; first = false {
 		c.mu.Lock()
-		next, found := t.nextStaged()
+		next, found := t.nextStaged(first)
 		if next.result != nil {
 			next.rows = t.attempt(next.result)
 			next.out = next.result.out
@@ -197,13 +210,16 @@ func (t *Task) release(ctx context.Context) {
 	}
 }
 
-func (t *Task) nextStaged() (next stagedBatch, found bool) {
+func (t *Task) nextStaged(mayRepeat bool) (next stagedBatch, found bool) {
 	o := &t.custody.outbox
 	o.collect()
+	if mayRepeat && len(o.again) > 0 && !t.frozen.Load() && !time.Now().Before(o.due) {
+		o.round, o.again = append(o.round, o.again...), nil
+	}
 	switch {
-	case len(o.again) > 0 && !t.frozen.Load() && !time.Now().Before(o.due):
-		next.result, o.again[0] = o.again[0], nil
-		o.again = o.again[1:]
+	case len(o.round) > 0:
+		next.result, o.round[0] = o.round[0], nil
+		o.round = o.round[1:]
 	case len(o.staged) > 0 && o.staged[0].write <= t.custody.durable:
 		next = o.staged[0]
 		o.staged, o.stagedRows = shift(o.staged, 1), o.stagedRows-next.rows.Rows
@@ -231,7 +247,7 @@ func (t *Task) attempt(r *result) *batch.Batch {
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.out == nil || r.out.task != t || r.left != nil && slices.ContainsFunc(r.rows.Keys.Table, (*branch.Key).Evicted)
 	if stale && !t.reroute(r) {
-		t.discarded(r.count, metric.LossStopped)
+		t.discarded(r.count, ack.ErrStopped)
 		c.outbox.remove(r)
 		return nil
 	}
@@ -242,9 +258,7 @@ func (t *Task) attempt(r *result) *batch.Batch {
 	r.attempt = ack.NewRoot(rows.Rows, nil)
 	r.attempt.Locate(func(i int) (*ack.Log, int64) { return c.outbox.log, r.first + int64(rowAt(left, i)) })
 	r.attempt.Notify(func() {
-		c.outbox.settledMu.Lock()
-		c.outbox.settled = append(c.outbox.settled, r)
-		c.outbox.settledMu.Unlock()
+		c.outbox.settle(r)
 		c.urge()
 		c.task.Load().wakeUp()
 	})

@@ -290,10 +290,11 @@ func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
 	all := make([]connector.Attributes, b.Rows)
 	for i, column := range b.Columns[e.recordWidth()-len(writes) : e.recordWidth()] {
 		switch writes[i].Attribute {
-		case revision.RecordAttributeKey:
+		case revision.RecordAttributeKey, revision.RecordAttributeKeyBase64:
 			keys := column.(*array.String)
 			for row := range all {
 				all[row].Key, all[row].HasKey = keys.Value(row), keys.IsValid(row)
+				all[row].Base64 = writes[i].Attribute == revision.RecordAttributeKeyBase64
 			}
 		case revision.RecordAttributeTimestamp:
 			times := column.(*array.Timestamp)

@@ -240,7 +240,7 @@ func (n *ingestor) track(group *decoded, payloads *arrivals, records, count int)
 		return nil
 	}
 	root := ack.NewRoot(records, n.task.env.Tracker)
-	setPositions(root, payloads.Positions)
+	n.follow(root, payloads.Positions)
 	shares := make([]ack.Share, 0, count)
 	all := ack.Records(root)
 	for record := range records {

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"slices"
 	"sync"
 
 	"nervix/runtime/ack"
@@ -10,9 +11,13 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// setPositions gives the records of an attempt their positions, if their source has a log.
-func setPositions(root *ack.Root, positions []connector.Position) {
+// follow prepares for the records of an attempt to come again: by their positions, if their source has a log.
+func (n *ingestor) follow(root *ack.Root, positions []connector.Position) {
 	if len(positions) == 0 || positions[0].Log == nil {
+		if n.task.isAsked(needsMarks) && root.Len() > 0 {
+			end := n.task.progress.Attempt()
+			root.Notify(func() { end(root.Failed()) })
+		}
 		return
 	}
 	logs, offsets := make([]*ack.Log, len(positions)), make([]int64, len(positions))
@@ -39,6 +44,14 @@ func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	if selected := r.frame.Selection; selected != nil {
 		if times, marks = take(times, selected), batch.TakeMarks(marks, selected); len(positions) > 0 {
 			positions = take(positions, selected)
+		}
+	}
+	if marked && len(positions) > 0 {
+		times = slices.Clone(times)
+		for i, at := range times {
+			if written := positions[i].Time; at <= r.frame.Now && !written.IsZero() {
+				times[i] = watermark.Written(at, written.UnixNano())
+			}
 		}
 	}
 	observeRuns(progress, positions, times, marks)

@@ -46,17 +46,18 @@ func (t *Task) reportLoss(err error) {
 }
 
 // discarded counts and reports rows that the state retained.
-func (t *Task) discarded(rows int, loss string) {
+func (t *Task) discarded(rows int, cause error) {
 	if rows == 0 {
 		return
 	}
-	reason := "their route is gone or has another schema"
-	if loss == metric.LossEvicted {
-		reason = "their branch was evicted"
+	loss, reason := metric.LossStopped, "their route is gone or has another schema"
+	if errors.Is(cause, ack.ErrEvicted) {
+		loss, reason = metric.LossEvicted, "their branch has expired or was evicted"
 	}
+	t.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
 	t.env.Metrics.RetainedRowsDiscardedTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
 	t.env.Reporter.Report(report.Event{
 		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: rows,
-		Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
+		Code: codeOf(cause), Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
 	})
 }

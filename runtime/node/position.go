@@ -1,6 +1,7 @@
 package node
 
 import (
+	"encoding/base64"
 	"time"
 	"unicode/utf8"
 
@@ -39,6 +40,14 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 			b.AppendNull()
 		} else {
 			b.(*array.StringBuilder).BinaryBuilder.Append(p.Key)
+		}
+	},
+	"key_base64": func(b array.Builder, p *connector.Position) {
+		var short [128]byte
+		if p.Key == nil {
+			b.AppendNull()
+		} else {
+			b.(*array.StringBuilder).BinaryBuilder.Append(base64.StdEncoding.AppendEncode(short[:0], p.Key))
 		}
 	},
 	"timestamp": func(b array.Builder, p *connector.Position) {

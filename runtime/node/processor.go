@@ -48,6 +48,7 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 		task.key, task.branches = b.key, env.Branches[planned.Branch.Branch]
 	}
 	if b.work.savedPart() != nil {
+		task.meaning = meaningOf(planned)
 		task.keep(newCustody())
 	}
 	return task, b.err

@@ -16,6 +16,7 @@ import (
 type State struct {
 	transform keptTransform
 	custody   *custody
+	meaning   string
 }
 
 // Size is what a state holds. Rows are lost if it is discarded.
@@ -51,7 +52,7 @@ func (t *Task) TakeState() *State {
 	if t.custody == nil {
 		return nil
 	}
-	return &State{t.work.takeState(), t.custody}
+	return &State{t.work.takeState(), t.custody, t.meaning}
 }
 
 // Size returns what the state holds, with the results that no consumer has taken.
@@ -74,7 +75,7 @@ func (s *State) Size() Size {
 // would mean something else to that task.
 func (s *State) PassTo(t *Task) (purged Size) {
 	if t.custody == nil {
-		return s.Discard()
+		return s.Purge() // the name is now that of another kind
 	}
 	t.keep(s.custody)
 	s.custody.mu.Lock()
@@ -82,6 +83,14 @@ func (s *State) PassTo(t *Task) (purged Size) {
 	s.custody.outbox.collect()
 	s.custody.outbox.due = time.Time{}
 	if s.transform.passTo(t) {
+		return Size{}
+	}
+	return s.Purge()
+}
+
+// Follow purges the retained rows of a node that does not run if its plan means something else now, and returns them.
+func (s *State) Follow(planned *revision.Node) (purged Size) {
+	if s.meaning == meaningOf(planned) || s.transform.size().Rows == 0 {
 		return Size{}
 	}
 	return s.Purge()
@@ -95,17 +104,19 @@ func (s *State) Purge() Size {
 	return size
 }
 
-// Discard ends the state and returns what it held.
-func (s *State) Discard() Size {
-	size := s.Size()
+// Discard ends the state and tells what it held. Results on their way are told if they fail, from any goroutine.
+func (s *State) Discard(lost func(Size)) {
+	o := &s.custody.outbox
+	o.settledMu.Lock()
+	o.orphaned = func(rows int) { lost(Size{Rows: rows}) }
+	o.settledMu.Unlock()
+	lost(s.Size())
 	s.Purge()
 	s.custody.mu.Lock()
 	defer s.custody.mu.Unlock()
-	o := &s.custody.outbox
 	for _, r := range slices.Collect(o.all) {
 		o.remove(r)
 	}
-	return size
 }
 
 // Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
@@ -124,6 +135,7 @@ func (t *Task) SavesAfterStop() bool { return t.custody != nil && t.needs == 0 }
 type Restoring struct {
 	transform restoredTransform
 	custody   restoredCustody
+	meaning   string
 }
 
 // restoredTransform collects the part that belongs to one kind of processor.
@@ -144,7 +156,12 @@ func NewRestoring(in *revision.ExecutionRevision, planned *revision.Node) *Resto
 	if transform == nil {
 		return nil
 	}
-	return &Restoring{transform, restoredCustody{custody: newCustody()}}
+	return &Restoring{transform, restoredCustody{custody: newCustody()}, meaningOf(planned)}
+}
+
+// NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
+func NewSalvaging() *Restoring {
+	return &Restoring{noState{}, restoredCustody{custody: newCustody()}, ""}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -172,7 +189,7 @@ func (r *Restoring) Add(from nodestate.Section) {
 
 // State returns what was restored; live holds the living branches by incarnation.
 func (r *Restoring) State(live map[uint64]*branch.Key) *State {
-	return &State{r.transform.finish(live), r.custody.finish()}
+	return &State{r.transform.finish(live), r.custody.finish(), r.meaning}
 }
 
 // meaningOf returns the name that the control plane gives to the state of a node.

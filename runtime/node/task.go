@@ -43,6 +43,7 @@ type Task struct {
 	// key and branches are those of a branched processor.
 	key      *revision.Schema
 	branches *branch.Registry
+	meaning  string // of the saved state
 	// custody is nil for a kind without saved state. During a change of the transform, staging keeps the output of the
 	// routes back, owing lets it be stored, and taking tells that the rows in process were taken over.
 	custody                *custody
@@ -74,7 +75,8 @@ type Task struct {
 	pending        atomic.Int64
 	moves          atomic.Uint64
 	retained, late atomic.Int64 // rows; see Retains and Late
-	lost           int          // rows that ended with the task for good
+	watermark      atomic.Pointer[int64]
+	lost           int // rows that ended with the task for good
 }
 
 // input is one consumed relay.
@@ -155,6 +157,7 @@ func (t *Task) Stop(err error) {
 	if t.states != nil {
 		t.states.stop(err)
 	}
+	t.forget()
 	t.work.stop(err)
 	t.closeAccounts()
 	t.reportLoss(err)
@@ -261,6 +264,9 @@ func (t *Task) Retains() int { return int(t.retained.Load()) }
 
 // Late returns the number of late rows that a window processor has met.
 func (t *Task) Late() int64 { return t.late.Load() }
+
+// Watermark returns that of ALIGNED windows; nil while there is none.
+func (t *Task) Watermark() *int64 { return t.watermark.Load() }
 
 // Queued is the number of batches in the inboxes.
 func (t *Task) Queued() int {
@@ -427,6 +433,9 @@ func (t *Task) measure() {
 
 // internal reports a defect that affected whole batches.
 func (t *Task) internal(err error, count int) {
+	if t.staging && t.owing {
+		t.lose(count, err) // no source brings them again
+	}
 	t.env.general(t.identity, report.InternalError, err, count)
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/failure"
-	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -34,7 +33,7 @@ type windowProcessor struct {
 	windowStates
 	found   []*window // those of the batch in process, in the order of its key table
 	probe   probe
-	resumed *upstream // whose only source knows the latest time
+	resumed *upstream // whose sources were told how far they had come
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
 	nextProbe, earliestProbe int64
 	lateRows                 prometheus.Counter
@@ -56,6 +55,7 @@ type windowStates struct {
 	running runningTime
 	// latest is the latest time of a row of ALIGNED windows, which came at the running time arrived.
 	latest, arrived int64
+	sources         map[int64]int64 // the latest time of each, by name, where there are several
 	// origin is the version of the START AT that closed belongs to.
 	origin uint64
 
@@ -64,7 +64,7 @@ type windowStates struct {
 }
 
 func newWindowStates() windowStates {
-	return windowStates{windows: map[*branch.Key]*window{}, closed: watermark.None, latest: watermark.None}
+	return windowStates{windows: map[*branch.Key]*window{}, sources: map[int64]int64{}, closed: watermark.None, latest: watermark.None}
 }
 
 // emissions are finished windows that wait for the routes.
@@ -406,16 +406,14 @@ func (w *windowProcessor) retains() int              { return w.rows }
 func (w *windowProcessor) owes() bool                { return w.pins > 0 }
 
 func (w *windowProcessor) drop(keys []*branch.Key) {
-	before, taken := w.rows, 0
+	before := w.rows
 	for _, key := range keys {
 		state := w.windows[key]
 		if state == nil {
 			continue
 		}
 		size := state.size()
-		if w.rows, w.bytes = w.rows-size.Rows, w.bytes-size.Bytes; state.pinned {
-			taken += size.Rows
-		}
+		w.rows, w.bytes = w.rows-size.Rows, w.bytes-size.Bytes
 		w.due.disarm(state)
 		w.unpin(state)
 		w.saved.end(state)
@@ -423,11 +421,13 @@ func (w *windowProcessor) drop(keys []*branch.Key) {
 			w.windows = map[*branch.Key]*window{} // a map keeps the room of everything that it ever held
 		}
 	}
-	w.task.lose(before-w.rows, ack.ErrEvicted)
-	w.task.discarded(taken, metric.LossEvicted)
+	w.task.discarded(before-w.rows, ack.ErrEvicted)
 }
 
 func (w *windowProcessor) stop(error) {
 	w.running.read(w.task.clock.Now(), w.task.upstream.Load())
+	if w.plan.Alignment != nil {
+		w.followSources(w.task.upstream.Load())
+	}
 	w.saved.stopped = true
 }

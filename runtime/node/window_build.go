@@ -87,6 +87,7 @@ func (k *keptWindows) passTo(t *Task) bool {
 	// START AT reads the past again on purpose, and a watermark is never later than domain time.
 	if k.origin != w.origin || k.plan.Alignment != nil && k.closed > t.clock.Now() {
 		k.origin, k.closed, k.latest = w.origin, watermark.None, watermark.None
+		clear(k.sources)
 		k.seal()
 	}
 	k.running = runningTime{total: k.running.total}

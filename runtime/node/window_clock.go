@@ -2,7 +2,9 @@ package node
 
 import (
 	"context"
+	"maps"
 	"math"
+	"slices"
 	"time"
 
 	"nervix/runtime/clock"
@@ -55,6 +57,10 @@ const (
 	longestProbe  = 250 * time.Millisecond
 )
 
+// unsetClock is the distance from the other sources at which the time of an idle one is no delay, but a clock
+// that nobody has set.
+const unsetClock = int64(365 * 24 * time.Hour)
+
 // mostEmissions bounds the windows that time closes in one batch.
 const mostEmissions = 4096
 
@@ -93,10 +99,9 @@ func (w *windowProcessor) overdue() bool { return w.due.expired(w.closed) != nil
 func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	from := w.task.upstream.Load()
 	w.running.read(now, from)
-	if w.resumed != from && len(from.sources) == 1 {
-		from.sources[0].Resume(w.latest)
+	if w.plan.Alignment != nil {
+		w.followSources(from)
 	}
-	w.resumed = from
 	answered := w.probe.barrier != nil && w.probe.from == from && w.probe.arrived
 	if answered {
 		w.accept(w.probe)
@@ -115,9 +120,29 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	}
 	w.probe = probe{}
 	if !w.overdue() && w.wantsProbe(now) {
-		b := &barrier{hops: from.hops, aligned: w.plan.Alignment != nil, mark: watermark.Any, held: math.MaxInt64}
+		b := &barrier{hops: from.hops, aligned: w.plan.Alignment != nil, mark: watermark.Any, held: math.MaxInt64, floor: clock.Sub(w.latest, unsetClock)}
 		w.probe = probe{b, from, w.running.total, w.ownWatermark(now)}
 		b.send()
+	}
+}
+
+// followSources remembers how far each source has come, and tells those that have started anew.
+func (w *windowProcessor) followSources(from *upstream) {
+	if w.resumed != from {
+		w.resumed = from
+		maps.DeleteFunc(w.sources, func(name, _ int64) bool { return !slices.Contains(from.names, name) })
+		for i, source := range from.sources {
+			if len(from.sources) == 1 {
+				source.Resume(w.latest)
+			} else if latest, known := w.sources[from.names[i]]; known {
+				source.Resume(latest)
+			}
+		}
+	}
+	for i, source := range from.sources {
+		if latest, _ := source.Latest(); len(from.sources) > 1 && latest != watermark.None && latest != w.sources[from.names[i]] {
+			w.sources[from.names[i]], w.saved.sources = latest, true
+		}
 	}
 }
 
@@ -139,6 +164,9 @@ func (w *windowProcessor) accept(p probe) {
 		mark = p.own
 	}
 	w.closed = max(w.closed, clock.Sub(min(mark, p.held), w.plan.Alignment.Lateness))
+	if w.closed != watermark.None {
+		w.task.watermark.Store(new(clock.Add(w.closed, w.plan.Alignment.Lateness)))
+	}
 }
 
 // planProbe times the next barrier for when an idle source reaches the end of the next window.
@@ -167,6 +195,9 @@ func (w *windowProcessor) earliest() int64 {
 	if w.plan.Alignment != nil {
 		if state := w.due.expired(w.closed); state != nil {
 			return state.start
+		}
+		if w.rows == 0 && w.closed == watermark.None {
+			return math.MaxInt64 // like a source that has delivered nothing
 		}
 		return w.grid.first(w.closed)
 	}

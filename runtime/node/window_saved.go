@@ -25,6 +25,7 @@ type savedWindows struct {
 	// running and late are what was saved last; stopped tells that they change no more.
 	running, late int64
 	stopped       bool
+	sources       bool // the time of some source has changed
 }
 
 func (s *savedWindows) change(w *window) {
@@ -55,15 +56,17 @@ const (
 	departedValue
 )
 
-// Named tables: one row for each branch, and one for the processor. Release 1 wrote neither.
+// Named tables: one row for each branch, one for the processor, and one for each source. Release 1 wrote none.
 const (
 	branchesTable = "windows"
 	clockTable    = "clock"
+	sourcesTable  = "sources"
 )
 
 var (
 	savedBranches = nodestate.IntegerSchema("incarnation", "start", "latest", "arrived", "pinned")
 	savedClock    = nodestate.IntegerSchema("running", "closed", "latest", "arrived", "origin", "late")
+	savedSources  = nodestate.IntegerSchema("name", "latest")
 )
 
 var savedDepartures = arrow.NewSchema([]arrow.Field{
@@ -140,7 +143,14 @@ func (w *windowProcessor) capture(whole bool) nodestate.Changes {
 		changes.AddIntegers(clockTable, savedClock, []int64{w.running.total, w.closed, w.latest, w.arrived, int64(w.origin), w.late})
 		saved.running, saved.late = w.running.total, w.late
 	}
-	saved.kept, saved.fresh, saved.gone = true, nil, nil
+	if whole || saved.sources {
+		var cells []int64
+		for name, latest := range w.sources {
+			cells = append(cells, name, latest)
+		}
+		changes.AddIntegers(sourcesTable, savedSources, cells)
+	}
+	saved.kept, saved.sources, saved.fresh, saved.gone = true, false, nil, nil
 	return changes
 }
 
@@ -257,7 +267,7 @@ func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restored
 }
 
 func (r *restoredWindows) shape() (nodestate.Shape, map[string]*arrow.Schema) {
-	return windowShape(r.plan), map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock}
+	return windowShape(r.plan), map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock, sourcesTable: savedSources}
 }
 
 func (r *restoredWindows) add(from nodestate.Section) {
@@ -279,6 +289,10 @@ func (r *restoredWindows) add(from nodestate.Section) {
 				for len(w.panes) > 0 && w.panes[0].last < w.start {
 					w.panes[0], w.panes = nil, w.panes[1:]
 				}
+			}
+		case sourcesTable:
+			for row, name := range cell(0) {
+				r.sources[name] = cell(1)[row]
 			}
 		case clockTable:
 			r.running.total, r.closed, r.latest, r.arrived = cell(0)[0], cell(1)[0], cell(2)[0], cell(3)[0]

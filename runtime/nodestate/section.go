@@ -117,8 +117,9 @@ func encodeSection(s checkpoint.Section) ([]byte, error) {
 
 // decoder reads the stored sections of a place in order.
 type decoder struct {
-	shape Shape
-	begun []byte // the rows of sections that are continued
+	shape    Shape
+	salvages bool   // tables of other shapes are left out
+	begun    []byte // the rows of sections that are continued
 }
 
 // section reads a stored section. One that is continued is empty.

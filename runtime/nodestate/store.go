@@ -76,13 +76,30 @@ func (s *Store) Load(place Place, meaning Meaning, shape Shape, apply func(Secti
 		}
 		return false, &failure.ForeignState{State: place.String()}
 	}
-	decode := decoder{shape: shape}
+	return readSections(view, place, header, decoder{shape: shape}, apply)
+}
+
+// Salvage is Load for the named tables that a shape knows, whatever the state of the place means.
+func (s *Store) Salvage(place Place, shape Shape, apply func(Section) error) (bool, error) {
+	view := s.db.Snapshot()
+	defer view.Close()
+	header, err := headerOf(view, place)
+	if err != nil || header == nil {
+		return false, err
+	}
+	return readSections(view, place, header, decoder{shape: shape, salvages: true}, apply)
+}
+
+func readSections(view database.Snapshot, place Place, header *checkpoint.Header, decode decoder, apply func(Section) error) (bool, error) {
 	for number := range header.Sections {
 		data, err := view.Get(place.section(number))
 		if err != nil {
 			return false, err
 		}
 		section, err := decode.section(data)
+		if decode.salvages && errors.Is(err, shapeError{}) {
+			continue
+		}
 		if err == nil {
 			err = apply(section)
 		}

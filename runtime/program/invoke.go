@@ -21,6 +21,7 @@ type invocation struct {
 
 var attributeTypes = map[revision.RecordAttribute]datatype.Type{
 	revision.RecordAttributeKey:       {Kind: datatype.KindString},
+	revision.RecordAttributeKeyBase64: {Kind: datatype.KindString},
 	revision.RecordAttributeTimestamp: {Kind: datatype.KindDatetime},
 	revision.RecordAttributeTombstone: {Kind: datatype.KindBool},
 }

@@ -212,6 +212,7 @@ var elsewhere = map[function.ID]string{
 	function.LookupHashMap:  "BenchmarkLookup",
 	function.WriteHeader:    "BenchmarkHeaderWrites",
 	function.WriteKey:       "BenchmarkAttributeWrites",
+	function.WriteKeyBase64: "BenchmarkAttributeWrites",
 	function.WriteTimestamp: "BenchmarkAttributeWrites",
 	function.WriteTombstone: "BenchmarkAttributeWrites",
 }

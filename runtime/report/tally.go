@@ -46,7 +46,8 @@ func NewTally(to Reporter) *Tally {
 
 // Report implements Reporter.
 func (t *Tally) Report(event Event) {
-	if event.Rows == 0 || event.Kind != MessageError && event.Kind != GeneralError && event.Kind != InternalError {
+	recurs := event.Kind == StateLoss && event.Code != "" // as evictions do; a change has no code
+	if event.Rows == 0 || !recurs && event.Kind != MessageError && event.Kind != GeneralError && event.Kind != InternalError {
 		t.to.Report(event)
 		return
 	}

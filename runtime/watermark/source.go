@@ -1,6 +1,7 @@
 package watermark
 
 import (
+	"container/list"
 	"math"
 	"sync"
 	"sync/atomic"
@@ -53,6 +54,7 @@ type Source struct {
 	// latest is the latest time of all partitions, and since the running time at which it was read.
 	latest, since int64
 	pace          pace
+	attempts      list.List // the latest time at the beginning of each; see Attempt
 	// surveyed tells that the connector reports by Survey; bound and behind are its last report.
 	surveyed bool
 	bound    int64
@@ -82,8 +84,8 @@ func (p *pace) advance(now, latest int64) {
 
 // partition holds the latest times of one sequence of rows.
 type partition struct {
-	// read is the latest time so far, and settled that of the rows that cannot come again.
-	read, settled int64
+	// settled is the latest time of the rows that cannot come again.
+	settled int64
 	// ahead is the earliest of the rows from the future that came last; Any when the last row was not one.
 	ahead int64
 	// offset is that of the last row, and running the latest time since the source last went back.
@@ -160,7 +162,7 @@ func (s *Source) Started() (started bool) {
 func (s *Source) partition(number int32) *partition {
 	p := s.partitions[number]
 	if p == nil {
-		p = &partition{read: None, settled: None, ahead: Any, running: None}
+		p = &partition{settled: None, ahead: Any, running: None}
 		s.partitions[number] = p
 	}
 	return p
@@ -190,7 +192,7 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 }
 
 func (s *Source) advance(p *partition, to int64) {
-	if p.read = max(p.read, to); to > s.latest {
+	if p.running = max(p.running, to); to > s.latest {
 		s.latest, s.since = to, s.at-s.stalled
 		s.pace.advance(s.at, to)
 	}
@@ -205,9 +207,39 @@ func (s *Source) Arrive(times []int64) {
 	})
 }
 
-// Settle tells that the rows of a partition that were observed so far do not come again.
+// Settle tells that the rows of a partition that were observed since it last went back do not come again.
 func (s *Source) Settle(number int32) {
-	s.update(func() { p := s.partition(number); p.settled = p.read })
+	s.update(func() { p := s.partition(number); p.settled = p.running })
+}
+
+// Attempt keeps the watermark of a source without a log behind rows whose sender waits for their outcome. If they
+// fail, their times are forgotten: the sender brings them again, and they must not be late then.
+func (s *Source) Attempt() (end func(failed bool)) {
+	var open *list.Element
+	s.update(func() { open = s.attempts.PushBack(s.latest) })
+	return func(failed bool) {
+		s.update(func() {
+			if before := s.attempts.Remove(open).(int64); failed && before < s.latest {
+				s.partition(0).running, s.latest = before, before
+			}
+		})
+	}
+}
+
+// Latest returns the latest time that the source has read, and whether it has nothing more to read.
+func (s *Source) Latest() (latest int64, idle bool) {
+	s.update(func() { latest, idle = s.latest, s.causes == 0 && s.reading == 0 && len(s.behind) == 0 })
+	return latest, idle
+}
+
+// Written returns the time that a row counts with, given when its record was written. A row that was from the future
+// then must not overtake the others once a backlog has made it a row of the past. A timestamp that is more than a day
+// earlier is no time of writing.
+func Written(at, written int64) int64 {
+	if ahead := clock.Sub(at, written); ahead > jitter && ahead <= int64(24*time.Hour) {
+		return written - current
+	}
+	return at
 }
 
 // Survey is called before a connector asks its system which partitions have records that are not settled. It
@@ -225,10 +257,15 @@ func (s *Source) Watermark() (mark int64) {
 		switch {
 		case !s.dated:
 			s.given, mark = s.at, s.at
+		case s.surveyed && s.bound == Any && s.latest != None:
+			mark = None // the first records have come since the last report
 		case s.surveyed:
 			mark = s.slowest(s.bound)
 		default:
 			mark = s.idle()
+			if oldest := s.attempts.Front(); oldest != nil {
+				mark = min(mark, oldest.Value.(int64))
+			}
 		}
 	})
 	return mark

@@ -39,7 +39,7 @@ sources:
     mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL, NO_ACK PARALLEL]}
     quiesce: [SUSPEND]
     headers: true
-    metadata: [{name: topic, type: STRING}, {name: partition, type: I32}, {name: offset, type: I64}, {name: key, type: STRING, nullable: true}, {name: timestamp, type: DATETIME, nullable: true}, {name: tombstone, type: BOOL}]
+    metadata: [{name: topic, type: STRING}, {name: partition, type: I32}, {name: offset, type: I64}, {name: key, type: STRING, nullable: true}, {name: timestamp, type: DATETIME, nullable: true}, {name: tombstone, type: BOOL}, {name: key_base64, type: STRING, nullable: true}]
     codec: true
     placed: true
   - variant: PulsarSource

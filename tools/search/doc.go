@@ -12,8 +12,9 @@
 //   - restart: a change replaces only the nodes that it is about.
 //   - intake: what a source accepted enters each of its ingestors.
 //   - repetition: a source does not deliver again what succeeded.
-//   - acknowledgement: a record succeeds only after every attached sink has it.
-//   - once: a sink gets a row at most once, and only from its own sources.
+//   - acknowledgement: a record succeeds only after every attached sink has it, or state on the way.
+//   - once: a sink gets rows only from its own sources, and at most once unless state repeats a result. No record
+//     counts in two windows.
 //   - abandoned: a retained row that its source gave up takes part in no result.
 //   - balance: every record reaches every sink, unless the sink refused it or its loss was counted.
 //   - loss: rows on their way are lost only while a sink is broken.

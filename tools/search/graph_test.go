@@ -79,6 +79,7 @@ func (r *relay) meets(other *relay) bool {
 
 // node holds what no change alters. Everything else is drawn when a statement is written.
 type node struct {
+	feedsState bool // a deduplicator in front of state that takes rows over
 	kind, name string
 	from, to   []*relay
 	feed       *feed

@@ -28,16 +28,15 @@ type entry struct {
 	accepted               time.Time
 	admitted, acknowledged bool
 	// doneBy is the source that has no reason to deliver the record again.
-	doneBy *tap
-	fates  map[*node]fate // by emitter
+	doneBy  *tap
+	fates   map[*node]fate   // by emitter
+	windows map[*node]string // the result that had the record, by emitter
 }
 
 // row is one delivery of an entry to its ingestor.
 type row struct {
 	number int
 	entry  *entry
-	// givenUp is the domain time at which its attempt had ended with its failure; 0 otherwise.
-	givenUp int64
 	// retained tells that its source ended in a pause, when no row is on its way.
 	retained bool
 	sinks    []*node
@@ -52,8 +51,6 @@ func (r *row) payload() []byte {
 // numbers name them all. A generated row has no members.
 type result struct {
 	Low, High, Total, Members int
-	// Closed is when a window or a generator made the result.
-	Closed time.Time
 }
 
 func (r result) rows() []int { return []int{r.Low, r.High, r.Total - r.Low - r.High}[:r.Members] }
@@ -61,7 +58,6 @@ func (r result) rows() []int { return []int{r.Low, r.High, r.Total - r.Low - r.H
 // ledger follows every record from its producer to the sinks.
 type ledger struct {
 	*journal
-	now func() int64 // of the domain
 	// paths lead from the sources to the sinks.
 	paths []path
 
@@ -81,13 +77,23 @@ type entryKey struct {
 
 func (p path) sink() *node { return p[len(p)-1] }
 
-func newLedger(j *journal, g *graph, now func() int64) *ledger {
+// stored reports whether state on the path may take rows over. It then acknowledges them, and repeats its results.
+func (p path) stored() bool {
+	return p.has(window) || p.has(correlator) || p.has(reorderer) || slices.ContainsFunc(p, func(n *node) bool { return n.feedsState })
+}
+
+func newLedger(j *journal, g *graph) *ledger {
 	l := &ledger{
-		journal: j, now: now, entries: map[*node][]*entry{}, index: map[entryKey]*entry{},
+		journal: j, entries: map[*node][]*entry{}, index: map[entryKey]*entry{},
 		listening: map[*node]bool{}, generated: map[*node]time.Time{},
 	}
 	for _, n := range g.all(emitter) {
 		l.paths = append(l.paths, n.paths...)
+	}
+	for _, p := range l.paths {
+		for i, n := range p {
+			n.feedsState = n.feedsState || n.kind == deduplicator && p[i+1:].stored()
+		}
 	}
 	return l
 }
@@ -95,7 +101,7 @@ func newLedger(j *journal, g *graph, now func() int64) *ledger {
 func (l *ledger) entry(ingestor *node, r record) *entry {
 	key := entryKey{ingestor, r}
 	if l.index[key] == nil {
-		l.index[key] = &entry{number: len(l.index) + 1, ingestor: ingestor, record: r, fates: map[*node]fate{}}
+		l.index[key] = &entry{number: len(l.index) + 1, ingestor: ingestor, record: r, fates: map[*node]fate{}, windows: map[*node]string{}}
 		l.entries[ingestor] = append(l.entries[ingestor], l.index[key])
 	}
 	return l.index[key]
@@ -151,14 +157,14 @@ func (l *ledger) admit(by *tap, rows []*row) {
 	}
 }
 
-// conclude enters the outcomes of an attempt. A source repeats what follows a failure too.
+// conclude enters the outcomes of an attempt. What follows a failure is not committed, and may come again.
 func (l *ledger) conclude(by *tap, rows []*row, outcome func(int) error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	failed := false
 	for i, r := range rows {
 		if outcome(i) != nil {
-			failed, r.givenUp, r.retained = true, l.now(), by.paused.Load() && errors.Is(outcome(i), context.Canceled)
+			failed, r.retained = true, by.paused.Load() && errors.Is(outcome(i), context.Canceled)
 			l.reach("record given up")
 			continue
 		}
@@ -166,7 +172,7 @@ func (l *ledger) conclude(by *tap, rows []*row, outcome func(int) error) {
 			r.entry.doneBy = by
 		}
 		for _, p := range l.paths {
-			if p[0] == by.node && p.awaited() && r.entry.fates[p.sink()] != delivered {
+			if p[0] == by.node && p.awaited() && !p.stored() && r.entry.fates[p.sink()] != delivered {
 				l.fail("acknowledgement: record %d of %s succeeded before %s delivered it", r.entry.record, by.node.name, p.sink().name)
 			}
 		}
@@ -191,13 +197,14 @@ func (l *ledger) arrive(sink string, payload []byte, f fate) {
 		r := l.rows[number]
 		e := r.entry
 		p := l.path(sink, func(n *node) bool { return n == e.ingestor })
-		if slices.Contains(r.sinks, p.sink()) {
+		if slices.Contains(r.sinks, p.sink()) && !p.stored() {
 			l.fail("once: %s got one delivery of record %d of %s twice", sink, e.record, e.ingestor.name)
 		}
-		if late := got.Closed.UnixNano() - r.givenUp; r.givenUp != 0 && late > 0 && p.awaited() {
-			l.fail("abandoned: %s got a result with record %d, made %v after %s gave it up", sink, e.record, time.Duration(late), e.ingestor.name)
+		if first, known := e.windows[p.sink()]; p.has(window) && known && first != string(payload) && (p.awaited() || !p[0].acknowledges()) {
+			l.fail("once: record %d of %s counts in two windows, %s and %s", e.record, e.ingestor.name, first, payload)
 		}
-		if r.retained && p.awaited() && !p.has(window) { // the result of a window may be owed to its other rows
+		e.windows[p.sink()] = string(payload)
+		if r.retained && p.awaited() && !p.stored() {
 			l.fail("abandoned: %s got record %d, which %s gave up in a pause", sink, e.record, e.ingestor.name)
 		}
 		r.sinks, e.fates[p.sink()], l.moved = append(r.sinks, p.sink()), max(e.fates[p.sink()], f), time.Now()

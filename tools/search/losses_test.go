@@ -1,7 +1,6 @@
 package search
 
 import (
-	"math"
 	"sync"
 	"time"
 
@@ -30,7 +29,7 @@ type losses struct {
 // Report implements report.Reporter.
 func (l *losses) Report(event report.Event) {
 	switch {
-	case event.Kind == report.InternalError, event.Kind == report.StateLoss:
+	case event.Kind == report.InternalError, event.Kind == report.StateLoss && event.Code != string(failure.CodeBranchEvicted):
 		l.fail("accounts: %s", event.Text())
 	case event.Kind == report.RowLoss:
 		l.lose(event)
@@ -96,11 +95,8 @@ func (l *losses) records(p path, rows int) int {
 		l.reach("branch ended")
 		rows += evicted
 	}
-	switch {
-	case !p.has(window):
+	if !p.has(window) {
 		return rows
-	case l.graph.expiring:
-		return math.MaxInt // a window is state, which ends with its branch and is not counted
 	}
 	return rows * windowRows
 }

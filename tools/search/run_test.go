@@ -45,18 +45,10 @@ func newRun(t *testing.T, seed uint64) *run {
 	r.graph = drawGraph(r.fork())
 	r.faults = newFaults(r.journal, r.fork(), r.graph)
 	r.wall = clock.NewWall(r.faults.utc)
-	r.ledger = newLedger(r.journal, r.graph, r.now)
+	r.ledger = newLedger(r.journal, r.graph)
 	r.brokers = startBrokers(t, r.graph.feeds)
 	r.server = newServer(r)
 	return r
-}
-
-// now is the time of the domain. A paced one runs at rate 1 and ignores jumps.
-func (r *run) now() int64 {
-	if r.graph.paced {
-		return time.Now().UnixNano()
-	}
-	return r.wall.Now()
 }
 
 func (r *run) play() {

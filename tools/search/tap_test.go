@@ -51,7 +51,7 @@ func (t *tap) Run(ctx context.Context, admission connector.Admission) error {
 
 func (t *tap) Admit(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
 	var rows []*row
-	group := connector.Payloads{Arrived: payloads.Arrived + t.faults.skew.Load()}
+	group := connector.Payloads{Positions: payloads.Positions, Arrived: payloads.Arrived + t.faults.skew.Load()}
 	for _, text := range slices.Concat(payloads.Records, bytes.Fields(payloads.Lines)) {
 		number, err := strconv.ParseInt(string(text), 10, 64)
 		if err != nil {

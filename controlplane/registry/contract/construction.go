@@ -237,6 +237,7 @@ var attributes = map[function.ID]struct {
 	from datatype.Kind
 }{
 	function.WriteKey:       {revision.RecordAttributeKey, datatype.KindString},
+	function.WriteKeyBase64: {revision.RecordAttributeKeyBase64, datatype.KindString},
 	function.WriteTimestamp: {revision.RecordAttributeTimestamp, datatype.KindDatetime},
 	function.WriteTombstone: {revision.RecordAttributeTombstone, datatype.KindBool},
 }

@@ -17,6 +17,8 @@ enum RecordAttribute {
   # A DATETIME.
   tombstone @2;
   # A BOOL; true drops the payload.
+  keyBase64 @3;
+  # A STRING in Base64.
 }
 
 enum ColumnSource {

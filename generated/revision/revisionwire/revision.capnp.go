@@ -19,6 +19,7 @@ const (
 	RecordAttribute_key       RecordAttribute = 0
 	RecordAttribute_timestamp RecordAttribute = 1
 	RecordAttribute_tombstone RecordAttribute = 2
+	RecordAttribute_keyBase64 RecordAttribute = 3
 )
 
 // String returns the enum's constant name.
@@ -30,6 +31,8 @@ func (c RecordAttribute) String() string {
 		return "timestamp"
 	case RecordAttribute_tombstone:
 		return "tombstone"
+	case RecordAttribute_keyBase64:
+		return "keyBase64"
 
 	default:
 		return ""
@@ -46,6 +49,8 @@ func RecordAttributeFromString(c string) RecordAttribute {
 		return RecordAttribute_timestamp
 	case "tombstone":
 		return RecordAttribute_tombstone
+	case "keyBase64":
+		return RecordAttribute_keyBase64
 
 	default:
 		return 0

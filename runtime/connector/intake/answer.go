@@ -54,15 +54,14 @@ func (t *tally) add(piece *connector.Piece, flights []flight) (failed error) {
 	refused = slices.CompactFunc(refused, func(a, b connector.Refusal) bool { return a.Record == b.Record })
 	before := t.Settled
 	for record := range piece.Records {
+		err := outcome(flights, record) // a refused record may still fail on its way to SEND TO
 		if len(refused) > 0 && refused[0].Record == record {
 			t.refuse(before+record, 1, refused[0].Err)
 			refused = refused[1:]
-		} else if err := outcome(flights, record); err == nil {
+		} else if err == nil {
 			t.Taken++
-		} else if failed == nil {
-			failed = err
 		}
-		if failed == nil {
+		if failed = cmp.Or(failed, err); failed == nil {
 			t.Settled++
 		}
 	}

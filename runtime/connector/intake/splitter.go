@@ -2,6 +2,7 @@ package intake
 
 import (
 	"bytes"
+	"encoding/json"
 	"strings"
 
 	"nervix/runtime/charset"
@@ -82,6 +83,12 @@ func (s *splitter) next(text []byte, end bool) ([]byte, connector.Start) {
 func (s *splitter) begin(text []byte, end bool) bool {
 	for s.at < len(text) {
 		b := text[s.at]
+		if b == '[' && !s.inArray && s.elements {
+			if label, known := isLabel(text[s.at+1:], end); label || !known {
+				s.open, s.value = known, value{begin: s.cursor, line: s.Lines, plain: true}
+				return known
+			}
+		}
 		switch {
 		case isBlank(b), s.inArray && b == ',':
 		case s.inArray && b == ']', !s.inArray && s.elements && b == '[':
@@ -98,6 +105,17 @@ func (s *splitter) begin(text []byte, end bool) bool {
 		s.step(b)
 	}
 	return false
+}
+
+// isLabel reports whether the text behind a bracket is that of a log line, such as [INFO] or [2026-01-01 12:00], and
+// no array. known is false while more text is needed.
+func isLabel(text []byte, end bool) (label, known bool) {
+	const longest = 64
+	word := bytes.IndexAny(text[:min(len(text), longest)], blanks+`"{[],`)
+	if word < 0 {
+		return false, end || len(text) >= longest
+	}
+	return word > 0 && text[word] != ',' && !json.Valid(text[:word]), true
 }
 
 // scan moves to the end of the open record, and reports whether the text holds it.

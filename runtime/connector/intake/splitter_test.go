@@ -76,3 +76,9 @@ func FuzzSplitter(f *testing.F) {
 		}
 	})
 }
+
+func TestLogLineIsOneRecord(t *testing.T) {
+	for _, line := range []string{"[INFO] started", "[2026-01-01 started"} {
+		require.Len(t, split(line+"\n{}\n{}\n", 1, true), 3, line)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -14,6 +15,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
 )
 
@@ -138,4 +140,17 @@ func TestMemberLeavesDuringAJoin(t *testing.T) {
 	began := time.Now()
 	end()
 	require.Less(t, time.Since(began), leaveTimeout)
+}
+
+func TestPartitionOfAKilledMemberHoldsTheWatermark(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p, ends := newPartitions(connector.SourceConfig{}, &revision.KafkaSource{}), map[int32]int64{0: 10, 1: 10, 2: 10}
+		p.assign(&member{}, []int32{0})
+		p.begin(0, 10)
+		behind, _ := p.behind(nil, ends, map[int32]int64{1: 3, 2: 3})
+		require.ElementsMatch(t, []int32{1, 2}, behind)
+		time.Sleep(time.Hour)
+		behind, _ = p.behind(nil, ends, map[int32]int64{1: 3, 2: 4})
+		require.Equal(t, []int32{1}, behind, "somebody else reads the other one")
+	})
 }

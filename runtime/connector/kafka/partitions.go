@@ -17,12 +17,8 @@ import (
 	"nervix/runtime/watermark"
 )
 
-const (
-	// surveyInterval is how often the ends of the partitions are asked for while a window depends on them.
-	surveyInterval = 100 * time.Millisecond
-	// handover is how long after a rebalance a partition without a member here may still come to one.
-	handover = 10 * time.Second
-)
+// surveyInterval is how often the ends of the partitions are asked for while a window depends on them.
+const surveyInterval = 100 * time.Millisecond
 
 // partitions knows how far the members of a source have come in each partition. It outlives their tenures.
 type partitions struct {
@@ -31,9 +27,10 @@ type partitions struct {
 	reader       string
 	acknowledged bool
 
-	mu         sync.Mutex
-	list       map[int32]*partition
-	rebalanced time.Time // zero before the first assignment
+	mu   sync.Mutex
+	list map[int32]*partition
+	// elsewhere holds the first committed offset that was seen, since the last rebalance, of partitions without an owner here.
+	elsewhere map[int32]int64
 }
 
 type partition struct {
@@ -46,6 +43,7 @@ type partition struct {
 
 func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
 	p := &partitions{progress: config.Progress, reader: plan.Topic, acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}}
+	p.elsewhere = map[int32]int64{}
 	if plan.ConsumerGroup != nil {
 		p.reader += " group " + *plan.ConsumerGroup
 	} else if config.Origin != nil {
@@ -73,17 +71,17 @@ func (p *partitions) assign(to *member, numbers []int32) {
 	for _, number := range numbers {
 		p.at(number).owner = to
 	}
-	p.rebalanced = time.Now()
+	clear(p.elsewhere)
 	p.progress.Stall(watermark.Joining, false)
 }
 
-// release leaves the partitions without an owner, until a rebalance ends with an assignment.
+// release leaves the partitions without an owner.
 func (p *partitions) release(from *member, numbers []int32) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	for _, number := range numbers {
 		if at := p.at(number); at.owner == from {
-			at.owner, p.rebalanced = nil, time.Time{}
+			at.owner = nil
 		}
 	}
 }
@@ -133,17 +131,25 @@ func (p *partitions) settle(last, left []taken) {
 	}
 }
 
-// behind lists the partitions that have records for this source between their starts and ends.
-func (p *partitions) behind(starts, ends map[int32]int64) (numbers []int32) {
+// behind lists the partitions that have records between their starts and ends, and tells whether all have an owner here.
+//
+// One without an owner may belong to a member that was killed, and come here when its session ends. It counts until
+// the committed offsets show that somebody else reads it.
+func (p *partitions) behind(starts, ends, committed map[int32]int64) (numbers []int32, owned bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	moving := p.rebalanced.IsZero() || time.Since(p.rebalanced) < handover
+	owned = true
 	for number, end := range ends {
-		if at := p.at(number); (at.owner != nil || moving) && max(at.settled, starts[number]) < end {
-			numbers = append(numbers, number)
+		at := p.at(number)
+		if _, seen := p.elsewhere[number]; !seen && at.owner == nil && committed != nil {
+			p.elsewhere[number] = max(committed[number], at.settled, starts[number])
+		}
+		read := at.owner == nil && committed[number] > p.elsewhere[number]
+		if !read && max(at.settled, starts[number], committed[number]) < end {
+			numbers, owned = append(numbers, number), owned && at.owner != nil
 		}
 	}
-	return numbers
+	return numbers, owned
 }
 
 // survey tells the progress of the source which partitions have records to read, until the context ends. Fetches
@@ -171,11 +177,22 @@ func (s *source) behind(ctx context.Context, client *kgo.Client) []int32 {
 	if err != nil {
 		return unknown
 	}
-	if len(s.partitions.behind(nil, ends)) == 0 {
+	numbers, owned := s.partitions.behind(nil, ends, nil)
+	if len(numbers) == 0 {
 		return nil
 	}
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	starts, _ := s.listed(kadm.NewClient(client).ListStartOffsets(limit, s.plan.Topic)) // without them, more seems left
-	return s.partitions.behind(starts, ends)
+	var committed map[int32]int64
+	if !owned && s.plan.ConsumerGroup != nil {
+		if fetched, err := kadm.NewClient(client).FetchOffsets(limit, *s.plan.ConsumerGroup); err == nil && fetched.Ok() {
+			committed = map[int32]int64{}
+			for number, offset := range fetched[s.plan.Topic] {
+				committed[number] = offset.At
+			}
+		}
+	}
+	numbers, _ = s.partitions.behind(starts, ends, committed)
+	return numbers
 }

@@ -3,6 +3,7 @@ package kafka
 import (
 	"cmp"
 	"context"
+	"encoding/base64"
 	"math"
 	"sync"
 	"time"
@@ -91,7 +92,12 @@ func toRecords(messages []connector.Message, emitter string) []outgoing {
 		if attributes == nil {
 			continue
 		}
-		if attributes.HasKey {
+		if attributes.HasKey && attributes.Base64 {
+			var err error
+			if record.Key, err = base64.StdEncoding.DecodeString(attributes.Key); err != nil {
+				record.outcome = &connector.RecordError{Cause: &failure.SinkRejected{Emitter: emitter, Reason: "its key is no Base64"}}
+			}
+		} else if attributes.HasKey {
 			record.Key = keep(&arena, attributes.Key)
 		}
 		if attributes.Tombstone {
