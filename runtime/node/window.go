@@ -388,14 +388,17 @@ func tableOf(list []*branch.Key) batch.Keys {
 	return keys
 }
 
-// arm schedules the closing of the earliest window of a branch.
+// arm schedules the closing of the earliest window of a branch. A timer that is too early stays until it expires:
+// most batches move the end of the silence, and following each cost 3 % of the whole benchmark.
 func (w *windowProcessor) arm(state *window) {
-	switch end := clock.Add(state.start, w.plan.Width.Duration); {
+	switch {
 	case w.plan.Width.Duration == 0:
 	case len(state.panes) > 0:
-		w.due.arm(state, end)
+		w.due.arm(state, clock.Add(state.start, w.plan.Width.Duration))
 	case state.rows() > 0:
-		w.due.arm(state, clock.Add(state.arrived, clock.Sub(end, state.latest)))
+		if due := state.silent(w.plan.Width); state.slot == 0 || due < state.due {
+			w.due.arm(state, due)
+		}
 	default:
 		w.due.disarm(state)
 	}

@@ -109,6 +109,8 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	for w.overdue() && len(w.emitted.low) < mostEmissions {
 		if state := w.due.expired(w.closed); w.plan.Alignment != nil {
 			w.closeAligned(state, now)
+		} else if due := state.silent(w.plan.Width); due > w.closed {
+			w.due.arm(state, due)
 		} else {
 			w.close(state, clock.Add(state.latest, w.closed-state.arrived), now)
 			w.arm(state)

@@ -15,6 +15,11 @@ func (w *window) over(width revision.WindowBound, at int64) bool {
 	return width.Duration > 0 && len(w.times) > 0 && clock.Sub(at, w.start) >= width.Duration
 }
 
+// silent returns the running time at which silence closes the open window.
+func (w *window) silent(width revision.WindowBound) int64 {
+	return clock.Add(w.arrived, clock.Sub(clock.Add(w.start, width.Duration), w.latest))
+}
+
 // full reports whether the window has its number of rows.
 func (w *window) full(width revision.WindowBound) bool {
 	return width.Messages > 0 && uint64(len(w.times)) >= width.Messages

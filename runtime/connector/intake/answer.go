@@ -108,6 +108,7 @@ func (t tally) unavailable(w http.ResponseWriter, after time.Duration, reason er
 
 // answer tells the sender what became of the body. err is why the request ended before the body did.
 func (r *request) answer(w http.ResponseWriter, err error) {
+	r.conclude(w)
 	switch t := &r.tally; {
 	case err == nil:
 		t.write(w, r.status())

@@ -39,13 +39,20 @@ func (r *request) take(declaredLines bool) error {
 	if err := r.fill(); err != nil {
 		return err
 	}
-	if framing == connector.FramingOpaque {
+	if framing == connector.FramingOpaque || declaredLines && beginsWithFlatLine(r.text) {
 		return r.lines()
 	}
 	if err := r.readAsUTF8(); err != nil {
 		return err
 	}
 	return r.values(splitter{elements: framing == connector.FramingObjects}, declaredLines)
+}
+
+// beginsWithFlatLine reports whether the first line is one object with none inside. Most bodies of lines begin so, and
+// need no splitter to show it.
+func beginsWithFlatLine(text []byte) bool {
+	line, _, whole := bytes.Cut(text, newline)
+	return whole && len(line) > 1 && line[0] == '{' && bytes.IndexByte(line[1:], '{') < 0 && bytes.IndexByte(line, '}') == len(line)-1
 }
 
 // record admits the whole body as one record.

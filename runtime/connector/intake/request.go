@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"net"
 	"net/http"
 	"slices"
 	"strings"
@@ -20,19 +21,20 @@ var errNotAdmitted = errors.New("the ingestor cannot take records at present")
 
 // request is one accepted POST on its way to the sources of its entry.
 type request struct {
-	server   *Server
-	ctx      context.Context
-	body     io.Reader
-	writer   *http.ResponseController
-	cancel   context.CancelFunc
-	ending   sync.Mutex // keeps an abort from the connection once the request has ended
-	sources  []slot
-	length   int64 // announced by the client; -1 when unknown
-	arrived  int64
-	charged  int64 // memory of the body that is accounted
-	admitted bool  // a part of the body was admitted to at least one source
-	from     *http.Request
-	headers  [][]connector.Header // those of the request as the only list; nil until a source reads them
+	server    *Server
+	ctx       context.Context
+	body      io.Reader
+	writer    *http.ResponseController
+	cancel    context.CancelFunc
+	ending    sync.Mutex // keeps an abort from the connection once the request has ended
+	concluded bool
+	sources   []slot
+	length    int64 // announced by the client; -1 when unknown
+	arrived   int64
+	charged   int64 // memory of the body that is accounted
+	admitted  bool  // a part of the body was admitted to at least one source
+	from      *http.Request
+	headers   [][]connector.Header // those of the request as the only list; nil until a source reads them
 
 	*buffer
 	total, limit int64 // the bytes that were read, and their bound
@@ -72,8 +74,23 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// cancelKey finds the function that cancels the context of a connection.
+type cancelKey struct{}
+
+// cancellable returns the context of a connection. Its parent never ends, so it needs no release.
+func cancellable(ctx context.Context, _ net.Conn) context.Context {
+	ctx, cancel := context.WithCancel(ctx)
+	return context.WithValue(ctx, cancelKey{}, cancel)
+}
+
 func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Source) {
-	ctx, cancel := context.WithCancel(r.Context())
+	// A request of HTTP/1 is aborted with its connection. A context of its own costs 2 % of the time of 100 lines.
+	ctx := r.Context()
+	cancel, shared := ctx.Value(cancelKey{}).(context.CancelFunc)
+	if !shared || r.ProtoMajor != 1 {
+		ctx, cancel = context.WithCancel(ctx)
+		defer cancel()
+	}
 	in := &request{
 		server: s, ctx: ctx, cancel: cancel, body: r.Body, from: r, writer: http.NewResponseController(w),
 		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]slot, 0, len(candidates)),
@@ -85,6 +102,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 		return
 	}
 	if !in.sit(candidates) {
+		in.conclude(w)
 		in.gone(w)
 		return
 	}

@@ -105,7 +105,7 @@ func (s *Server) serve(ctx context.Context, listener net.Listener, accept func(*
 		s.track(state)
 	}
 	server := &http.Server{
-		Handler: s, ConnState: track, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
+		Handler: s, ConnState: track, ConnContext: cancellable, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
 		MaxHeaderBytes: s.options.MaximumHeader, ErrorLog: slog.NewLogLogger(s.options.Logger.Handler(), slog.LevelDebug),
 	}
 	served := make(chan error, 1)

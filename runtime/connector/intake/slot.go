@@ -3,6 +3,7 @@ package intake
 import (
 	"context"
 	"errors"
+	"net/http"
 	"slices"
 	"time"
 
@@ -57,17 +58,23 @@ func (r *request) sit(sources []*Source) bool {
 func (r *request) abort() {
 	r.ending.Lock()
 	defer r.ending.Unlock()
-	if r.ctx.Err() == nil {
+	if !r.concluded && r.ctx.Err() == nil {
 		r.cancel()
 		_ = r.writer.SetReadDeadline(time.Now())
 	}
 }
 
+// conclude comes before the answer, and no abort after it. The connection of an aborted request serves no other.
+func (r *request) conclude(w http.ResponseWriter) {
+	r.ending.Lock()
+	defer r.ending.Unlock()
+	if r.concluded = true; r.ctx.Err() != nil && r.from.ProtoMajor == 1 {
+		w.Header().Set("Connection", "close")
+	}
+}
+
 // end gives the slots back.
 func (r *request) end() {
-	r.ending.Lock()
-	r.cancel()
-	r.ending.Unlock()
 	r.standAside()
 	for _, taken := range r.sources {
 		taken.leave()

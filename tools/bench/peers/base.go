@@ -14,11 +14,14 @@ import (
 // tolerance is the share of CPU time by which a row may be slower than its base.
 const tolerance = 0.03
 
+// peakTolerance is the same for the peak of the memory.
+const peakTolerance = 0.10
+
 // comparison is one row of today's build against the base.
 type comparison struct {
 	row string
-	// base, today and ratios have one value for each pair.
-	base, today, ratios []float64
+	// base, today, their ratios and those of the peaks have one value for each pair.
+	base, today, ratios, peaks []float64
 	// miscounted tells that some run lost or repeated results.
 	miscounted bool
 	repeated   bool
@@ -83,6 +86,7 @@ func (c *comparison) measure(pairs int, base, today func() result) {
 			now, before = today(), base()
 		}
 		c.base, c.today, c.ratios = append(c.base, before.cpu), append(c.today, now.cpu), append(c.ratios, now.cpu/before.cpu)
+		c.peaks = append(c.peaks, now.rss/max(before.rss, 1))
 		c.miscounted = c.miscounted || before.lost != 0 || now.lost != 0
 		fmt.Fprintf(os.Stderr, "%-10s pair %2d: CPU s per M %.3f base, %.3f today; lost %d and %d; others %.0f %%\n",
 			c.row, len(c.ratios), before.cpu, now.cpu, before.lost, now.lost, max(before.noise, now.noise))
@@ -98,20 +102,22 @@ func (c *comparison) scatter() float64 {
 func verdict(all []*comparison) (string, error) {
 	var table strings.Builder
 	var failed []string
-	table.WriteString("| row | CPU s per million: base | today | median ratio | scatter | pairs | verdict |\n| --- | --: | --: | --: | --: | --: | --- |\n")
+	table.WriteString("| row | CPU s per million: base | today | median ratio | scatter | pairs | verdict | peak ratio |\n| --- | --: | --: | --: | --: | --: | --- | --: |\n")
 	for _, c := range all {
-		ratio, note := quantile(c.ratios, 0.5), "ok"
+		ratio, peak, note := quantile(c.ratios, 0.5), quantile(c.peaks, 0.5), "ok"
 		switch {
 		case c.miscounted:
 			note, failed = "results lost or repeated", append(failed, c.row)
 		case ratio > 1+tolerance:
 			note, failed = "slower", append(failed, c.row)
+		case peak > 1+peakTolerance:
+			note, failed = "more memory", append(failed, c.row)
 		}
 		if c.repeated {
 			note += "; scattered, run again"
 		}
-		fmt.Fprintf(&table, "| %s | %.2f | %.2f | **%.3f** | ±%.3f | %d | %s |\n",
-			c.row, quantile(c.base, 0.5), quantile(c.today, 0.5), ratio, c.scatter(), len(c.ratios), note)
+		fmt.Fprintf(&table, "| %s | %.2f | %.2f | **%.3f** | ±%.3f | %d | %s | %.3f |\n",
+			c.row, quantile(c.base, 0.5), quantile(c.today, 0.5), ratio, c.scatter(), len(c.ratios), note, peak)
 	}
 	if len(failed) > 0 {
 		return table.String(), fmt.Errorf("worse than the base: %s", strings.Join(failed, ", "))
