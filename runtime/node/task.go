@@ -384,8 +384,12 @@ func (t *Task) wake(ctx context.Context) {
 
 func (t *Task) tick(ctx context.Context) {
 	for again := true; again; again = ctx.Err() == nil && t.work.overdue() {
+		deadline, pending := t.work.deadline()
+		if !pending {
+			return
+		}
 		now := t.clock.Now()
-		if deadline, pending := t.work.deadline(); !pending || deadline > now {
+		if deadline > now {
 			return
 		}
 		t.work.tick(ctx, now)

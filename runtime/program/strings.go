@@ -43,10 +43,10 @@ func (s *asciiMap) run(m *Machine, to *vector) *vector {
 func changeCase(to, from []byte, first byte) {
 	reached, passed := ones*uint64(0x80-first), ones*uint64(0x80-first-26)
 	for len(from) >= 32 && len(to) >= 32 {
-		for at := 0; at < 32; at += 8 {
-			word := binary.LittleEndian.Uint64(from[at:])
-			binary.LittleEndian.PutUint64(to[at:], flipCase(word, reached, passed))
-		}
+		binary.LittleEndian.PutUint64(to[0:8], flipCase(binary.LittleEndian.Uint64(from[0:8]), reached, passed))
+		binary.LittleEndian.PutUint64(to[8:16], flipCase(binary.LittleEndian.Uint64(from[8:16]), reached, passed))
+		binary.LittleEndian.PutUint64(to[16:24], flipCase(binary.LittleEndian.Uint64(from[16:24]), reached, passed))
+		binary.LittleEndian.PutUint64(to[24:32], flipCase(binary.LittleEndian.Uint64(from[24:32]), reached, passed))
 		from, to = from[32:], to[32:]
 	}
 	for i, c := range from {

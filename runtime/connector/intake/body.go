@@ -68,7 +68,11 @@ func (r *request) read() error {
 		r.text = append(make([]byte, 0, size), r.text...)
 	}
 	// Not every response writer has deadlines; a connection has.
-	_ = r.writer.SetReadDeadline(time.Now().Add(r.server.options.BodyTimeout))
+	// It is moved once a sixteenth has passed: most bodies take several reads within microseconds.
+	if timeout := r.server.options.BodyTimeout; time.Until(r.deadline) < timeout {
+		r.deadline = time.Now().Add(timeout).Add(timeout / 16)
+		_ = r.writer.SetReadDeadline(r.deadline)
+	}
 	// An abort that comes after this look also comes after the deadline, and replaces it.
 	if err := r.ctx.Err(); err != nil {
 		return err
@@ -79,7 +83,8 @@ func (r *request) read() error {
 	case r.total > r.limit:
 		return tooLarge(r.limit)
 	case errors.Is(err, io.EOF):
-		_ = r.writer.SetReadDeadline(time.Time{})
+		r.deadline = time.Time{}
+		_ = r.writer.SetReadDeadline(r.deadline)
 		r.ended = true
 	case err != nil && slices.ContainsFunc(r.sources, func(s slot) bool { return s.aborted.Err() != nil }):
 		return errStopped

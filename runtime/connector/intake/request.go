@@ -45,6 +45,7 @@ type request struct {
 	count   int
 	flights []flight
 
+	deadline    time.Time // of reads
 	tally       tally
 	unconfirmed bool // an ingestor without ACK mode took records
 }

@@ -15,25 +15,25 @@ import (
 // A request that waits for a hold or a successor attends to none: it would delay the change that it waits for.
 type slot struct {
 	*Source
-	unwatch func() bool // ends the watch over the drain of the source; nil unless the request attends
+	// seat is the number under which the source waits for the request; 0 while it does not.
+	seat int
 }
 
 // attend lets a source wait for the request, and cut it short after its drain. It is false when it has stopped.
 func (r *request) attend(i int) bool {
 	s := &r.sources[i]
-	if s.unwatch == nil && s.join() {
-		s.unwatch = context.AfterFunc(s.aborted, r.abort)
+	if s.seat == 0 {
+		s.seat = s.join(r)
 	}
-	return s.unwatch != nil
+	return s.seat != 0
 }
 
 // standAside lets all sources stop without the request.
 func (r *request) standAside() {
 	for i := range r.sources {
-		if s := &r.sources[i]; s.unwatch != nil {
-			s.unwatch()
-			s.unwatch = nil
-			s.active.Done()
+		if s := &r.sources[i]; s.seat != 0 {
+			s.part(s.seat)
+			s.seat = 0
 		}
 	}
 }

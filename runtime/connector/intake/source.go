@@ -49,6 +49,9 @@ type Source struct {
 	mu     sync.Mutex
 	closed bool
 	active sync.WaitGroup
+	// seats hold the active requests, and free the numbers, from 1, of the empty ones.
+	seats []*request
+	free  []int
 }
 
 // Name is the system under which the connector is registered.
@@ -93,7 +96,10 @@ func (s *Source) Run(ctx context.Context, admission connector.Admission) error {
 	s.mu.Lock()
 	s.closed = true
 	s.mu.Unlock()
-	timer := time.AfterFunc(drainTimeout, abort)
+	timer := time.AfterFunc(drainTimeout, func() {
+		abort()
+		s.abortRequests()
+	})
 	defer timer.Stop()
 	s.active.Wait()
 	return nil
@@ -113,15 +119,40 @@ func (s *Source) enter(ctx context.Context) bool {
 	}
 }
 
-// join makes the stop of the source wait for a request. It is false when the source has stopped.
-func (s *Source) join() bool {
+// join makes the stop of the source wait for a request, and returns its seat; 0 when the source has stopped.
+func (s *Source) join(r *request) (seat int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.closed {
-		return false
+		return 0
 	}
 	s.active.Add(1)
-	return true
+	if last := len(s.free) - 1; last >= 0 {
+		seat, s.free = s.free[last], s.free[:last]
+		s.seats[seat-1] = r
+		return seat
+	}
+	s.seats = append(s.seats, r)
+	return len(s.seats)
+}
+
+// part ends a join.
+func (s *Source) part(seat int) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.seats[seat-1], s.free = nil, append(s.free, seat)
+	s.active.Done()
+}
+
+// abortRequests cuts the active requests short. A context.AfterFunc for each cost 1 % of the time of 100 lines.
+func (s *Source) abortRequests() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for _, r := range s.seats {
+		if r != nil {
+			r.abort()
+		}
+	}
 }
 
 func (s *Source) leave() {
