@@ -3,6 +3,7 @@ package frontend
 import (
 	"log/slog"
 	"sync"
+	"time"
 
 	wire "nervix/generated/session"
 	"nervix/runtime/report"
@@ -15,18 +16,18 @@ type Notices struct {
 	log  *slog.Logger
 
 	mu       sync.RWMutex
-	sessions map[*conversation]struct{}
+	sessions map[*conversation]time.Time
 }
 
 // NewNotices makes a reporter for one cluster node.
 func NewNotices(node string, log *slog.Logger) *Notices {
-	return &Notices{node: node, log: log, sessions: map[*conversation]struct{}{}}
+	return &Notices{node: node, log: log, sessions: map[*conversation]time.Time{}}
 }
 
 func (n *Notices) add(c *conversation) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	n.sessions[c] = struct{}{}
+	n.sessions[c] = time.Now()
 }
 
 func (n *Notices) remove(c *conversation) {
@@ -48,17 +49,21 @@ func (n *Notices) Report(event report.Event) {
 		Severity: severities[event.Severity], UnixNanos: event.Time.UnixNano(), Text: text, Code: event.Code,
 		Domain: event.Domain, Node: n.node,
 	}
-	for _, c := range n.audience(event.Domain) {
+	for _, c := range n.audience(event.Domain, event.Last) {
 		c.sink.Notify(notice)
 	}
 }
 
 // audience returns the sessions of a domain; all of them for no domain.
-func (n *Notices) audience(domain string) []*conversation {
+// Unless the time is zero, sessions that began after it are left out: gathered failures are reported late.
+func (n *Notices) audience(domain string, at time.Time) []*conversation {
 	n.mu.RLock()
 	defer n.mu.RUnlock()
 	var list []*conversation
-	for c := range n.sessions {
+	for c, began := range n.sessions {
+		if !at.IsZero() && began.After(at) {
+			continue
+		}
 		if domain == "" || c.watches(domain) {
 			list = append(list, c)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/planner"
@@ -111,7 +112,7 @@ func (s *subscription) overrun() {
 // slowViewers returns the subscriptions of a domain that have held their relay too long.
 func (s *Server) slowViewers(domain string) []inspect.Viewer {
 	var viewers []inspect.Viewer
-	for _, c := range s.Notices.audience(domain) {
+	for _, c := range s.Notices.audience(domain, time.Time{}) {
 		c.mu.Lock()
 		for _, open := range c.subscriptions {
 			if open.domain == domain && open.delivery.Overrun() {

@@ -103,10 +103,6 @@ func passBatches(list []inherited, from, t *Task, add func(inherited)) (rows int
 	return rows
 }
 
-func (t *Task) sameInputs(other *Task) bool {
-	return slices.EqualFunc(t.inputShapes(), other.inputShapes(), inputShape.equal)
-}
-
 // inputShape is what the rows of an input mean, in any execution of a domain.
 type inputShape struct {
 	relay    string

@@ -53,6 +53,8 @@ type Event struct {
 	Rows int
 	// Count is the number of equal failures that a Tally has gathered; the event is the first of them.
 	Count int
+	// Last is the time of the last of them; zero without a Tally.
+	Last time.Time
 }
 
 // Text is the line that people read. An event without a node is one of its domain.

@@ -101,6 +101,7 @@ func (t *Tally) review(b *burst) {
 
 func (t *Tally) pass(b *burst) {
 	if b.event.Count > 0 {
+		b.event.Last = b.last
 		t.to.Report(b.event)
 		b.event.Count = 0
 	}

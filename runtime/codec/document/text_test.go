@@ -88,8 +88,11 @@ func TestTOMLTakesLinearTime(t *testing.T) {
 			}
 			return time.Since(start)
 		}
-		linear := func() bool { return cost(30_000, 1) < 15*cost(300, 100) }
-		require.True(t, linear() || linear() || linear(), form[1])
+		linear := false
+		for range 3 { // a busy machine may spoil a measurement
+			linear = linear || cost(30_000, 1) < 15*cost(300, 100)
+		}
+		require.True(t, linear, form[1])
 	}
 }
 

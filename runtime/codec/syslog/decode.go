@@ -2,6 +2,7 @@ package syslog
 
 import (
 	"bytes"
+
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/failure"
