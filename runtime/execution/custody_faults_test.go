@@ -14,6 +14,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
+	"nervix/runtime/database/databasetest"
+	"nervix/runtime/nodestate"
 )
 
 // refusingSink takes a millisecond to refuse each call.
@@ -139,4 +141,34 @@ func TestRestoredResultBringsItsBranchBack(t *testing.T) {
 		require.Equal(t, []string{sumText("a", 3)}, p.published())
 		require.Equal(t, 1, p.lost("evicted"), "the branch that made room")
 	})
+}
+
+// A window that is not on disk is not published, and its rows stay with their source.
+func TestFailingDiskPublishesNoWindow(t *testing.T) {
+	for name, fault := range databasetest.Faults {
+		t.Run(name, func(t *testing.T) {
+			failing := databasetest.NewDisk()
+			store, err := nodestate.Open(failing, "nodes", nil)
+			require.NoError(t, err)
+			t.Cleanup(func() { require.NoError(t, store.Close()) })
+			b := newBenchOn(t, store)
+			b.run(dated(sumsOf(2)))
+			send := func(amount int) error {
+				attempt := b.feed(event(amount, 0))
+				settled(t, attempt)
+				return attempt.Err(0)
+			}
+			require.NoError(t, send(1))
+			failing.Fail(fault...)
+			require.Error(t, send(2))
+			require.Error(t, send(2))
+			b.host.Close(t.Context())
+			require.Empty(t, b.await("nothing", count(0)))
+
+			b = (&disk{t, failing.Crash()}).start()
+			b.run(dated(sumsOf(2)))
+			require.NoError(t, send(2))
+			require.Equal(t, []string{sumText("a", 3)}, b.await("the window", count(1)))
+		})
+	}
 }

@@ -292,12 +292,13 @@ func (c *correlator) resume(now int64) {
 	}
 }
 
-// tick ends the rows that have waited for MAX TIME.
+// tick ends the rows that have waited for MAX TIME. Those of many branches leave together: each batch is stored by itself.
 func (c *correlator) tick(ctx context.Context, now int64) {
 	if c.resuming {
 		c.resume(now)
 		return
 	}
+	var sent [2][]*batch.Batch
 	for w := c.due.expired(now); w != nil; w = c.due.expired(now) {
 		var ended []int32
 		for row := w.oldest; row < len(w.rows) && clock.Add(w.rows[row].since, c.plan.MaxTime) <= now; row++ {
@@ -305,14 +306,25 @@ func (c *correlator) tick(ctx context.Context, now int64) {
 				ended = append(ended, int32(row))
 			}
 		}
-		c.expire(ctx, w, ended)
+		if b := c.expire(w, ended); b != nil {
+			sent[w.side] = append(sent[w.side], b)
+		}
 		w.compact()
 		c.arm(w)
 	}
+	for side, parts := range sent {
+		merged, err := batch.Merge(slices.Clone(parts), mergedRows)
+		if err != nil {
+			merged = parts // they have no shares that could have failed
+		}
+		for _, b := range merged {
+			c.timeouts[side].add(ctx, b)
+		}
+	}
 }
 
-// expire ends rows without partner: they are sent as they are, or dropped.
-func (c *correlator) expire(ctx context.Context, w *waiting, ended []int32) {
+// expire ends rows without partner, and returns them unless they are dropped.
+func (c *correlator) expire(w *waiting, ended []int32) *batch.Batch {
 	low, high := make([]int64, len(ended)), make([]int64, len(ended))
 	for i, row := range ended {
 		low[i], high[i] = w.rows[row].low, w.rows[row].high
@@ -320,18 +332,18 @@ func (c *correlator) expire(ctx context.Context, w *waiting, ended []int32) {
 	}
 	out := c.timeouts[w.side]
 	if out == nil {
-		return
+		return nil
 	}
 	columns, err := w.take(ended)
 	if err != nil {
 		c.task.internal(err, len(ended))
-		return
+		return nil
 	}
 	b := &batch.Batch{Schema: out.target.Schema, Columns: columns, Rows: len(ended), Low: low, High: high}
 	if w.key != nil {
 		b.Keys.Table = []*branch.Key{w.key}
 	}
-	out.add(ctx, b)
+	return b
 }
 
 func (c *correlator) drop(keys []*branch.Key) {

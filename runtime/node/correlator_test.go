@@ -207,3 +207,12 @@ func TestCorrelatorAgainstSearch(t *testing.T) {
 		}
 	})
 }
+
+func TestTimeoutsOfManyBranchesLeaveTogether(t *testing.T) {
+	d := correlating(t, revision.MatchOrderEarliest)
+	d.feed(0, order{"a", 1}, order{"b", 1}, order{"c", 1})
+	d.at(101)
+	batches := d.published(4)
+	require.Len(t, batches, 1)
+	require.ElementsMatch(t, []string{"a 1", "b 1", "c 1"}, strings.Split(batches[0], ", "))
+}

@@ -222,7 +222,11 @@ func (t *Task) nextStaged(mayRepeat bool) (next stagedBatch, found bool) {
 		o.round = o.round[1:]
 	case len(o.staged) > 0 && o.staged[0].write <= t.custody.durable:
 		next = o.staged[0]
-		o.staged, o.stagedRows = shift(o.staged, 1), o.stagedRows-next.rows.Rows
+		if o.staged[0], o.stagedRows = (stagedBatch{}), o.stagedRows-next.rows.Rows; len(o.staged) == 1 {
+			o.staged = o.staged[:0] // the usual case keeps its memory
+		} else {
+			o.staged = o.staged[1:]
+		}
 		o.released++
 	default:
 		return next, false
