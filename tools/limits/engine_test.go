@@ -14,6 +14,7 @@ import (
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry/registrytest"
 	"nervix/controlplane/scheduler"
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/record"
 	"nervix/generated/revision"
@@ -61,7 +62,12 @@ func (e *engine) Close(context.Context) error { return nil }
 func (e *engine) Prepare(*revision.ExecutionRevision) (func(), error) { return func() {}, nil }
 func (e *engine) Replace(string, *revision.ExecutionRevision)         {}
 
-func (e *engine) Report(event report.Event) { e.t.Error(event.Text()) }
+// Report fails the test, except for the rows of open windows that end with their branches.
+func (e *engine) Report(event report.Event) {
+	if event.Kind != report.StateLoss || event.Code != string(failure.CodeBranchEvicted) {
+		e.t.Error(event.Text())
+	}
+}
 
 func startEngine(t testing.TB, graph string) *engine {
 	t.Helper()
