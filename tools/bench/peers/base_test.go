@@ -30,9 +30,16 @@ func TestComparisonWithABase(t *testing.T) {
 	})
 	require.EqualError(t, err, "worse than the base: slow, lossy")
 	require.Contains(t, table, `
-| steady | 5.00 | 5.00 | **1.000** | ±0.000 | 9 | ok |
-| noisy | 1.00 | 1.00 | **1.000** | ±0.100 | 18 | ok; scattered, run again |
-| slow | 1.00 | 1.04 | **1.040** | ±0.000 | 9 | slower |
-| lossy | 1.00 | 0.50 | **0.500** | ±0.000 | 9 | results lost or repeated |
+| steady | 5.00 | 5.00 | **1.000** | ±0.000 | 9 | ok | 0.000 |
+| noisy | 1.00 | 1.00 | **1.000** | ±0.100 | 18 | ok; scattered, run again | 0.000 |
+| slow | 1.00 | 1.04 | **1.040** | ±0.000 | 9 | slower | 0.000 |
+| lossy | 1.00 | 0.50 | **0.500** | ±0.000 | 9 | results lost or repeated | 0.000 |
 `)
+}
+
+func TestHigherPeakFailsAComparison(t *testing.T) {
+	peaking := func(rss float64) func() result { return func() result { return result{cpu: 1, rss: rss} } }
+	table, err := verdict([]*comparison{compare("lean", 1, peaking(100), peaking(109)), compare("hungry", 1, peaking(100), peaking(111))})
+	require.EqualError(t, err, "worse than the base: hungry")
+	require.Contains(t, table, "| more memory | 1.110 |\n")
 }
