@@ -1,6 +1,8 @@
 package client
 
 import (
+	"errors"
+
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
@@ -19,7 +21,11 @@ func (c *connection) receive() {
 	}
 	// A violation by the server leaves the stream open; end it.
 	c.cancel()
-	lost := (&failure.ConnectionLost{Address: c.address}).WithCause(err)
+	// No new connection mends credentials that have ended.
+	lost := err
+	if !errors.Is(err, failure.ClassAuthentication) {
+		lost = (&failure.ConnectionLost{Address: c.address}).WithCause(err)
+	}
 	c.mu.Lock()
 	c.err = lost
 	subscriptions := c.subscriptions

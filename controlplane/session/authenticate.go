@@ -28,8 +28,33 @@ func (s *Server) authenticate(ctx context.Context, first <-chan received) (Peer,
 	if err != nil {
 		return Peer{}, err
 	}
+	var address string
+	if remote, ok := peer.FromContext(ctx); ok {
+		address = remote.Addr.String()
+	}
+	identity, err := s.identify(ctx, credentials)
+	if s.config.Attempted != nil {
+		s.config.Attempted(Attempt{User: credentials.User, Address: address, Identity: identity, Err: err})
+	}
+	if err != nil {
+		return Peer{}, err
+	}
+	id, err := uuid.NewV7()
+	if err != nil {
+		return Peer{}, err
+	}
+	return Peer{Session: id.String(), Identity: identity, Address: address, Client: credentials.Client, contract: credentials.Fingerprint}, nil
+}
+
+// identify returns who the credentials belong to.
+func (s *Server) identify(ctx context.Context, credentials *wire.Authenticate) (Identity, error) {
+	if s.config.Token != nil {
+		if identity, valid := s.config.Token(credentials.Password); valid {
+			return identity, nil
+		}
+	}
 	if s.throttle.await(ctx, credentials.User) != nil {
-		return Peer{}, s.late(&failure.AuthenticationThrottled{})
+		return Identity{}, s.late(&failure.AuthenticationThrottled{})
 	}
 	identity, err := s.handler.Authenticate(ctx, credentials.User, credentials.Password)
 	if err != nil {
@@ -37,18 +62,10 @@ func (s *Server) authenticate(ctx context.Context, first <-chan received) (Peer,
 			s.config.Metrics.AuthenticationFailuresTotal.Inc()
 			s.throttle.failed(credentials.User)
 		}
-		return Peer{}, err
+		return Identity{}, err
 	}
 	s.throttle.succeeded(credentials.User)
-	id, err := uuid.NewV7()
-	if err != nil {
-		return Peer{}, err
-	}
-	found := Peer{Session: id.String(), Identity: identity, Client: credentials.Client, contract: credentials.Fingerprint}
-	if remote, ok := peer.FromContext(ctx); ok {
-		found.Address = remote.Addr.String()
-	}
-	return found, nil
+	return identity, nil
 }
 
 // late returns the failure of an exchange that ran out of time, or ShuttingDown when the server

@@ -43,6 +43,20 @@ type Config struct {
 	Budget *budget.Budget
 	// Throttle delays repeated failed authentication of one user.
 	Throttle Throttle
+	// Token returns the identity of a password that is a valid token. It is asked before any wait, so it
+	// must be cheap. Nil knows no tokens.
+	Token func(password string) (Identity, bool)
+	// Attempted is called once for every Authenticate frame that was accepted or refused; it may be nil.
+	Attempted func(Attempt)
+}
+
+// Attempt is the outcome of one Authenticate frame.
+type Attempt struct {
+	// User is the name that the client sent, Address its network address.
+	User, Address string
+	// Identity is set when Err is nil.
+	Identity Identity
+	Err      error
 }
 
 // Throttle says how failed attempts delay the next attempt of the same user: the first Free

@@ -24,6 +24,8 @@ type Identity struct {
 	User string
 	// Revision changes with the user's credentials; execution references are bound to it.
 	Revision uint64
+	// Token names the token that the session was opened with; it is empty for a password.
+	Token string
 }
 
 // Peer describes the other end of a session.

@@ -128,7 +128,7 @@ func (s *Server) serve(stream grpc.ServerStream) error {
 	who.OneRun = slices.Contains(metadata.ValueFromIncomingContext(stream.Context(), frames.OneRun), "true")
 	session := newSession(s, stream, who)
 	defer session.cancel()
-	session.conversation, err = s.handler.Open(session.ctx, who, &Sink{out: session.out, current: session.command.Load})
+	session.conversation, err = s.handler.Open(session.ctx, who, &Sink{out: session.out, current: session.command.Load, leave: session.leave})
 	if err != nil {
 		return s.refuse(stream, err)
 	}

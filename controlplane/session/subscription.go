@@ -15,6 +15,13 @@ import (
 type Sink struct {
 	out     *outbound
 	current func() uint64
+	leave   func(ending)
+}
+
+// End ends the session with a Bye that carries the failure. Clients take a failure of class
+// Authentication as final.
+func (s *Sink) End(err error) {
+	s.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonFailed, Failure: firstFailure(err)}})
 }
 
 // Opening describes a new subscription.
