@@ -36,6 +36,20 @@ type producer struct {
 
 	client   *kgo.Client // nil after a round was given up
 	released func()      // tells that nobody holds anything for the client any more
+	// informed tells that the client knows the partitions of the topic. Before that it queues records on a goroutine
+	// of its own, which queueing does not cover, so rounds have one record.
+	informed bool
+	queueing queueing
+}
+
+// queueing keeps the answers of brokers from the client while a round is queued. The client may send the start of a
+// round early. A refusal fails what is queued for its partition, and records that came after it would overtake those.
+type queueing struct{ sync.Mutex }
+
+// OnBrokerRead waits until the round is queued.
+func (q *queueing) OnBrokerRead(kgo.BrokerMetadata, int16, int, time.Duration, time.Duration, error) {
+	q.Lock()
+	defer q.Unlock()
 }
 
 // limits are what the settings allow a producer.
@@ -49,7 +63,7 @@ func (p *producer) open() error {
 	client, err := kgo.NewClient(slices.Concat(
 		opts(kgo.RetryBackoffFn(retryDelay), kgo.UnknownTopicRetries(1), kgo.MetadataMinAge(probeAge), kgo.MaxBufferedBytes(queueBytes)),
 		p.options,
-		opts(kgo.ProducerLinger(0), kgo.ManualFlushing(), kgo.WithHooks(&p.watch), kgo.DefaultProduceTopic(p.topic)),
+		opts(kgo.ProducerLinger(0), kgo.ManualFlushing(), kgo.WithHooks(&p.watch, &p.queueing), kgo.DefaultProduceTopic(p.topic)),
 	)...)
 	if err != nil {
 		return (&failure.InvalidClientConfiguration{Client: p.config.Client.Name}).WithCause(err)
@@ -67,7 +81,7 @@ func (p *producer) close() {
 	if p.client != nil {
 		p.released()
 		p.client.Close()
-		p.client = nil
+		p.client, p.informed = nil, false
 	}
 }
 
@@ -96,6 +110,9 @@ func fill(records []*outgoing, outcome error) {
 
 // next returns how many records make the next round. One that the client library may refuse goes alone.
 func (p *producer) next(records []*outgoing) int {
+	if !p.informed {
+		return 1
+	}
 	count, total := min(len(records), p.size, int(p.limits.records)), int64(0)
 	for i, record := range records[:count] {
 		size := footprint(&record.Record)
@@ -130,6 +147,7 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 	}
 	var mu sync.Mutex
 	abandoned := false // a closed client still calls back
+	p.queueing.Lock()
 	for _, record := range round {
 		record.outcome = errOpen
 		p.client.Produce(context.Background(), &record.Record, func(_ *kgo.Record, err error) {
@@ -140,8 +158,10 @@ func (p *producer) send(ctx context.Context, round []*outgoing) {
 			}
 		})
 	}
+	p.queueing.Unlock()
 	err := p.flush(ctx)
 	if err == nil {
+		p.informed = p.informed || round[0].outcome == nil
 		return
 	}
 	mu.Lock()

@@ -1,6 +1,7 @@
 package kafka
 
 import (
+	"context"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -48,6 +49,41 @@ func TestOnlyARecordThatIsTooLargeAloneFails(t *testing.T) {
 		}
 		require.True(t, slices.Equal(want, got), "each once and in order")
 	})
+}
+
+// refusals is a hook that tells of the first record that failed.
+type refusals struct{ tell context.CancelFunc }
+
+func (r refusals) OnProduceRecordUnbuffered(_ *kgo.Record, err error) {
+	if err != nil {
+		r.tell()
+	}
+}
+
+// The test holds the queueing of a round up in its middle, and lets the first half go to the broker meanwhile.
+func TestTheRestOfARoundDoesNotOvertakeARefusedBatch(t *testing.T) {
+	at := address(broker(t))
+	_, err := kadm.NewClient(admin(t, at)).CreateTopic(t.Context(), 1, 1, map[string]*string{"max.message.bytes": new("20000")}, "t")
+	require.NoError(t, err)
+	s := openSinkTo(t, at, acknowledged(revision.AckModeParallel, 1000), "compression.type", "none").(*sink)
+	held, release := context.WithTimeout(t.Context(), 300*time.Millisecond)
+	defer release()
+	p := s.producer
+	p.close()
+	p.options = append(p.options, kgo.WithHooks(refusals{release}), kgo.RecordPartitioner(kgo.BasicConsistentPartitioner(func(string) func(*kgo.Record, int) int {
+		return func(record *kgo.Record, _ int) int {
+			if string(record.Value) == "c" && held.Err() == nil {
+				_ = p.client.Flush(held)
+			}
+			return 0
+		}
+	})))
+	send(s, messages("a", strings.Repeat("x", 30000), "b", "c"))
+	var got []string
+	for _, record := range stored(t, at, 3) {
+		got = append(got, string(record.Value))
+	}
+	require.Equal(t, []string{"a", "b", "c"}, got)
 }
 
 func TestARecordThatOvertookItsKeyIsSentAgain(t *testing.T) {
