@@ -2,6 +2,8 @@
 # `make toolchain` says how to get them.
 
 export CGO_ENABLED ?= 0
+# The toolchain of go.mod has the security fixes. A machine that pins its own Go ignores that line without this one.
+export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 
 .PHONY: build demo test invariants race generate toolchain check compat bench microbench soak fuzz clean
@@ -16,6 +18,7 @@ demo: build ## Send 20,000 flights through a running server and check every tota
 test: ## Run the whole test suite; vet is a gate of its own
 	go test -vet=off ./...
 	cd tools/bench && go test -vet=off . ./engine ./peers
+	cd tools/vulnerability && go test -vet=off ./gate
 
 invariants: ## Run the data plane with the checks of its invariants compiled in
 	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay flush node execution connector/...) ./tools/search ./tools/commandsearch

@@ -2,6 +2,8 @@ module nervix
 
 go 1.26.7
 
+toolchain go1.27.3
+
 require (
 	capnproto.org/go/capnp/v3 v3.1.0-alpha.1
 	github.com/KimMachineGun/automemlimit v1.0.1
