@@ -6,7 +6,9 @@ import (
 
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/contentcheck"
 	"nervix/controlplane/fileset"
+	"nervix/controlplane/resource"
 	"nervix/controlplane/session"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
@@ -25,6 +27,7 @@ type configuration struct {
 	host      execution.Config
 	commands  command.Config
 	sessions  session.Config
+	folders   contentcheck.Folders
 	// cluster is the name of the cluster; shutdown and drain are the deadlines of a stop.
 	cluster         string
 	shutdown, drain time.Duration
@@ -38,7 +41,7 @@ type store struct {
 	root, state, consensus, resources, nodes string
 	cache                                    int64 // bytes of the block cache that the databases share
 	limits                                   fileset.Limits
-	uploads                                  int
+	uploads                                  resource.Uploads
 	minFree                                  uint64
 	rebuildLog                               bool
 }
@@ -49,7 +52,8 @@ func configure(s *setting.Server) configuration {
 		store: store{
 			root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),
 			resources: filepath.Join(s.DBPath, "resources"), nodes: filepath.Join(s.DBPath, "nodes"), cache: int64(s.StoreCacheSize),
-			limits: fileset.Limits{Files: uint64(s.ResourceMaxFiles), Bytes: uint64(s.ResourceMaxSize)}, uploads: s.ResourceMaxUploads,
+			limits:  fileset.Limits{Files: uint64(s.ResourceMaxFiles), Bytes: uint64(s.ResourceMaxSize)},
+			uploads: resource.Uploads{Places: s.ResourceMaxUploads, Idle: s.SessionIdleTimeout},
 			minFree: uint64(s.StoreMinFree), rebuildLog: s.RebuildConsensusLog,
 		},
 		consensus: consensus.Config{
@@ -75,6 +79,7 @@ func configure(s *setting.Server) configuration {
 			Settings: command.SettingsOf(s), DeriveQuiesce: s.DeriveQuiesce, PlainOnly: s.HTTPSListen == "", Superuser: s.SuperuserName,
 		},
 		sessions: sessions(s),
+		folders:  s.ClientFiles,
 		cluster:  s.ClusterID,
 		shutdown: s.ShutdownTimeout, drain: s.DrainTimeout,
 	}

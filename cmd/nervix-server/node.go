@@ -18,6 +18,7 @@ import (
 	"nervix/controlplane/contentcheck"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/session"
@@ -45,6 +46,7 @@ type node struct {
 
 	budget      *budget.Budget
 	lock        io.Closer
+	attempts    *lifecycle.Attempts
 	directories database.Directories
 	state       *state.Machine
 	nodes       *nodestate.Store
@@ -144,12 +146,13 @@ func (n *node) assemble(password string) {
 	c.host.Connectors = connector.NewRegistry(connectors{table})
 	c.host.Gather = true
 	c.host.Store = n.nodes
-	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content}
+	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content, Folders: c.folders, Memory: n.budget.Limit()}
 	n.host = execution.NewHost(c.host)
 	applied := application.New(n.state.View, n.host, n.metrics, n.log)
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, applied, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
 	c.commands.Node, c.commands.Writable = n.settings.NodeID, n.directories.Check
+	c.commands.Attempts = n.attempts
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.sessions = session.New(c.sessions, &frontend.Server{
@@ -179,8 +182,8 @@ func (n *node) cluster() *inspect.Cluster {
 	return c
 }
 
-// recoverState waits until this node leads with everything applied, then brings the committed
-// domains up. Domains that cannot be installed are reported and do not stop the others.
+// recoverState waits until this node leads with everything applied, then begins to bring the committed
+// domains up.
 func (n *node) recoverState(ctx context.Context) error {
 	for {
 		leadership, changed := n.consensus.Leadership()
@@ -201,12 +204,8 @@ func (n *node) recoverState(ctx context.Context) error {
 		}
 	}
 	n.sweepResources()
-	err := n.commands.Recover(ctx)
-	if err != nil && len(n.state.View().Domains()) > 0 && ctx.Err() == nil {
-		n.log.Error("some domains could not be brought up", "error", err)
-		return nil
-	}
-	return err
+	n.warnOfClientFiles()
+	return n.commands.Recover(ctx)
 }
 
 // closeStores ends what writes and closes the stores.
@@ -217,6 +216,9 @@ func (n *node) closeStores() {
 	}
 	if n.commands != nil {
 		n.commands.Close()
+	}
+	if n.attempts != nil {
+		n.attempts.Close()
 	}
 	if n.consensus != nil {
 		faults = append(faults, n.consensus.Close())

@@ -13,6 +13,9 @@ import (
 	"nervix/generated/failure"
 )
 
+// intakeDelay is how long requests wait in the listeners for all domains, before those that are up get theirs.
+const intakeDelay = 5 * time.Second
+
 // run serves until the context ends or a part fails, then stops in order: intake closed, admitted
 // work drained, sessions ended, store closed.
 func (n *node) run(ctx context.Context, out io.Writer) error {
@@ -45,12 +48,29 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 		return nil
 	})
 	if err := n.recoverState(serving); err != nil {
-		n.drain(context.Background()) // domains that are up already
+		n.drain(context.Background())
 		_ = health.Close()
 		failed(nil)
 		_ = group.Wait()
 		return stopped(ctx, err)
 	}
+	group.Go(func() error {
+		watch("session listener", n.sessions.Serve(n.listeners.session))
+		return nil
+	})
+	group.Go(func() error {
+		select {
+		case <-n.consensus.Done():
+			watch("consensus", n.consensus.Err())
+		case <-serving.Done():
+		}
+		return nil
+	})
+	n.log.Info("sessions are served; domains are coming up", "sessions", address(n.listeners.session))
+	early, cancel := context.WithTimeout(serving, intakeDelay)
+	_ = n.commands.AwaitDomains(early)
+	n.intake.Starting.Store(early.Err() != nil)
+	cancel()
 	intake, closeIntake := context.WithCancel(context.Background())
 	defer closeIntake()
 	if n.listeners.intake != nil {
@@ -65,21 +85,14 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 			return nil
 		})
 	}
-	group.Go(func() error {
-		watch("session listener", n.sessions.Serve(n.listeners.session))
-		return nil
-	})
-	group.Go(func() error {
-		select {
-		case <-n.consensus.Done():
-			watch("consensus", n.consensus.Err())
-		case <-serving.Done():
-		}
-		return nil
-	})
-	n.health.ready.Store(true)
-	n.greet(out)
+	// A domain that failed is in the log and does not hold up the others.
+	if _ = n.commands.AwaitDomains(serving); serving.Err() == nil {
+		n.intake.Starting.Store(false)
+		n.health.ready.Store(true)
+		n.greet(out)
+	}
 	<-serving.Done()
+	n.attempts.Close()
 	n.health.ready.Store(false)
 	n.log.Info("stopping: intake closes, admitted work is drained")
 	err := n.stop(closeIntake, health)

@@ -11,15 +11,20 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/runtime/database"
 	"nervix/runtime/nodestate"
 )
 
 // lockName is the file that the process which uses a store holds locked.
 const lockName = "LOCK"
+
+// attemptsName is the file that tells what was running when a process died.
+const attemptsName = "ATTEMPTS"
 
 // lockStore makes the directory of the store and takes it for this process. It fails with
 // failure.StoreLocked while another one has it.
@@ -61,7 +66,14 @@ func (n *node) openStores(ctx context.Context) (err error) {
 	if n.resources, err = resource.Open(s.resources, s.limits, s.uploads); err != nil {
 		return err
 	}
-	env := &database.Environment{Cache: pebble.NewCache(s.cache), Logger: n.log, Fatal: exit, Directories: &n.directories}
+	if n.attempts, err = lifecycle.OpenAttempts(filepath.Join(s.root, attemptsName)); err != nil {
+		return database.Unavailable(s.root, err)
+	}
+	fatal := func(err error) {
+		n.attempts.Close() // A failing disk is not the fault of what runs.
+		exit(err)
+	}
+	env := &database.Environment{Cache: pebble.NewCache(s.cache), Logger: n.log, Fatal: fatal, Directories: &n.directories}
 	// The databases hold the cache for as long as they are open.
 	defer env.Cache.Unref()
 	if n.state, err = state.OpenIn(nil, s.state, env); err != nil {
@@ -170,6 +182,19 @@ func (n *node) sweepResources() {
 	}
 	if err := n.resources.Sweep(used); err != nil {
 		n.log.Warn("unused content of resources stays", "error", err)
+	}
+}
+
+// warnOfClientFiles tells of stored clients that name files which a new client may not name.
+func (n *node) warnOfClientFiles() {
+	for _, d := range n.state.View().Domains() {
+		for _, m := range d.Schedule.Models {
+			if client, is := m.(*model.Client); is {
+				for _, outside := range n.config.folders.Outside(client, nil) {
+					n.log.Warn("a stored client keeps a file that a new one may not name", "domain", d.Record.Name, "cause", outside.Error())
+				}
+			}
+		}
 	}
 }
 

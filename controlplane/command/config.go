@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
@@ -83,6 +84,10 @@ type Config struct {
 	// Maintenance is the interval of fence, expiry and the pick-up of interrupted executions.
 	// Default 5s.
 	Maintenance time.Duration
+	// Attempts counts the deaths of the process during commands and installations. Default: none are known.
+	Attempts *lifecycle.Attempts
+	// Patience is how long reads and repairs wait for a domain that is coming up. Default 5s.
+	Patience time.Duration
 }
 
 func (c *Config) prepare() {
@@ -104,6 +109,12 @@ func (c *Config) prepare() {
 	}
 	if c.Concurrent <= 0 {
 		c.Concurrent = 256
+	}
+	if c.Attempts == nil {
+		c.Attempts = new(lifecycle.Attempts)
+	}
+	if c.Patience <= 0 {
+		c.Patience = 5 * time.Second
 	}
 	if c.Maintenance <= 0 {
 		c.Maintenance = 5 * time.Second

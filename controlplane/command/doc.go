@@ -21,6 +21,9 @@
 // again under the same reference when its inputs have changed. After a restart Recover runs the same loop
 // from the same records, and nothing recorded is done twice.
 //
+// Domains come up beside the sessions (startup.go). A command or an installation during which the process
+// died twice is not tried again.
+//
 // A command that no node has to install, such as BEGIN, is one write (decide.go).
 //
 // Main types: Service, Config, Runtime, Request, Item, Result.

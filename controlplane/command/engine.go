@@ -37,22 +37,28 @@ func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, re
 		return err
 	}
 	defer lock.Release()
-	for ; e != nil && err == nil; e = s.unfinished(e.Reference) {
-		if next := s.View().NextStep(e); next == nil {
-			err = o.freeze(ctx, e, domain)
-		} else {
-			err = (&stepRun{service: s, domain: domain, lock: lock, step: next}).run(ctx, e, o)
+	return s.config.Attempts.Run(ctx, performance(e.Reference), func() (err error) {
+		for ; e != nil && err == nil; e = s.unfinished(e.Reference) {
+			if next := s.View().NextStep(e); next != nil {
+				err = (&stepRun{service: s, domain: domain, lock: lock, step: next}).run(ctx, e, o)
+			} else if err = s.fatal(e); err == nil {
+				err = o.freeze(ctx, e, domain)
+			}
 		}
-	}
-	return err
+		return err
+	})
 }
 
 // lock takes the alteration lock of a domain. Work that was taken up again waits for it.
 func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, resumed bool) (*lifecycle.Lock, error) {
-	switch e.Statement.(type) {
-	case *statement.CreateDomain:
+	if _, creates := e.Statement.(*statement.CreateDomain); creates {
 		// It alters nothing that exists, so that it must neither refuse an alteration nor be refused.
 		return new(lifecycle.Locks).Try(domain)
+	}
+	if startup := s.startup(domain); startup != nil {
+		return s.lockBehind(ctx, startup, e, domain, resumed)
+	}
+	switch e.Statement.(type) {
 	case *statement.StartDomain, *statement.StopDomain:
 		if !resumed {
 			return s.locks.TryLifecycle(domain)
@@ -79,7 +85,10 @@ func (r *stepRun) run(ctx context.Context, e *record.Execution, o origin) error 
 	if err := r.abandoned(ctx); err != nil {
 		return err
 	}
-	stale, cause := r.apply(ctx)
+	stale, cause := false, r.givenUp(e)
+	if cause == nil {
+		stale, cause = r.apply(ctx)
+	}
 	if undecided(ctx, cause) {
 		return interrupted{cause}
 	}
@@ -87,6 +96,18 @@ func (r *stepRun) run(ctx context.Context, e *record.Execution, o origin) error 
 		return err
 	}
 	return r.finish(ctx, e, o, cause)
+}
+
+// givenUp returns why a step is not tried again. A recorded effect stays, and has been tried with its domain.
+func (r *stepRun) givenUp(e *record.Execution) error {
+	s := r.service
+	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
+		return s.fatal(e)
+	}
+	if down := s.down(r.domain); down != nil {
+		return new(failure.ActivationFailed{Domain: r.domain}).WithCause(down)
+	}
+	return nil
 }
 
 // apply pauses, records the effect unless it is durable already, installs it and ends the pause.
@@ -104,9 +125,12 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 		if stale || err != nil {
 			return stale, cmp.Or(r.stopped(ctx, machine.EngagementEventRefused), unpublished(ctx, r.domain, r.step, err))
 		}
+		if change, is := r.step.Effect.(*record.LifecycleChange); is && change.To == record.LifecycleStart {
+			r.service.config.Attempts.Forget(installation(r.domain))
+		}
 	}
-	widened, cause := r.service.install(ctx, r.domain)
-	r.notes = r.handovers(ctx, widened)
+	widened, cause := r.install(ctx)
+	r.notes = append(r.notes, r.handovers(ctx, widened)...)
 	if widened && before != nil {
 		if err := r.widened(ctx, before); err != nil {
 			return false, err
@@ -165,14 +189,16 @@ func unpublished(ctx context.Context, domain string, step *record.Step, err erro
 // install applies the committed state of a domain: every node is prepared before any source starts.
 // Widened tells that a change in place was widened to a rebuild of the domain.
 func (s *Service) install(ctx context.Context, domain string) (widened bool, err error) {
-	if widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
-		return widened, new(failure.ActivationFailed{Domain: domain}).WithCause(err)
-	}
-	d, err := s.View().Domain(domain)
-	if err != nil || !d.Running() {
-		return widened, err
-	}
-	if err := s.config.Runtime.Activate(ctx, domain); err != nil {
+	err = s.config.Attempts.Run(ctx, installation(domain), func() (err error) {
+		if widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
+			return err
+		}
+		if d, err := s.View().Domain(domain); err != nil || !d.Running() {
+			return err
+		}
+		return s.config.Runtime.Activate(ctx, domain)
+	})
+	if err != nil {
 		return widened, new(failure.ActivationFailed{Domain: domain}).WithCause(err)
 	}
 	return widened, nil

@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
@@ -173,6 +174,9 @@ func openNode(t testing.TB, fs vfs.FS, change func(*Config)) *node {
 	}
 	n.service = New(config)
 	require.NoError(t, n.service.Recover(t.Context()))
+	if config.Patience == 0 { // Tests that set it look at domains that are coming up.
+		require.NoError(t, n.service.AwaitDomains(t.Context()))
+	}
 	return n
 }
 
@@ -219,6 +223,8 @@ func (n *node) reopen(change func(*Config)) {
 func (n *node) reference() string {
 	id, err := uuid.NewV7()
 	require.NoError(n.t, err)
+	// The library never goes back in time, but fake time does.
+	copy(id[:6], binary.BigEndian.AppendUint64(nil, uint64(time.Now().UnixMilli()))[2:])
 	return id.String()
 }
 

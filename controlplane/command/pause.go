@@ -22,6 +22,9 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	if level == model.LevelDynamic || state.Outdated(r.step, d) {
 		return nil
 	}
+	if s.startup(r.domain) != nil && !r.stops() {
+		return nil // A pause would wait for the startup. The installation drains what runs already.
+	}
 	change, err := transaction.Change(d, r.step.Effect)
 	if err != nil {
 		return err

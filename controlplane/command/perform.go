@@ -50,12 +50,24 @@ func (s *Service) perform(ctx context.Context, reference string, resumed bool) e
 	case way.origin != nil:
 		err = s.runPlan(ctx, e, way.origin, resumed)
 	case way.decision != nil:
-		err = s.decide(ctx, e, way.decision)
+		if err = s.fatal(e); err == nil {
+			err = s.config.Attempts.Run(ctx, performance(reference), func() error { return s.decide(ctx, e, way.decision) })
+		}
 	}
 	if err == nil || undecided(ctx, err) {
 		return err
 	}
 	return s.finish(ctx, e, record.Outcome{Faults: state.Faults(err)})
+}
+
+// fatal returns failure.CommandFatal for an execution that has ended the process too often.
+func (s *Service) fatal(e *record.Execution) error {
+	if !s.config.Attempts.Exhausted(performance(e.Reference)) {
+		return nil
+	}
+	s.config.Logger.Error("the server died twice during a command; it is not repeated",
+		"reference", e.Reference, "user", e.Owner, "domain", e.Domain, "kind", e.Statement.Form())
+	return &failure.CommandFatal{}
 }
 
 // finish stores the result of an execution that has no step to run.

@@ -15,7 +15,7 @@ import (
 // unreadable finds no hash map readable.
 type unreadable struct{}
 
-func (unreadable) Check(_ *registry.Graph, m model.Model, report *violation.Report) {
+func (unreadable) Check(_, _ *registry.Graph, m model.Model, report *violation.Report) {
 	if hashMap, is := m.(*model.HashMap); is {
 		report.Add("path", &failure.UnknownResourceFile{Resource: hashMap.Resource.Resource, Version: hashMap.Resource.Version, File: hashMap.Path})
 	}

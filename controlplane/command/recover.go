@@ -2,7 +2,6 @@ package command
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"nervix/generated/record"
@@ -14,8 +13,8 @@ const sweepLimit = 4096
 // Recover brings this node to what the cluster has acknowledged: it stores settings and superuser
 // where they differ, prepares every domain, starts the running ones, and takes up every unfinished
 // execution and COMMITTING transaction. The server calls it once this node leads with everything
-// applied, before it serves sessions. It returns when the domains are up; domains that could not be
-// installed are reported together and do not stop the others. Executions go on beside it.
+// applied, before it serves sessions. Domains and executions go on in the background: see
+// AwaitDomains.
 func (s *Service) Recover(ctx context.Context) error {
 	if err := s.configure(ctx); err != nil {
 		return err
@@ -23,20 +22,23 @@ func (s *Service) Recover(ctx context.Context) error {
 	if err := s.enrol(ctx); err != nil {
 		return err
 	}
-	var failed []error
+	var domains, works []string
 	for _, d := range s.View().Domains() {
-		if _, err := s.install(ctx, d.Record.Name); err != nil {
-			failed = append(failed, err)
-		}
+		domains, works = append(domains, d.Record.Name), append(works, installation(d.Record.Name))
 	}
-	s.resume()
+	for _, e := range s.View().Unfinished() {
+		works = append(works, performance(e.Reference))
+	}
+	s.config.Attempts.Keep(works)
 	s.mu.Lock()
-	defer s.mu.Unlock()
 	if !s.closed && !s.maintained {
 		s.maintained = true
+		s.bringUp(ctx, domains)
 		s.group.Go(s.maintain)
 	}
-	return errors.Join(failed...)
+	s.mu.Unlock()
+	s.resume()
+	return nil
 }
 
 // configure stores the limits of this leader when they differ (CP-181).

@@ -26,6 +26,7 @@ type Service struct {
 	barrier  barrier
 	pauses   atomic.Uint64 // numbers the pauses of this run
 	drafts   sync.Map      // of *transaction.Draft, by transaction
+	startups sync.Map      // of *lifecycle.Startup, by domain
 
 	measures measures
 

@@ -1,8 +1,11 @@
 package contentcheck
 
 import (
+	"cmp"
 	"errors"
+	"slices"
 	"sync"
+	"time"
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
@@ -19,10 +22,20 @@ import (
 // maximumPassed bounds the checks that are remembered.
 const maximumPassed = 1024
 
+const (
+	// tableShare is the part of the memory that one hash map may fill: loading needs about four times its size.
+	tableShare = 4
+	// tableTime bounds the decoding of one hash map.
+	tableTime = 2 * time.Minute
+)
+
 // Checks judges the content that models bind. It implements registry.ContentCheck and may be used from
 // any goroutine.
 type Checks struct {
 	Library content.Library
+	Folders Folders
+	// Memory is the memory limit of the node; 0 when it is not known.
+	Memory int64
 
 	mu sync.Mutex
 	// passed are identities of definitions whose content is good. Content never changes, and the
@@ -31,12 +44,25 @@ type Checks struct {
 }
 
 // Check implements registry.ContentCheck.
-func (c *Checks) Check(graph *registry.Graph, m model.Model, report *violation.Report) {
+func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *violation.Report) {
 	switch m := m.(type) {
+	case *model.Client:
+		stored, _ := base.Find(m.ModelKey())
+		before, _ := stored.(*model.Client)
+		for _, outside := range c.Folders.Outside(m, before) {
+			report.Add(outside.Where().Path, outside)
+		}
 	case *model.HashMap:
-		c.hashMap(graph, m, report)
+		// Loading compiles the codec without limits. One that is refused has its own violation.
+		ofCodec := &violation.Report{Key: model.Key{Kind: model.KindCodec, Name: m.Codec}}
+		if codec, exists := graph.Find(ofCodec.Key); exists {
+			c.Check(base, graph, codec, ofCodec)
+		}
+		if ofCodec.Count() == 0 {
+			c.hashMap(graph, m, report)
+		}
 	case *model.Codec:
-		if _, is := m.Wire.(*model.WireProtobuf); is {
+		if wire, is := m.Wire.(*model.WireProtobuf); is && !binds(base, m.ModelKey(), wire) {
 			c.message(graph, m, report)
 		}
 	case *model.Vhost:
@@ -45,6 +71,17 @@ func (c *Checks) Check(graph *registry.Graph, m model.Model, report *violation.R
 		}
 	default:
 	}
+}
+
+// binds reports whether a stored codec has the same files and message, which were judged when it was stored.
+func binds(base *registry.Graph, key model.Key, wire *model.WireProtobuf) bool {
+	stored, _ := base.Find(key)
+	codec, is := stored.(*model.Codec)
+	if !is {
+		return false
+	}
+	before, is := codec.Wire.(*model.WireProtobuf)
+	return is && before.Resource.Equal(&wire.Resource) && before.Message == wire.Message && slices.Equal(before.Config, wire.Config)
 }
 
 // hashMap loads the records. A table that cannot be lowered is left to those who say what it lacks.
@@ -59,7 +96,7 @@ func (c *Checks) hashMap(graph *registry.Graph, m *model.HashMap, report *violat
 		return
 	}
 	if err == nil {
-		_, err = lookup.Load(alone, plan, c.Library)
+		_, err = lookup.LoadWithin(alone, plan, c.Library, &lookup.Limits{Bytes: cmp.Or(c.Memory/tableShare, content.MaximumFile), Time: tableTime})
 	}
 	if err != nil {
 		report.Add("path", placed(report.Key, err))
@@ -80,7 +117,7 @@ func (c *Checks) message(graph *registry.Graph, m *model.Codec, report *violatio
 		return
 	}
 	if err == nil {
-		_, err = protobuf.Compile(wire, content.Files{Library: c.Library, Domain: alone.Domain})
+		err = protobuf.Admit(wire, content.Files{Library: c.Library, Domain: alone.Domain})
 	}
 	if err != nil {
 		place := "wire.config"

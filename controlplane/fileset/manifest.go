@@ -17,9 +17,12 @@ import (
 // maximumPath bounds the bytes of one path.
 const maximumPath = 1024
 
+// maximumDepth bounds the folders above one file.
+const maximumDepth = 32
+
 // Limits bound the content of one version.
 type Limits struct {
-	// Files is the most files, Bytes the most bytes of all of them.
+	// Files is the most files and folders, Bytes the most bytes of all of them.
 	Files, Bytes uint64
 }
 
@@ -33,14 +36,14 @@ func (l Limits) Check(m *record.Manifest) error {
 	if uint64(len(m.Files)) > l.Files {
 		return &failure.UploadTooLarge{Limit: l.Files, Unit: "files"}
 	}
-	total := uint64(0)
+	total, entries, previous := uint64(0), uint64(len(m.Files)), ""
 	for i := range m.Files {
 		file := &m.Files[i]
 		if reason := pathFault(file.Path); reason != "" {
 			return Refused("the path %q %s", file.Path, reason)
 		}
 		if i > 0 {
-			if reason := orderFault(m.Files[i-1].Path, file.Path); reason != "" {
+			if reason := orderFault(previous, file.Path); reason != "" {
 				return Refused("the path %q %s", file.Path, reason)
 			}
 		}
@@ -50,9 +53,21 @@ func (l Limits) Check(m *record.Manifest) error {
 		if file.Size > l.Bytes-total {
 			return &failure.UploadTooLarge{Limit: l.Bytes, Unit: "bytes"}
 		}
-		total += file.Size
+		if entries += newFolders(previous, file.Path); entries > l.Files {
+			return &failure.UploadTooLarge{Limit: l.Files, Unit: "files and folders"}
+		}
+		total, previous = total+file.Size, file.Path
 	}
 	return nil
+}
+
+// newFolders returns how many folders of a path the one before it does not have.
+func newFolders(previous, path string) uint64 {
+	shared := 0
+	for shared < min(len(previous), len(path)) && previous[shared] == path[shared] {
+		shared++
+	}
+	return uint64(strings.Count(path[shared:], "/"))
 }
 
 // Refused returns a failure.UploadRefused with a formatted reason.
@@ -65,6 +80,8 @@ func pathFault(path string) string {
 	switch {
 	case len(path) > maximumPath:
 		return "is longer than 1024 bytes"
+	case strings.Count(path, "/") > maximumDepth:
+		return "is more than 32 folders deep"
 	case !utf8.ValidString(path) || strings.ContainsFunc(path, unicode.IsControl):
 		return "holds unprintable characters"
 	case strings.ContainsRune(path, '\\'):

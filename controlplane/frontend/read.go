@@ -41,6 +41,14 @@ func (i immediate) inDomain(read func(*inspect.Subject) ([]string, error)) answe
 	return linesOf(read(subject))
 }
 
+// inRuntime answers a read that would be wrong while the domain is not up.
+func (i immediate) inRuntime(read func(*inspect.Subject) ([]string, error)) answer {
+	if err := i.server.Commands.AwaitDomain(i.ctx, i.domain); err != nil {
+		return answer{err: err}
+	}
+	return i.inDomain(read)
+}
+
 func (immediate) VisitModel(s statement.ModelStatement) answer   { return misrouted(s) }
 func (immediate) VisitEffect(s statement.EffectStatement) answer { return misrouted(s) }
 func (immediate) VisitAdmin(s statement.AdminStatement) answer   { return misrouted(s) }
@@ -63,6 +71,9 @@ func (i immediate) VisitSession(s statement.SessionStatement) answer {
 }
 
 func (i immediate) VisitCreateSubscription(s *statement.CreateSubscription) answer {
+	if err := i.server.Commands.AwaitDomain(i.ctx, i.domain); err != nil {
+		return answer{err: err}
+	}
 	return linesOf(i.subscribe(i.ctx, i.domain, s))
 }
 
@@ -111,19 +122,23 @@ func (i immediate) VisitShowUDFs(*statement.ShowUDFs) answer {
 }
 
 func (i immediate) VisitShowState(s *statement.ShowState) answer {
-	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.State(s) })
+	return i.inRuntime(func(d *inspect.Subject) ([]string, error) { return d.State(s) })
 }
 
 func (i immediate) VisitLookup(s *statement.Lookup) answer {
-	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.Lookup(s) })
+	return i.inRuntime(func(d *inspect.Subject) ([]string, error) { return d.Lookup(s) })
 }
 
 func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
-	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.DomainLines(), nil })
+	absent := i.server.Commands.AwaitDomain(i.ctx, i.domain)
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
+		d.Absent = absent
+		return d.DomainLines(), nil
+	})
 }
 
 func (i immediate) VisitDescribeModel(s *statement.DescribeModel) answer {
-	return i.inDomain(func(d *inspect.Subject) ([]string, error) { return d.Describe(s) })
+	return i.inRuntime(func(d *inspect.Subject) ([]string, error) { return d.Describe(s) })
 }
 
 func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
@@ -151,6 +166,7 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 	if err != nil {
 		return wire.Result{}, err
 	}
+	_ = c.server.Commands.AwaitDomain(ctx, inspection.Domain) // A repair can be described without the counts.
 	if local := c.server.Application.Host().Domain(inspection.Domain); local != nil {
 		inspection.CountDiscards(func(key model.Key) int { return local.Snapshot().Retained(planner.Identity(key)) })
 	}

@@ -91,7 +91,7 @@ func startWith(t *testing.T, change func(*command.Config)) *sessiontest.Server {
 	commands := command.New(config)
 	t.Cleanup(commands.Close)
 	require.NoError(t, commands.Recover(t.Context()))
-	store, err := resource.Open(filepath.Join(t.TempDir(), "resources"), fileset.Limits{Files: 16, Bytes: 1 << 22}, 2)
+	store, err := resource.Open(filepath.Join(t.TempDir(), "resources"), fileset.Limits{Files: 16, Bytes: 1 << 22}, resource.Uploads{Places: 2, Idle: time.Hour})
 	require.NoError(t, err)
 	return sessiontest.StartInMemory(t, session.DefaultConfig(), &frontend.Server{
 		Commands: commands, Application: applied, Notices: notices, Resources: store,

@@ -49,7 +49,7 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 	case store.Has(version.Root):
 		return c.importVersion(ctx, request, version)
 	}
-	content, err := store.Begin(manifest)
+	content, err := store.Begin(ctx, c.peer.User, manifest)
 	if err != nil {
 		return result, err
 	}
@@ -59,12 +59,12 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 }
 
 // UploadPart implements session.Conversation. A part that is refused gives the upload up.
-func (c *conversation) UploadPart(_ context.Context, part []byte) (wire.Result, error) {
+func (c *conversation) UploadPart(ctx context.Context, part []byte) (wire.Result, error) {
 	result := wire.Result{Transaction: c.binding()}
 	if c.upload == nil {
 		return result, &failure.UploadRefused{Reason: "no upload was begun"}
 	}
-	_, err := c.upload.content.Write(part)
+	_, err := c.upload.content.Write(ctx, part)
 	if err != nil {
 		c.giveUp()
 	}
@@ -77,8 +77,8 @@ func (c *conversation) EndUpload(ctx context.Context) (wire.Result, error) {
 		return wire.Result{Transaction: c.binding()}, &failure.UploadRefused{Reason: "no upload was begun"}
 	}
 	ended := c.upload
-	defer c.giveUp()
-	version, err := ended.content.Complete()
+	version, err := ended.content.Complete(ctx)
+	c.giveUp()
 	if err != nil {
 		return wire.Result{Transaction: c.binding(), Reference: ended.request.Reference}, err
 	}

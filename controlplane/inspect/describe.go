@@ -23,6 +23,8 @@ type Subject struct {
 	Status string
 	// Snapshot is the local execution; nil while the domain is not installed.
 	Snapshot *execution.Snapshot
+	// Absent tells why the domain is not up on this node.
+	Absent error
 	// SlowViewers are the subscriptions for which their relay waits no more.
 	SlowViewers []Viewer
 }

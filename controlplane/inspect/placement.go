@@ -201,6 +201,9 @@ func (s *Subject) DomainLines() []string {
 		}
 	}
 	lines := []string{"domain: " + s.Domain.Record.Name, "status: " + strings.ToLower(s.Status)}
+	if s.Absent != nil {
+		lines = append(lines, "not up: "+s.Absent.Error())
+	}
 	if pace := s.Domain.Record.Pace; pace != nil {
 		lines = append(lines, "pace: PACED", "period: "+pace.Period.Text, "skew: "+pace.Skew.Text)
 	}

@@ -32,7 +32,8 @@ type Options struct {
 type ContentCheck interface {
 	// Check adds what is wrong with the content that a model of a candidate graph binds. The model
 	// keeps every static rule; what it names may be missing while Options.Provisional.
-	Check(graph *Graph, m model.Model, report *violation.Report)
+	// Base is the graph before the batch: what it binds is not held to newer limits.
+	Check(base, graph *Graph, m model.Model, report *violation.Report)
 }
 
 // Outcome is what a statement of a batch does. Without any mark it creates a model.

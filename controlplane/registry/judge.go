@@ -100,7 +100,7 @@ func (b *batch) judge(key model.Key, m model.Model) {
 	}
 	contract.Resolve(m, b.graph, report)
 	if b.options.ContentCheck != nil && report.Count() == 0 {
-		b.options.ContentCheck.Check(b.graph, m, report)
+		b.options.ContentCheck.Check(b.base, b.graph, m, report)
 	}
 	for _, found := range report.Violations() {
 		b.add(found)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -34,7 +35,7 @@ func directory(t testing.TB, files map[string]string) string {
 
 func open(t testing.TB) *Store {
 	t.Helper()
-	s, err := Open(filepath.Join(t.TempDir(), "resources"), bounds, 2)
+	s, err := Open(filepath.Join(t.TempDir(), "resources"), bounds, Uploads{2, time.Hour})
 	require.NoError(t, err)
 	return s
 }
@@ -42,14 +43,14 @@ func open(t testing.TB) *Store {
 // send uploads a local directory in parts of a size.
 func send(t testing.TB, s *Store, from string, size int) record.ResourceVersion {
 	t.Helper()
-	d, err := fileset.Scan(from, bounds)
+	d, err := fileset.Scan(from, s.Limits())
 	require.NoError(t, err)
 	defer d.Close()
-	u, err := s.Begin(&d.Manifest)
+	u, err := s.Begin(t.Context(), "ann", &d.Manifest)
 	require.NoError(t, err)
 	defer u.Close()
-	require.NoError(t, d.Each(size, func(part []byte) error { _, err := u.Write(part); return err }))
-	version, err := u.Complete()
+	require.NoError(t, d.Each(size, func(part []byte) error { _, err := u.Write(t.Context(), part); return err }))
+	version, err := u.Complete(t.Context())
 	require.NoError(t, err)
 	return version
 }
@@ -73,7 +74,7 @@ func TestDirectoriesArriveWhole(t *testing.T) {
 		for _, name := range rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"a", "b/c", "b/d", "b-e", "e/f/g", "z"}), 1, 6, rapid.ID).Draw(rt, "names") {
 			files[name] = strings.Repeat(rapid.StringN(0, 20, 20).Draw(rt, "content"), rapid.IntRange(0, 50).Draw(rt, "times"))
 		}
-		s := open(t)
+		s := openDefault(t)
 		from := directory(t, files)
 		version := send(t, s, from, rapid.IntRange(1, 4096).Draw(rt, "part"))
 		require.Equal(rt, version, send(t, s, from, 64), "an equal upload is the same content")
@@ -102,20 +103,20 @@ func TestUnfinishedUploadsLeaveNothing(t *testing.T) {
 	for name, end := range map[string]func(*Upload) error{
 		"given up": func(*Upload) error { return nil },
 		"too short": func(u *Upload) error {
-			_, err := u.Write([]byte("cont"))
+			_, err := u.Write(t.Context(), []byte("cont"))
 			require.NoError(t, err)
-			_, err = u.Complete()
+			_, err = u.Complete(t.Context())
 			return err
 		},
-		"too long": func(u *Upload) error { _, err := u.Write([]byte("content and more")); return err },
+		"too long": func(u *Upload) error { _, err := u.Write(t.Context(), []byte("content and more")); return err },
 		"other bytes": func(u *Upload) error {
-			_, err := u.Write([]byte("CONTENT"))
+			_, err := u.Write(t.Context(), []byte("CONTENT"))
 			require.Error(t, err)
-			_, err = u.Complete()
+			_, err = u.Complete(t.Context())
 			return err
 		},
 	} {
-		u, err := s.Begin(&d.Manifest)
+		u, err := s.Begin(t.Context(), "ann", &d.Manifest)
 		require.NoError(t, err)
 		if err := end(u); name != "given up" {
 			require.ErrorIs(t, err, failure.CodeUploadRefused, name)
@@ -135,10 +136,10 @@ func TestSweep(t *testing.T) {
 	d, err := fileset.Scan(directory(t, map[string]string{"a": "interrupted"}), bounds)
 	require.NoError(t, err)
 	defer d.Close()
-	_, err = s.Begin(&d.Manifest) // the process ends here
+	_, err = s.Begin(t.Context(), "ann", &d.Manifest) // the process ends here
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(filepath.Join(s.root, "note"), nil, 0o600))
-	s, err = Open(s.root, bounds, 2)
+	s, err = Open(s.root, bounds, Uploads{2, time.Hour})
 	require.NoError(t, err)
 	require.Len(t, entries(t, s.root), 4)
 	require.NoError(t, s.Sweep([][]byte{kept.Root}))
@@ -169,14 +170,14 @@ func TestUploadsAreBounded(t *testing.T) {
 	d, err := fileset.Scan(directory(t, map[string]string{"a": "x"}), bounds)
 	require.NoError(t, err)
 	defer d.Close()
-	first, err := s.Begin(&d.Manifest)
+	first, err := s.Begin(t.Context(), "ann", &d.Manifest)
 	require.NoError(t, err)
-	second, err := s.Begin(&d.Manifest)
+	second, err := s.Begin(t.Context(), "ann", &d.Manifest)
 	require.NoError(t, err)
-	_, err = s.Begin(&d.Manifest)
+	_, err = s.Begin(t.Context(), "ann", &d.Manifest)
 	require.ErrorIs(t, err, failure.CodeUploadBusy)
 	first.Close()
-	third, err := s.Begin(&d.Manifest)
+	third, err := s.Begin(t.Context(), "ann", &d.Manifest)
 	require.NoError(t, err)
 	second.Close()
 	third.Close()
@@ -261,7 +262,7 @@ func TestDamagedFilesAreNoticedAndUploadedAgain(t *testing.T) {
 	path := filepath.Join(before.Directory(root), "towns")
 	require.NoError(t, os.WriteFile(path, []byte("Allentowm"), 0o600))
 
-	s, err := Open(before.root, bounds, 1)
+	s, err := Open(before.root, bounds, Uploads{1, time.Hour})
 	require.NoError(t, err)
 	require.False(t, s.Has(root))
 	send(t, s, from, 64)

@@ -30,25 +30,24 @@ const maximumManifest = 16 << 20
 
 // Store is the content on this node. Its methods may be called from any goroutine.
 type Store struct {
-	root    string
-	limits  fileset.Limits
-	uploads chan struct{} // one token per open upload
+	root   string
+	limits fileset.Limits
+	places places
 	// sealing lets one upload become visible at a time, so that an equal one finds it.
 	sealing sync.Mutex
 	// verified holds the places whose files this process has compared with their digests.
 	verified sync.Map
 }
 
-// Open opens or creates a store. At most uploads are open at a time. It fails with
-// failure.StoreUnavailable.
-func Open(root string, limits fileset.Limits, uploads int) (*Store, error) {
+// Open opens or creates a store. It fails with failure.StoreUnavailable.
+func Open(root string, limits fileset.Limits, uploads Uploads) (*Store, error) {
 	if err := os.MkdirAll(root, 0o700); err != nil {
 		return nil, database.Unavailable(root, err)
 	}
 	if err := syncDirectory(filepath.Dir(root)); err != nil {
 		return nil, database.Unavailable(root, err)
 	}
-	return &Store{root: root, limits: limits, uploads: make(chan struct{}, uploads)}, nil
+	return &Store{root: root, limits: limits, places: places{Uploads: uploads}}, nil
 }
 
 // Limits returns the bounds of one version.

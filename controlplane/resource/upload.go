@@ -2,12 +2,15 @@ package resource
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"hash"
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
+	"time"
 
 	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
@@ -15,55 +18,70 @@ import (
 )
 
 // Upload receives one content: the bytes of all files of its manifest, one after the other. It
-// belongs to one goroutine and must be closed.
+// must be closed. The store ends it earlier when it stalls or loses its place.
 type Upload struct {
 	store    *Store
 	manifest *record.Manifest
 	root     []byte
+	owner    string
+
+	mu       sync.Mutex
 	staging  string
 	next     int // file that is received
 	file     *os.File
 	left     uint64
 	hash     hash.Hash
 	failed   error
-	closed   bool
+	progress int // since the deadline was set
+	deadline time.Time
+	timer    *time.Timer
 }
 
-// Begin opens an upload. It fails like fileset.Limits.Check, and with failure.UploadBusy or
+// Begin opens an upload of a user. It fails like fileset.Limits.Check, and with failure.UploadBusy or
 // failure.StoreWrite.
-func (s *Store) Begin(manifest *record.Manifest) (*Upload, error) {
+func (s *Store) Begin(ctx context.Context, owner string, manifest *record.Manifest) (*Upload, error) {
 	if err := s.limits.Check(manifest); err != nil {
 		return nil, err
 	}
-	select {
-	case s.uploads <- struct{}{}:
-	default:
-		return nil, &failure.UploadBusy{Limit: uint64(cap(s.uploads))}
+	u := &Upload{store: s, manifest: manifest, root: fileset.Root(manifest), owner: owner}
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	displaced, err := s.places.take(u)
+	if err != nil {
+		return nil, err
 	}
-	u := &Upload{store: s, manifest: manifest, root: fileset.Root(manifest)}
+	if displaced != nil {
+		displaced.end(s.places.busy())
+	}
 	staging, err := os.MkdirTemp(s.root, stagingPrefix)
 	if err == nil {
 		u.staging = staging
 		err = os.Mkdir(filepath.Join(staging, filesName), 0o700)
 	}
 	if err == nil {
-		err = u.advance()
+		err = u.advance(ctx)
 	}
 	if err != nil {
 		u.fail(err)
-		u.Close()
 		return nil, u.failed
 	}
+	u.renew()
 	return u, nil
 }
 
 func written(err error) error {
+	if errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
+		return err
+	}
 	return new(failure.StoreWrite{Operation: "the content of a resource"}).WithCause(err)
 }
 
 // advance opens the next file that has bytes; empty files are made on the way.
-func (u *Upload) advance() error {
+func (u *Upload) advance(ctx context.Context) error {
 	for ; u.next < len(u.manifest.Files); u.next++ {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		entry := &u.manifest.Files[u.next]
 		path := filepath.Join(u.staging, filesName, filepath.FromSlash(entry.Path))
 		if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
@@ -87,7 +105,7 @@ func (u *Upload) advance() error {
 // finishFile checks and syncs the file that is complete.
 func (u *Upload) finishFile() error {
 	file := u.file
-	u.file = nil
+	u.file, u.progress = nil, u.progress+fileProgress
 	err := file.Sync()
 	if err = errors.Join(err, file.Close()); err != nil {
 		return err
@@ -100,8 +118,10 @@ func (u *Upload) finishFile() error {
 }
 
 // Write takes the next bytes. It fails with failure.UploadRefused for bytes beyond the manifest or of
-// another digest, and with failure.StoreWrite; later calls fail as well.
-func (u *Upload) Write(data []byte) (int, error) {
+// another digest, failure.UploadStalled, failure.UploadBusy or failure.StoreWrite; later calls fail as well.
+func (u *Upload) Write(ctx context.Context, data []byte) (int, error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
 	if u.failed != nil {
 		return 0, u.failed
 	}
@@ -126,9 +146,12 @@ func (u *Upload) Write(data []byte) (int, error) {
 			break
 		}
 		u.next++
-		if err := u.advance(); err != nil {
+		if err := u.advance(ctx); err != nil {
 			u.fail(err)
 		}
+	}
+	if u.progress += taken; u.progress >= leastProgress && u.failed == nil {
+		u.renew()
 	}
 	return taken, u.failed
 }
@@ -137,12 +160,14 @@ func (u *Upload) fail(err error) {
 	if _, typed := errors.AsType[*failure.UploadRefused](err); !typed {
 		err = written(err)
 	}
-	u.failed = err
+	u.discard(err)
 }
 
 // Complete makes the content durable and visible, and returns what is recorded of it. It fails with
 // failure.UploadRefused while bytes are missing, and with failure.StoreWrite.
-func (u *Upload) Complete() (record.ResourceVersion, error) {
+func (u *Upload) Complete(ctx context.Context) (record.ResourceVersion, error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
 	if u.failed != nil {
 		return record.ResourceVersion{}, u.failed
 	}
@@ -158,14 +183,14 @@ func (u *Upload) Complete() (record.ResourceVersion, error) {
 	if u.store.Has(u.root) {
 		return version, nil
 	}
-	if err := u.seal(); err != nil {
+	if err := u.seal(ctx); err != nil {
 		return record.ResourceVersion{}, written(err)
 	}
 	return version, nil
 }
 
 // seal writes the manifest, syncs every directory from the leaves up and renames the whole.
-func (u *Upload) seal() error {
+func (u *Upload) seal(ctx context.Context) error {
 	encoded, err := u.manifest.Encode()
 	if err != nil {
 		return err
@@ -174,6 +199,9 @@ func (u *Upload) seal() error {
 		return err
 	}
 	for _, directory := range u.directories() {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		if err := syncDirectory(directory); err != nil {
 			return err
 		}
@@ -222,16 +250,29 @@ func (u *Upload) directories() []string {
 }
 
 // Close ends the upload and removes what did not become visible. Closing again does nothing.
-func (u *Upload) Close() {
-	if u.closed {
+func (u *Upload) Close() { u.end(fileset.Refused("it has ended")) }
+
+func (u *Upload) end(cause error) {
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	u.discard(cause)
+}
+
+// discard frees everything that the upload holds. Later calls fail with the first cause.
+func (u *Upload) discard(cause error) {
+	if u.failed != nil {
 		return
 	}
-	u.closed = true
+	u.failed = cause
+	if u.timer != nil {
+		u.timer.Stop()
+	}
 	if u.file != nil {
 		_ = u.file.Close()
 	}
 	if u.staging != "" {
 		_ = os.RemoveAll(u.staging)
 	}
-	<-u.store.uploads
+	u.manifest = nil
+	u.store.places.release(u)
 }

@@ -40,6 +40,7 @@ type Setting struct {
 	Required bool   `yaml:"required"`
 	Default  string `yaml:"default"`
 	Most     uint64 `yaml:"most"` // 0 unless the value is a number
+	File     bool   `yaml:"file"` // the value names a local file or directory
 	Doc      string `yaml:"doc"`
 }
 

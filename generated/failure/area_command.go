@@ -1029,6 +1029,59 @@ func (f *InputsChanging) WithCause(cause error) *InputsChanging {
 	return f
 }
 
+// CommandFatal reports: a command was interrupted twice by the death of the process.
+//
+// Code command_fatal, class State.
+type CommandFatal struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *CommandFatal) Message() string {
+	return "the server died twice while it performed this command; the command is not repeated"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *CommandFatal) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives command_fatal.
+func (f *CommandFatal) Code() Code {
+	return CodeCommandFatal
+}
+
+// Class gives State.
+func (f *CommandFatal) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *CommandFatal) Hint() string {
+	return "look for the cause in the log of the server before you send it again"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *CommandFatal) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *CommandFatal) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *CommandFatal) Is(target error) bool {
+	return target == CodeCommandFatal || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *CommandFatal) WithCause(cause error) *CommandFatal {
+	f.cause = cause
+	return f
+}
+
 // NotExecutable reports: a statement of another class was given to the executor.
 //
 // Code not_executable, class Internal.

@@ -639,3 +639,116 @@ func (f *ActivationFailed) WithCause(cause error) *ActivationFailed {
 	f.cause = cause
 	return f
 }
+
+// DomainComingUp reports: the server has started and has not installed the domain yet.
+//
+// Code domain_coming_up, class State.
+type DomainComingUp struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *DomainComingUp) Message() string {
+	return "domain '" + f.Domain + "' is still coming up"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DomainComingUp) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives domain_coming_up.
+func (f *DomainComingUp) Code() Code {
+	return CodeDomainComingUp
+}
+
+// Class gives State.
+func (f *DomainComingUp) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *DomainComingUp) Hint() string {
+	return "wait until the server is ready, or STOP the domain and repair it"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DomainComingUp) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DomainComingUp) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DomainComingUp) Is(target error) bool {
+	return target == CodeDomainComingUp || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DomainComingUp) WithCause(cause error) *DomainComingUp {
+	f.cause = cause
+	return f
+}
+
+// DomainDown reports: the domain is not installed, so that it cannot end the process again. Its
+// definitions can be read and changed.
+//
+// Code domain_down, class State.
+type DomainDown struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *DomainDown) Message() string {
+	return "domain '" + f.Domain + "' stays down until its next START: the server died twice while bringing it up"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DomainDown) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives domain_down.
+func (f *DomainDown) Code() Code {
+	return CodeDomainDown
+}
+
+// Class gives State.
+func (f *DomainDown) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *DomainDown) Hint() string {
+	return "STOP the domain, repair its definitions, and START it"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DomainDown) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DomainDown) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DomainDown) Is(target error) bool {
+	return target == CodeDomainDown || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DomainDown) WithCause(cause error) *DomainDown {
+	f.cause = cause
+	return f
+}

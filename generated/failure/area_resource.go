@@ -2,7 +2,10 @@
 
 package failure
 
-import "strconv"
+import (
+	"strconv"
+	"time"
+)
 
 // Area resource: failures of resources, of their versions and of uploads.
 
@@ -386,6 +389,207 @@ func (f *UploadBusy) Is(target error) bool {
 func (f *UploadBusy) WithCause(cause error) *UploadBusy {
 	f.cause = cause
 	return f
+}
+
+// UploadStalled reports: an upload made no progress for the idle time of sessions.
+//
+// Code upload_stalled, class Timeout.
+type UploadStalled struct {
+	Bytes  uint64
+	Within time.Duration
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UploadStalled) Message() string {
+	return "the upload was ended: fewer than " + strconv.FormatUint(f.Bytes, 10) + " bytes arrived in " + f.Within.String()
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UploadStalled) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives upload_stalled.
+func (f *UploadStalled) Code() Code {
+	return CodeUploadStalled
+}
+
+// Class gives Timeout.
+func (f *UploadStalled) Class() Class {
+	return ClassTimeout
+}
+
+// Hint advises what to do.
+func (f *UploadStalled) Hint() string {
+	return "repeat the upload"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UploadStalled) Fields() []Field {
+	return []Field{
+		{"Bytes", strconv.FormatUint(f.Bytes, 10)},
+		{"Within", f.Within.String()},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UploadStalled) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UploadStalled) Is(target error) bool {
+	return target == CodeUploadStalled || target == ClassTimeout
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UploadStalled) WithCause(cause error) *UploadStalled {
+	f.cause = cause
+	return f
+}
+
+// ContentTooCostly reports: reading a file would take too much memory or time.
+//
+// Code content_too_costly, class Limit.
+type ContentTooCostly struct {
+	File  string
+	Limit uint64
+	Unit  string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ContentTooCostly) Message() string {
+	return "file '" + f.File + "' exceeds the limit of " + strconv.FormatUint(f.Limit, 10) + " " + f.Unit
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ContentTooCostly) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives content_too_costly.
+func (f *ContentTooCostly) Code() Code {
+	return CodeContentTooCostly
+}
+
+// Class gives Limit.
+func (f *ContentTooCostly) Class() Class {
+	return ClassLimit
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *ContentTooCostly) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ContentTooCostly) Fields() []Field {
+	return []Field{
+		{"File", f.File},
+		{"Limit", strconv.FormatUint(f.Limit, 10)},
+		{"Unit", f.Unit},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ContentTooCostly) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ContentTooCostly) Is(target error) bool {
+	return target == CodeContentTooCostly || target == ClassLimit
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ContentTooCostly) WithCause(cause error) *ContentTooCostly {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ContentTooCostly) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ContentTooCostly) Locate(place Place) {
+	f.Place = place
+}
+
+// ClientFileOutside reports: a client names a local file that the server does not offer. The
+// failure is the same whether or not the file exists.
+//
+// Code client_file_outside, class Validation.
+type ClientFileOutside struct {
+	Client  string
+	Setting string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ClientFileOutside) Message() string {
+	return "client '" + f.Client + "': setting '" + f.Setting + "' must name a path in its mounted resource or in a folder of --client-files"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ClientFileOutside) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives client_file_outside.
+func (f *ClientFileOutside) Code() Code {
+	return CodeClientFileOutside
+}
+
+// Class gives Validation.
+func (f *ClientFileOutside) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *ClientFileOutside) Hint() string {
+	return "upload the file as a resource, MOUNT it, and begin the path with its template"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ClientFileOutside) Fields() []Field {
+	return []Field{
+		{"Client", f.Client},
+		{"Setting", f.Setting},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ClientFileOutside) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ClientFileOutside) Is(target error) bool {
+	return target == CodeClientFileOutside || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ClientFileOutside) WithCause(cause error) *ClientFileOutside {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ClientFileOutside) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ClientFileOutside) Locate(place Place) {
+	f.Place = place
 }
 
 // ResourceMissing reports: a version is recorded, but its content is missing or damaged.

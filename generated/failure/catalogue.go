@@ -54,6 +54,7 @@ const (
 	CodeUnknownExecution           Code = "unknown_execution"
 	CodeInvalidTransition          Code = "invalid_transition"
 	CodeInputsChanging             Code = "inputs_changing"
+	CodeCommandFatal               Code = "command_fatal"
 	CodeNotExecutable              Code = "not_executable"
 	CodeMachineryMissing           Code = "machinery_missing"
 	CodeUnknownNode                Code = "unknown_node"
@@ -119,6 +120,8 @@ const (
 	CodePauseEnded           Code = "pause_ended"
 	CodePauseBusy            Code = "pause_busy"
 	CodeActivationFailed     Code = "activation_failed"
+	CodeDomainComingUp       Code = "domain_coming_up"
+	CodeDomainDown           Code = "domain_down"
 
 	// Area language.
 	CodeSyntax            Code = "syntax"
@@ -186,6 +189,9 @@ const (
 	CodeUploadRefused          Code = "upload_refused"
 	CodeUploadTooLarge         Code = "upload_too_large"
 	CodeUploadBusy             Code = "upload_busy"
+	CodeUploadStalled          Code = "upload_stalled"
+	CodeContentTooCostly       Code = "content_too_costly"
+	CodeClientFileOutside      Code = "client_file_outside"
 	CodeResourceMissing        Code = "resource_missing"
 	CodeUnknownResourceFile    Code = "unknown_resource_file"
 	CodeResourceFileTooLarge   Code = "resource_file_too_large"
@@ -777,6 +783,17 @@ func All() []Description {
 		},
 		{
 			Area:    "command",
+			Class:   ClassState,
+			Code:    CodeCommandFatal,
+			Hint:    "look for the cause in the log of the server before you send it again",
+			Message: "the server died twice while it performed this command; the command is not repeated",
+			Name:    "CommandFatal",
+			New: func() Failure {
+				return &CommandFatal{}
+			},
+		},
+		{
+			Area:    "command",
 			Class:   ClassInternal,
 			Code:    CodeNotExecutable,
 			Message: "{Form} is no ordered command",
@@ -1359,6 +1376,28 @@ func All() []Description {
 			Name:    "ActivationFailed",
 			New: func() Failure {
 				return &ActivationFailed{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodeDomainComingUp,
+			Hint:    "wait until the server is ready, or STOP the domain and repair it",
+			Message: "domain '{Domain}' is still coming up",
+			Name:    "DomainComingUp",
+			New: func() Failure {
+				return &DomainComingUp{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodeDomainDown,
+			Hint:    "STOP the domain, repair its definitions, and START it",
+			Message: "domain '{Domain}' stays down until its next START: the server died twice while bringing it up",
+			Name:    "DomainDown",
+			New: func() Failure {
+				return &DomainDown{}
 			},
 		},
 		{
@@ -1961,6 +2000,38 @@ func All() []Description {
 			Name:    "UploadBusy",
 			New: func() Failure {
 				return &UploadBusy{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassTimeout,
+			Code:    CodeUploadStalled,
+			Hint:    "repeat the upload",
+			Message: "the upload was ended: fewer than {Bytes} bytes arrived in {Within}",
+			Name:    "UploadStalled",
+			New: func() Failure {
+				return &UploadStalled{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassLimit,
+			Code:    CodeContentTooCostly,
+			Message: "file '{File}' exceeds the limit of {Limit} {Unit}",
+			Name:    "ContentTooCostly",
+			New: func() Failure {
+				return &ContentTooCostly{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassValidation,
+			Code:    CodeClientFileOutside,
+			Hint:    "upload the file as a resource, MOUNT it, and begin the path with its template",
+			Message: "client '{Client}': setting '{Setting}' must name a path in its mounted resource or in a folder of --client-files",
+			Name:    "ClientFileOutside",
+			New: func() Failure {
+				return &ClientFileOutside{}
 			},
 		},
 		{

@@ -118,8 +118,8 @@ type Server struct {
 	// --state-snapshot-interval, environment NERVIX_STATE_SNAPSHOT_INTERVAL, default 1s, at least
 	// 10ms, at most 10m.
 	StateSnapshotInterval time.Duration
-	// ResourceMaxFiles: files of one uploaded version. Flag --resource-max-files, environment
-	// NERVIX_RESOURCE_MAX_FILES, default 10000, at least 1, at most 65536.
+	// ResourceMaxFiles: files and folders of one uploaded version. Flag --resource-max-files,
+	// environment NERVIX_RESOURCE_MAX_FILES, default 10000, at least 1, at most 65536.
 	ResourceMaxFiles int
 	// ResourceMaxSize: bytes of one uploaded version. Flag --resource-max-size, environment
 	// NERVIX_RESOURCE_MAX_SIZE, default 1GiB, at least 1KiB.
@@ -128,6 +128,9 @@ type Server struct {
 	// --resource-max-uploads, environment NERVIX_RESOURCE_MAX_UPLOADS, default 4, at least 1, at most
 	// 256.
 	ResourceMaxUploads int
+	// ClientFiles: folder whose files the CONFIG of clients may name, beside mounted resources; may
+	// be repeated. Flag --client-files, environment NERVIX_CLIENT_FILES, empty by default.
+	ClientFiles []string
 	// MemoryLimit: memory that the process may use; the garbage collector works harder near it,
 	// unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system
 	// offers. Flag --memory-limit, environment NERVIX_MEMORY_LIMIT, default 0B.
@@ -294,9 +297,10 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.VarP(&s.StoreMinFree, "store-min-free", "", "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Environment: NERVIX_STORE_MIN_FREE")
 	flags.VarP(&s.StoreCacheSize, "store-cache-size", "", "Block cache that the state, the log and the node state share. Environment: NERVIX_STORE_CACHE_SIZE")
 	flags.DurationVarP(&s.StateSnapshotInterval, "state-snapshot-interval", "", s.StateSnapshotInterval, "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once. Environment: NERVIX_STATE_SNAPSHOT_INTERVAL")
-	flags.IntVarP(&s.ResourceMaxFiles, "resource-max-files", "", s.ResourceMaxFiles, "Files of one uploaded version. Environment: NERVIX_RESOURCE_MAX_FILES")
+	flags.IntVarP(&s.ResourceMaxFiles, "resource-max-files", "", s.ResourceMaxFiles, "Files and folders of one uploaded version. Environment: NERVIX_RESOURCE_MAX_FILES")
 	flags.VarP(&s.ResourceMaxSize, "resource-max-size", "", "Bytes of one uploaded version. Environment: NERVIX_RESOURCE_MAX_SIZE")
 	flags.IntVarP(&s.ResourceMaxUploads, "resource-max-uploads", "", s.ResourceMaxUploads, "Uploads the node takes at a time; further ones are refused as busy. Environment: NERVIX_RESOURCE_MAX_UPLOADS")
+	flags.StringArrayVarP(&s.ClientFiles, "client-files", "", s.ClientFiles, "Folder whose files the CONFIG of clients may name, beside mounted resources; may be repeated. Environment: NERVIX_CLIENT_FILES")
 	flags.VarP(&s.MemoryLimit, "memory-limit", "", "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers. Environment: NERVIX_MEMORY_LIMIT")
 	flags.VarP(&s.MemoryHighWatermark, "memory-high-watermark", "", "Memory in use from which on every ingestor and generator pauses. 0B takes four fifths of the limit. Environment: NERVIX_MEMORY_HIGH_WATERMARK")
 	flags.VarP(&s.MemoryLowWatermark, "memory-low-watermark", "", "Memory in use from which on paused ingestors resume. 0B takes seven eighths of the high watermark. Environment: NERVIX_MEMORY_LOW_WATERMARK")
@@ -718,6 +722,12 @@ func ServerSettings() []Description {
 			Flag:        "resource-max-uploads",
 			Group:       "Resources",
 			Type:        "int",
+		},
+		{
+			Environment: "NERVIX_CLIENT_FILES",
+			Flag:        "client-files",
+			Group:       "Resources",
+			Type:        "list",
 		},
 		{
 			Default:     "0B",

@@ -26,6 +26,11 @@ type Table struct {
 // Files.Read, with failure.HashMapContent for a record that cannot be taken, or with what the
 // codec says when it does not fit its schema.
 func Load(from *revision.ExecutionRevision, m *revision.HashMap, library content.Library) (*Table, error) {
+	return LoadWithin(from, m, library, nil)
+}
+
+// LoadWithin is Load that first tries the file against limits, unless they are nil.
+func LoadWithin(from *revision.ExecutionRevision, m *revision.HashMap, library content.Library, limits *Limits) (*Table, error) {
 	identity, err := Identity(from, m)
 	if err != nil {
 		return nil, err
@@ -37,7 +42,11 @@ func Load(from *revision.ExecutionRevision, m *revision.HashMap, library content
 	if err != nil {
 		return nil, err
 	}
-	data, err := files.Read(m.Content, m.Path)
+	size, passes := int64(content.MaximumFile), []codec.Decoder{decoder}
+	if limits != nil {
+		size, passes = min(size, limits.Bytes), []codec.Decoder{limits.trial(decoder, m.Path), decoder}
+	}
+	data, err := files.ReadUpTo(m.Content, m.Path, size)
 	if err != nil {
 		return nil, err
 	}
@@ -48,13 +57,15 @@ func Load(from *revision.ExecutionRevision, m *revision.HashMap, library content
 		return (&failure.HashMapContent{HashMap: m.Name, Record: uint64(record + 1), File: m.Path}).WithCause(cause)
 	}
 	var refused error
-	codec.Sequence(decoder, data, func(record int, cause error) {
-		if refused == nil {
-			refused = refuse(record, cause)
+	for _, pass := range passes {
+		codec.Sequence(pass, data, func(record int, cause error) {
+			if refused == nil {
+				refused = refuse(record, cause)
+			}
+		})
+		if refused != nil {
+			return nil, refused
 		}
-	})
-	if refused != nil {
-		return nil, refused
 	}
 	t := &Table{identity: identity, schema: schema, key: &schema.Fields[m.Key]}
 	columns, rows := decoder.Finish()

@@ -46,9 +46,10 @@ settings:
   - {flag: store-min-free, type: bytes, group: Consensus and storage, default: 0B, doc: "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less."}
   - {flag: store-cache-size, type: bytes, group: Consensus and storage, default: 64MiB, minimum: 1MiB, doc: "Block cache that the state, the log and the node state share."}
   - {flag: state-snapshot-interval, type: duration, group: Consensus and storage, default: 1s, minimum: 10ms, maximum: 10m, doc: "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once."}
-  - {flag: resource-max-files, type: int, group: Resources, default: "10000", minimum: "1", maximum: "65536", doc: "Files of one uploaded version."}
+  - {flag: resource-max-files, type: int, group: Resources, default: "10000", minimum: "1", maximum: "65536", doc: "Files and folders of one uploaded version."}
   - {flag: resource-max-size, type: bytes, group: Resources, default: 1GiB, minimum: 1KiB, doc: "Bytes of one uploaded version."}
   - {flag: resource-max-uploads, type: int, group: Resources, default: "4", minimum: "1", maximum: "256", doc: "Uploads the node takes at a time; further ones are refused as busy."}
+  - {flag: client-files, type: list, group: Resources, doc: "Folder whose files the CONFIG of clients may name, beside mounted resources; may be repeated."}
   - {flag: memory-limit, type: bytes, group: Memory, default: 0B, doc: "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers."}
   - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on every ingestor and generator pauses. 0B takes four fifths of the limit."}
   - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on paused ingestors resume. 0B takes seven eighths of the high watermark."}

@@ -1,10 +1,10 @@
 # The settings of clients. Names are compared without regard to case; a
 # required setting is needed when the client is used. In every value, {{ name }} stands for the local
 # directory of the resource version that the client mounts under that name. A numeric setting has its
-# largest value in `most`.
+# largest value in `most`. One that names a local file or directory has `file`.
 groups:
-  - {name: tls, settings: [{name: tls_ca_file, doc: Certificates of trusted authorities.}, {name: tls_cert_file, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, doc: Key of the own certificate.}]}
-  - {name: authority, settings: [{name: tls_ca_file, doc: Certificates of trusted authorities.}]}
+  - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}]}
+  - {name: authority, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}]}
   - {name: timeout, settings: [{name: timeout_ms, most: 2147483647, doc: Longest call in milliseconds.}]}
 clients:
   - type: KAFKA
@@ -12,11 +12,11 @@ clients:
     settings:
       - {name: bootstrap.servers, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
-      - {name: ssl.ca.location, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
+      - {name: ssl.ca.location, file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
       - {name: ssl.ca.pem, doc: Certificates of trusted authorities as text.}
-      - {name: ssl.certificate.location, doc: File with the own certificate; only with a key.}
+      - {name: ssl.certificate.location, file: true, doc: File with the own certificate; only with a key.}
       - {name: ssl.certificate.pem, doc: Own certificate as text.}
-      - {name: ssl.key.location, doc: File with the key of the own certificate.}
+      - {name: ssl.key.location, file: true, doc: File with the key of the own certificate.}
       - {name: ssl.key.pem, doc: Key of the own certificate as text.}
       - {name: ssl.key.password, doc: Password of an encrypted PKCS 8 key.}
       - {name: enable.ssl.certificate.verification, default: "true", doc: "false accepts any certificate."}
@@ -49,10 +49,10 @@ clients:
       - {name: schema.registry.basic.auth.user.info, doc: "user:password at the registry."}
       - {name: basic.auth.user.info, doc: "Another name of schema.registry.basic.auth.user.info."}
       - {name: schema.registry.bearer.auth.token, doc: "Token at the registry."}
-      - {name: schema.registry.ssl.ca.location, doc: "File or directory with the authorities of the registry."}
-      - {name: schema.registry.ssl.certificate.location, doc: "File with the own certificate for the registry."}
-      - {name: schema.registry.ssl.key.location, doc: "File with the key of that certificate."}
-      - {name: schema.directory, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
+      - {name: schema.registry.ssl.ca.location, file: true, doc: "File or directory with the authorities of the registry."}
+      - {name: schema.registry.ssl.certificate.location, file: true, doc: "File with the own certificate for the registry."}
+      - {name: schema.registry.ssl.key.location, file: true, doc: "File with the key of that certificate."}
+      - {name: schema.directory, file: true, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
       - {name: use.schema.id, doc: "Emitters write the Confluent header with this id."}
       - {name: use.latest.version, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}

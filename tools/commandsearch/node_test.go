@@ -2,6 +2,7 @@ package commandsearch
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"math/rand/v2"
 	"sync"
@@ -85,7 +86,7 @@ func (r *run) boot(disk *vfs.MemFS) {
 		}
 	}
 	n.assemble()
-	if err := n.commands.Recover(r.t.Context()); err != nil {
+	if err := errors.Join(n.commands.Recover(r.t.Context()), n.commands.AwaitDomains(r.t.Context())); err != nil {
 		r.fail("running: the node does not recover: %v", err)
 	}
 	n.running.Go(func() { _ = n.sessions.Serve(n.listener) }) // It fails only when the node has stopped already.

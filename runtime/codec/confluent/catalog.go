@@ -24,8 +24,9 @@ import (
 
 const (
 	requestTimeout = 10 * time.Second
-	largestSchema  = 8 << 20 // bytes
-	mostReferences = 256     // of one schema, direct or not
+	largestSchema  = 8 << 20  // bytes
+	largestCatalog = 64 << 20 // bytes of a directory
+	mostReferences = 256      // of one schema, direct or not
 )
 
 // The formats as a registry names them.
@@ -104,6 +105,7 @@ func (c *catalog) readUploaded(settings connector.Settings) error {
 	if err != nil {
 		return settings.Invalid(settingDirectory, "names no directory that can be read")
 	}
+	total := 0
 	for _, entry := range entries {
 		parts := fileName.FindStringSubmatch(entry.Name())
 		if parts == nil {
@@ -116,6 +118,9 @@ func (c *catalog) readUploaded(settings connector.Settings) error {
 		text, ok := readSchema(filepath.Join(directory, entry.Name()))
 		if !ok {
 			return settings.Invalid(settingDirectory, "has a file that is too large or cannot be read: "+entry.Name())
+		}
+		if total += len(text); total > largestCatalog {
+			return settings.Invalid(settingDirectory, "has more than 64 MiB of schemas")
 		}
 		c.uploaded[uint32(id)] = &document{ID: uint32(id), Format: fileFormats[parts[2]], Text: text}
 	}

@@ -4,6 +4,8 @@ import (
 	"encoding/binary"
 	"strings"
 
+	"nervix/runtime/codec/protobuf"
+
 	"github.com/bufbuild/protocompile/parser"
 	"github.com/bufbuild/protocompile/reporter"
 	"google.golang.org/protobuf/types/descriptorpb"
@@ -19,6 +21,9 @@ type message struct {
 
 // parseMessages reads a file without its imports: only names are needed.
 func parseMessages(text string) (messages, error) {
+	if err := new(protobuf.Cost).Add("schema", []byte(text)); err != nil {
+		return nil, err
+	}
 	handler := reporter.NewHandler(nil)
 	tree, err := parser.Parse("schema", strings.NewReader(text), handler)
 	if err != nil {

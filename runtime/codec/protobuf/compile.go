@@ -9,6 +9,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/bufbuild/protocompile"
@@ -42,8 +43,38 @@ func Compile(wire *revision.ProtobufWire, files content.Files) (protoreflect.Mes
 	return compiled.message, nil
 }
 
+// Admit compiles the files of a new codec within the limits. It fails like Compile and like Cost.Add. Compile
+// itself knows no limits, because stored codecs may be older than they are.
+func Admit(wire *revision.ProtobufWire, files content.Files) error {
+	var (
+		mu      sync.Mutex // The compiler reads from its own goroutines.
+		cost    Cost
+		counted = map[string]error{}
+	)
+	_, err := compileFrom(wire, files, func(name string) ([]byte, error) {
+		text, err := files.ReadUpTo(wire.Content, name, MaximumFile)
+		if err != nil {
+			return nil, err
+		}
+		mu.Lock()
+		defer mu.Unlock()
+		if _, known := counted[name]; !known {
+			counted[name] = cost.Add(name, text)
+		}
+		return text, counted[name]
+	})
+	return err
+}
+
+// reader returns a file of the resource of a codec.
+type reader func(name string) ([]byte, error)
+
 func compile(wire *revision.ProtobufWire, files content.Files) (*schema, error) {
-	names, err := sources(wire, files)
+	return compileFrom(wire, files, func(name string) ([]byte, error) { return files.Read(wire.Content, name) })
+}
+
+func compileFrom(wire *revision.ProtobufWire, files content.Files, read reader) (*schema, error) {
+	names, err := sources(wire, files, read)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +84,7 @@ func compile(wire *revision.ProtobufWire, files content.Files) (*schema, error) 
 		MaxParallelism: 1,
 		Resolver: protocompile.WithStandardImports(&protocompile.SourceResolver{
 			ImportPaths: append(slices.Clone(wire.Includes), ""),
-			Accessor:    func(name string) (io.ReadCloser, error) { return open(wire, files, name) },
+			Accessor:    read.open,
 		}),
 	}
 	linked, err := compiler.Compile(ctx, names...)
@@ -87,7 +118,7 @@ func register(registry *protoregistry.Files, file protoreflect.FileDescriptor) e
 }
 
 // sources names the files to compile as imports name them.
-func sources(wire *revision.ProtobufWire, files content.Files) ([]string, error) {
+func sources(wire *revision.ProtobufWire, files content.Files, read reader) ([]string, error) {
 	chosen := wire.Files
 	if len(chosen) == 0 {
 		paths, err := files.List(wire.Content)
@@ -102,7 +133,7 @@ func sources(wire *revision.ProtobufWire, files content.Files) ([]string, error)
 	}
 	names := make([]string, 0, len(chosen))
 	for _, file := range chosen {
-		if _, err := files.Read(wire.Content, file); err != nil {
+		if _, err := read(file); err != nil {
 			return nil, err
 		}
 		if name := imported(file, wire.Includes); !slices.Contains(names, name) {
@@ -124,8 +155,8 @@ func imported(file string, includes []string) string {
 	return name
 }
 
-func open(wire *revision.ProtobufWire, files content.Files, name string) (io.ReadCloser, error) {
-	data, err := files.Read(wire.Content, name)
+func (read reader) open(name string) (io.ReadCloser, error) {
+	data, err := read(name)
 	if errors.Is(err, failure.CodeUnknownResourceFile) {
 		return nil, fs.ErrNotExist
 	}

@@ -78,6 +78,9 @@ func trusted(settings connector.Settings, names Names) (authorities []byte, from
 		if content, err := read(filepath.Join(directory, entry.Name())); err == nil {
 			authorities = append(append(authorities, content...), '\n')
 		}
+		if len(authorities) > maximumDirectory {
+			return nil, "", settings.Invalid(names.AuthoritiesFile, "names a directory of more than 16 MiB")
+		}
 	}
 	return authorities, names.AuthoritiesFile, nil
 }

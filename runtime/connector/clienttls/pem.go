@@ -16,6 +16,9 @@ import (
 // maximumFile bounds the bytes of one PEM file.
 const maximumFile = 1 << 20
 
+// maximumDirectory bounds the bytes of a directory of authorities.
+const maximumDirectory = 16 << 20
+
 // text returns a part of a configuration from its file or as it is written, with the setting that it
 // comes from; both are empty when neither is given.
 func text(settings connector.Settings, fileName, textName string) (content []byte, from string, err error) {
@@ -93,8 +96,10 @@ func decrypt(settings connector.Settings, passwordName, from string, key []byte)
 		return nil, settings.Invalid(from, "holds an encrypted key; only plain ones are supported")
 	case password == "":
 		return nil, settings.Invalid(from, "holds an encrypted key and needs "+passwordName)
+	case costly(block.Bytes):
+		return nil, settings.Invalid(from, "holds a key whose encryption asks for too much work")
 	}
-	private, err := pkcs8.ParsePKCS8PrivateKey(block.Bytes, []byte(password))
+	private, err := parseEncrypted(block.Bytes, password)
 	if err != nil {
 		return nil, settings.Unusable(passwordName, "does not open the key", err)
 	}
@@ -103,4 +108,14 @@ func decrypt(settings connector.Settings, passwordName, from string, key []byte)
 		return nil, settings.Unusable(from, "holds a key that is not usable", err)
 	}
 	return pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: plain}), nil
+}
+
+// parseEncrypted returns the private key. The library panics on a vector or a cipher text of a wrong length.
+func parseEncrypted(der []byte, password string) (private any, err error) {
+	defer func() {
+		if recover() != nil {
+			err = errors.New("it is damaged")
+		}
+	}()
+	return pkcs8.ParsePKCS8PrivateKey(der, []byte(password))
 }

@@ -60,9 +60,14 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+var errStarting = errors.New("domains are still coming up")
+
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {
+	starting := s.Starting.Load()
 	found := s.table.await(r.Context(), r.Host, r.URL.EscapedPath(), r.TLS != nil)
 	switch {
+	case found == nil && starting:
+		tally{}.unavailable(w, time.Second, errStarting)
 	case found == nil:
 		tally{}.notFound(w, s.table, r)
 	case r.Method != http.MethodPost:

@@ -7,6 +7,7 @@ import (
 	"net"
 	"net/http"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"nervix/generated/metric"
@@ -69,6 +70,9 @@ func orDefault[T int | int64 | time.Duration](value, fallback T) T {
 
 // Server answers requests by a table. One server may serve several listeners.
 type Server struct {
+	// Starting is set while the table may lack routes, so that senders repeat instead of giving up.
+	Starting atomic.Bool
+
 	table   *Table
 	options Options
 	buffers sync.Pool // *buffer

@@ -1,0 +1,163 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"time"
+
+	"nervix/controlplane/lifecycle"
+	"nervix/generated/failure"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// headStart is how long a domain comes up alone. Loading one after the other keeps the peak of memory low.
+const headStart = time.Second
+
+// installation and performance return the names under which attempts are counted.
+func installation(domain string) string   { return "domain " + domain }
+func performance(reference string) string { return "command " + reference }
+
+// bringUp installs domains in the background, until the context ends or the service is closed.
+func (s *Service) bringUp(ctx context.Context, domains []string) {
+	for _, domain := range domains {
+		s.startups.Store(domain, lifecycle.NewStartup())
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	context.AfterFunc(s.ctx, cancel)
+	s.group.Go(func() {
+		for _, domain := range domains {
+			startup := s.startup(domain)
+			s.group.Go(func() {
+				startup.Run(ctx, func(ctx context.Context) error { return s.installFirst(ctx, domain) })
+			})
+			within(ctx, headStart, startup)
+		}
+	})
+}
+
+func (s *Service) installFirst(ctx context.Context, domain string) error {
+	err := cmp.Or(ctx.Err(), s.down(domain))
+	if err == nil {
+		_, err = s.install(ctx, domain)
+	}
+	if err != nil && ctx.Err() == nil {
+		s.config.Logger.Error("a domain could not be brought up", "domain", domain, "error", err)
+	}
+	return err
+}
+
+// startup returns the startup of a domain that is still coming up; nil for any other.
+func (s *Service) startup(domain string) *lifecycle.Startup {
+	found, known := s.startups.Load(domain)
+	if !known {
+		return nil
+	}
+	startup := found.(*lifecycle.Startup)
+	select {
+	case <-startup.Done():
+		return nil
+	default:
+		return startup
+	}
+}
+
+// within reports whether a startup ends in time.
+func within(ctx context.Context, limit time.Duration, startup *lifecycle.Startup) bool {
+	select {
+	case <-startup.Done():
+		return true
+	case <-time.After(limit):
+	case <-ctx.Done():
+	}
+	return false
+}
+
+// down returns failure.DomainDown for a domain that is not installed again before its next START.
+func (s *Service) down(domain string) error {
+	if s.config.Attempts.Exhausted(installation(domain)) {
+		return &failure.DomainDown{Domain: domain}
+	}
+	return nil
+}
+
+// AwaitDomains waits until every domain that Recover found is up or has failed. It returns their failures, which
+// are logged already, or the error of the context.
+func (s *Service) AwaitDomains(ctx context.Context) error {
+	var failed []error
+	for _, found := range s.startups.Range {
+		startup := found.(*lifecycle.Startup)
+		select {
+		case <-startup.Done():
+			failed = append(failed, startup.Err())
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return errors.Join(failed...)
+}
+
+// AwaitDomain returns nil when the runtime can answer for a domain. It fails with failure.DomainDown, and with
+// failure.DomainComingUp after Config.Patience.
+func (s *Service) AwaitDomain(ctx context.Context, domain string) error {
+	if startup := s.startup(domain); startup != nil && !within(ctx, s.config.Patience, startup) {
+		return &failure.DomainComingUp{Domain: domain}
+	}
+	return s.down(domain)
+}
+
+// lockBehind takes the lock of a domain that is coming up. Work from before the restart keeps its place ahead of
+// new commands. What may be a repair waits for Config.Patience only, and then ends the wait of that work too.
+func (s *Service) lockBehind(ctx context.Context, startup *lifecycle.Startup, e *record.Execution, domain string, resumed bool) (*lifecycle.Lock, error) {
+	switch {
+	case resumed:
+	case onlyAdds(e.Statement):
+		select {
+		case <-startup.Done():
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	case !within(ctx, s.config.Patience, startup):
+		startup.Hurry()
+	}
+	lock, err := s.locks.Wait(ctx, domain)
+	if err != nil {
+		return nil, err
+	}
+	select {
+	case <-startup.Done():
+	case <-startup.Hurried():
+	case <-ctx.Done():
+		lock.Release()
+		return nil, ctx.Err()
+	}
+	return lock, nil
+}
+
+// onlyAdds reports whether a statement cannot be a repair.
+func onlyAdds(s statement.Statement) bool {
+	switch s.(type) {
+	case *statement.CreateModel, *statement.CreateResource, *statement.StartDomain:
+		return true
+	}
+	return false
+}
+
+// install applies the recorded effect of the step. A domain that is down only stores it, because a repair may take
+// several statements. One that is coming up begins again, and does not keep the lock from the next repair.
+func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
+	s := r.service
+	if down := s.down(r.domain); down != nil {
+		r.notes = append(r.notes, down.Error())
+		return false, nil
+	}
+	startup := s.startup(r.domain)
+	if startup == nil || !startup.Restart() {
+		return s.install(ctx, r.domain)
+	}
+	if within(ctx, s.config.Patience, startup) {
+		return false, startup.Err()
+	}
+	return false, new(failure.ActivationFailed{Domain: r.domain}).WithCause(&failure.DomainComingUp{Domain: r.domain})
+}

@@ -1,0 +1,190 @@
+package command
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/quiesce"
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/runtime/pause"
+)
+
+// mortal is a node in fake time with the domains bad and good. Some work of bad never ends, and the test may let
+// the process die in it.
+type mortal struct {
+	*node
+	Runtime
+	file     string
+	attempts *lifecycle.Attempts
+	ending   chan struct{}
+	hangs    atomic.Value // "check", "pause" or "prepare"
+	hung     atomic.Int32
+}
+
+func withMortal(t *testing.T, test func(*testing.T, *mortal)) {
+	synctest.Test(t, func(t *testing.T) {
+		m := &mortal{file: filepath.Join(t.TempDir(), "attempts")}
+		m.node = openNode(t, vfs.NewMem(), m.configure)
+		defer m.end()
+		for _, domain := range []string{"bad", "good"} {
+			for _, text := range split(t, `CREATE DOMAIN `+domain+`; CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; START;`) {
+				m.must("1", domain, text)
+			}
+		}
+		test(t, m)
+	})
+}
+
+func (m *mortal) configure(c *Config) {
+	m.attempts, _ = lifecycle.OpenAttempts(m.file)
+	m.Runtime, m.ending = c.Runtime, make(chan struct{})
+	c.Runtime, c.ContentCheck, c.Attempts, c.Patience = m, m, m.attempts, 5*time.Second
+}
+
+func (m *mortal) hang(work, domain string, until <-chan struct{}) bool {
+	if m.hangs.Load() != work || domain != "bad" {
+		return false
+	}
+	m.hung.Add(1)
+	<-until
+	return true
+}
+
+func (m *mortal) Check(_, graph *registry.Graph, _ model.Model, _ *violation.Report) {
+	m.hang("check", graph.Domain(), m.ending)
+}
+
+func (m *mortal) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
+	if m.hang("pause", domain, ctx.Done()) {
+		return ctx.Err()
+	}
+	return m.Runtime.Engage(ctx, id, domain, change)
+}
+
+func (m *mortal) Prepare(ctx context.Context, domain string) (bool, error) {
+	if m.hang("prepare", domain, ctx.Done()) {
+		return false, ctx.Err()
+	}
+	return m.Runtime.Prepare(ctx, domain)
+}
+
+func (m *mortal) end() {
+	m.service.cancel()
+	require.NoError(m.t, m.raft.Close())
+	close(m.ending)
+	m.stop()
+	m.attempts.Close()
+}
+
+// restart lets the next process come as far as it can. After a death it finds the file as it was before the end.
+func (m *mortal) restart(died bool) {
+	left, err := os.ReadFile(m.file)
+	require.NoError(m.t, err)
+	m.end()
+	if died {
+		require.NoError(m.t, os.WriteFile(m.file, left, 0o600))
+	}
+	m.hung.Store(0)
+	m.reopen(m.configure)
+	time.Sleep(2 * headStart)
+	synctest.Wait()
+}
+
+// begin runs statements in bad. It returns the last one, which hangs in some work.
+func (m *mortal) begin(script, work string) Request {
+	texts := split(m.t, script)
+	for _, text := range texts[:len(texts)-1] {
+		m.must("1", "bad", text)
+	}
+	m.hangs.Store(work)
+	r := m.request("1", "bad", texts[len(texts)-1])
+	ctx, cancel := context.WithTimeout(m.t.Context(), time.Second)
+	defer cancel()
+	_, err := m.service.Execute(ctx, r)
+	require.ErrorIs(m.t, err, failure.CodeStillApplying)
+	return r
+}
+
+const widening = `ALTER SCHEMA s ADD FIELD b I64 OPTIONAL;`
+
+func TestCommandThatEndedTheProcessTwiceFails(t *testing.T) {
+	for work, code := range map[string]failure.Code{"check": failure.CodeCommandFatal, "pause": failure.CodeCommandFatal, "prepare": failure.CodeActivationFailed} {
+		for name, script := range map[string]string{"alone": widening, "commit": `BEGIN;` + widening + `COMMIT;`} {
+			t.Run(work+" "+name, func(t *testing.T) {
+				withMortal(t, func(t *testing.T, m *mortal) {
+					r := m.begin(script, work)
+					for _, died := range []bool{false, true, false, true} {
+						require.Len(t, m.service.View().Unfinished(), 1)
+						m.restart(died)
+					}
+					require.Zero(t, m.hung.Load())
+					require.Empty(t, m.service.View().Unfinished())
+					m.hangs.Store("")
+					_, err := m.service.Execute(t.Context(), r)
+					require.ErrorIs(t, err, code)
+					require.NoError(t, m.service.AwaitDomain(t.Context(), "good"))
+					m.must("2", "bad", `STOP;`)
+					_, err = m.run("2", "bad", widening)
+					require.Equal(t, work == "prepare", err != nil, "only a recorded effect stays: %v", err)
+				})
+			})
+		}
+	}
+}
+
+func TestDomainThatEndedTheProcessTwiceStaysDown(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		for range 3 {
+			m.restart(true)
+			require.NoError(t, m.service.AwaitDomains(t.Context()), "the death of a healthy server counts against nothing")
+		}
+		m.hangs.Store("prepare")
+		for _, tries := range []int32{1, 1, 0, 0} {
+			m.restart(true)
+			require.Equal(t, tries, m.hung.Load())
+		}
+		require.ErrorIs(t, m.service.AwaitDomains(t.Context()), failure.CodeDomainDown)
+		require.Equal(t, []string{"prepare good", "activate good"}, m.runtime.take())
+		for _, text := range []string{widening, `STOP;`, `DROP RELAY r;`} {
+			m.must("1", "bad", text)
+			require.ErrorIs(t, m.service.AwaitDomain(t.Context(), "bad"), failure.CodeDomainDown)
+		}
+		require.Zero(t, m.hung.Load())
+		m.hangs.Store("")
+		m.must("1", "bad", `START;`)
+		require.Contains(t, m.runtime.take(), "activate bad")
+		m.restart(true)
+		require.NoError(t, m.service.AwaitDomains(t.Context()))
+	})
+}
+
+func TestDomainThatHangsCanBeRepaired(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		commit := m.begin(`STOP; BEGIN; START; COMMIT;`, "prepare")
+		m.restart(false)
+		require.Equal(t, []string{"prepare good", "activate good"}, m.runtime.take())
+		require.ErrorIs(t, m.service.AwaitDomain(t.Context(), "bad"), failure.CodeDomainComingUp)
+		for _, text := range []string{widening, `DROP RELAY r;`} {
+			_, err := m.run("2", "bad", text)
+			require.ErrorIs(t, err, failure.CodeActivationFailed, "it is stored, and does not end the hang")
+		}
+		_, err := m.service.Execute(t.Context(), commit)
+		require.ErrorIs(t, err, failure.CodeDomainComingUp)
+		m.hangs.Store("")
+		m.must("2", "bad", `STOP;`)
+		require.NoError(t, m.service.AwaitDomains(t.Context()))
+		m.must("2", "bad", `DROP SCHEMA s;`)
+	})
+}
