@@ -17,9 +17,9 @@ import (
 	"nervix/generated/statement"
 )
 
-// Check returns a failure.OutOfRange, placed by its path, for every number of a statement beyond its bound.
+// Check returns a failure.OutOfRange, placed by its path, for every number and pattern of a statement beyond its bound.
 func Check(s statement.Statement) error {
-	var faults []error
+	faults := largePatterns(s)
 	note := beyond(func(n bound.Number) { faults = append(faults, excess(n)) })
 	if create, is := s.(*statement.CreateModel); is {
 		visitModel(create.Model, note) // the paths of a CREATE are those of its Model

@@ -20,6 +20,9 @@ type Set struct {
 	rows    int
 }
 
+// Share returns the share of one record, as Records has it.
+func (r *Root) Share(record int) Share { return Share{root: r, index: uint32(record)} }
+
 // Records returns the shares of all records of a root, one row each, in order.
 func Records(root *Root) Set {
 	shares := make([]Share, root.Len())

@@ -34,6 +34,19 @@ func (b *Batch) Split(selections ...[]int32) []*Batch {
 	return parts
 }
 
+// Cut returns the first rows and the rest, which is nil if there is none. The receiver must not be used afterwards.
+func (b *Batch) Cut(rows int) (first, rest *Batch) {
+	if rows == b.Rows {
+		return b, nil
+	}
+	all := make([]int32, b.Rows)
+	for i := range all {
+		all[i] = int32(i)
+	}
+	parts := b.Split(all[:rows], all[rows:])
+	return parts[0], parts[1]
+}
+
 // Divide lists the rows whose branch is chosen and those whose branch is not.
 func (b *Batch) Divide(chosen func(*branch.Key) bool) (out, stay []int32) {
 	out, stay = []int32{}, []int32{}

@@ -11,5 +11,5 @@
 // The watermarks are compared with the live heap or the accounts, whichever is larger: the heap
 // sees what has no account, the accounts see at once what the next collection will find.
 //
-// The package knows no record and frees nothing. Main types: Budget, Account.
+// The package knows no record and frees nothing. Main types: Budget, Account, Work.
 package budget

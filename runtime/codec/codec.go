@@ -25,6 +25,8 @@ type Decoder interface {
 	Another() Decoder
 	// Rows is the number of decoded records that wait for Finish.
 	Rows() int
+	// Swelling returns that of the batch; it stays the same for the life of the decoder.
+	Swelling() *Swelling
 	// Finish hands over the decoded columns in schema order and starts an empty batch.
 	Finish() (columns []arrow.Array, rows int)
 }

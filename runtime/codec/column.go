@@ -29,12 +29,13 @@ type Column struct {
 	Text    []byte
 	Items   *Column // the elements of an ARRAY or VEC
 
-	elements *columnar.Shape // of Items
-	validity []byte          // nil until the first null; a set bit is a value
-	width    int             // bytes of one value in Values; 0 for BOOL, STRING and collections
-	length   int             // elements of an ARRAY
-	expected int             // bytes of text, or elements of Items, in the batch before
-	dataType arrow.DataType
+	elements  *columnar.Shape // of Items
+	validity  []byte          // nil until the first null; a set bit is a value
+	width     int             // bytes of one value in Values; 0 for BOOL, STRING and collections
+	length    int             // elements of an ARRAY
+	nullBytes int             // of the elements below a null
+	expected  int             // bytes of text, or elements of Items, in the batch before
+	dataType  arrow.DataType
 
 	// count and capacity are the elements that Items has, and has room for.
 	count, capacity int
@@ -43,6 +44,7 @@ type Column struct {
 func newColumn(t *datatype.Type) Column {
 	c := Column{
 		Kind: t.Kind, width: columnar.Width(t.Kind), length: int(t.Length), dataType: columnar.ArrowType(*t),
+		nullBytes: columnar.NullBytes(t),
 	}
 	if t.Element != nil {
 		items := newColumn(t.Element)
@@ -53,7 +55,7 @@ func newColumn(t *datatype.Type) Column {
 
 // another makes an empty column of the same type.
 func (c *Column) another() Column {
-	made := Column{Kind: c.Kind, width: c.width, length: c.length, dataType: c.dataType}
+	made := Column{Kind: c.Kind, width: c.width, length: c.length, dataType: c.dataType, nullBytes: c.nullBytes}
 	if c.Items != nil {
 		items := c.Items.another()
 		made.Items, made.elements = &items, c.elements
@@ -203,6 +205,9 @@ func (c *Column) zero(row int) bool {
 	case datatype.KindVec:
 		c.Offsets[row+1] = int32(c.Items.count)
 	case datatype.KindArray:
+		if c.Items.width > 0 {
+			return c.Items.zeroItems(c.length)
+		}
 		for range c.length {
 			index, ok := c.Element()
 			if !ok || !c.Items.zero(index) {
@@ -214,6 +219,20 @@ func (c *Column) zero(row int) bool {
 	default:
 		clear(c.Values[row*c.width : (row+1)*c.width])
 	}
+	return true
+}
+
+// zeroItems adds elements of fixed width that are zero, and reports whether there was room.
+func (c *Column) zeroItems(count int) bool {
+	end := c.count + count
+	if end > MaximumElements {
+		return false
+	}
+	if end > c.capacity {
+		c.growItems(end)
+	}
+	clear(c.Values[c.count*c.width : end*c.width])
+	c.count = end
 	return true
 }
 

@@ -16,11 +16,14 @@ type Columns struct {
 	rows     int
 	capacity int // rows that fit without growing
 	expected int // rows of the batch before
+	swelling Swelling
+	nulls    int // bytes below null ARRAYs
 }
 
 // NewColumns prepares columns for a schema. It fails for a type that cannot exist.
 func NewColumns(schema *revision.Schema) (*Columns, error) {
 	columns, types := make([]Column, len(schema.Fields)), make([]arrow.DataType, len(schema.Fields))
+	nullRow := 0
 	for i := range schema.Fields {
 		field := &schema.Fields[i]
 		if err := columnar.CheckType(field.Type); err != nil {
@@ -28,8 +31,11 @@ func NewColumns(schema *revision.Schema) (*Columns, error) {
 		}
 		columns[i] = newColumn(&field.Type)
 		types[i] = columns[i].dataType
+		if field.Nullable {
+			nullRow += columns[i].nullBytes
+		}
 	}
-	return &Columns{columns: columns, shape: columnar.NewShape(types)}, nil
+	return &Columns{columns: columns, shape: columnar.NewShape(types), swelling: Swelling{Possible: nullRow > ordinaryNulls, NullRow: nullRow}}, nil
 }
 
 // Another prepares columns for the same schema.
@@ -38,7 +44,7 @@ func (c *Columns) Another() *Columns {
 	for i := range columns {
 		columns[i] = c.columns[i].another()
 	}
-	return &Columns{columns: columns, shape: c.shape}
+	return &Columns{columns: columns, shape: c.shape, swelling: Swelling{Possible: c.swelling.Possible, NullRow: c.swelling.NullRow}}
 }
 
 // Rows is the number of complete rows.
@@ -73,6 +79,12 @@ func (c *Columns) Rollback() {
 // Null makes the value of a row null. It reports false when an ARRAY has no room for the elements
 // below it.
 func (c *Columns) Null(column *Column, row int) bool {
+	if column.nullBytes > 0 {
+		c.swelling.Bytes += column.nullBytes
+		if c.nulls += column.nullBytes; c.nulls > maximumNulls {
+			return false
+		}
+	}
 	if column.validity == nil {
 		column.validity = ones(c.capacity)
 	}
@@ -146,5 +158,6 @@ func (c *Columns) Finish() ([]arrow.Array, int) {
 		c.columns[i].finish(&set, i, rows)
 	}
 	c.expected, c.rows, c.capacity = rows, 0, 0
+	c.swelling.Bytes, c.nulls = 0, 0
 	return set.Columns, rows
 }

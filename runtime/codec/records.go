@@ -1,6 +1,7 @@
 package codec
 
 import (
+	"errors"
 	"iter"
 	"math"
 
@@ -50,6 +51,27 @@ func (r *Records) Write(
 		start := len(r.Buffer)
 		to, err := record(r.Buffer, row)
 		r.End(start, to, err)
+	}
+	for _, view := range views {
+		view.Release()
+	}
+	return r.Buffer, r.Ends, r.Errors
+}
+
+// WritePart is Write for PartEncoder.
+func (r *Records) WritePart(
+	views []*View, columns []arrow.Array, rows int, record func(to []byte, row int) ([]byte, error),
+) ([]byte, []int32, []RowError) {
+	for i, view := range views {
+		view.Read(columns[i])
+	}
+	r.Begin()
+	for row := 0; row < rows && len(r.Buffer) < PartBytes; row++ {
+		to, err := record(r.Buffer, row)
+		if errors.Is(err, failure.CodeExecutionStopped) {
+			break
+		}
+		r.End(len(r.Buffer), to, err)
 	}
 	for _, view := range views {
 		view.Release()

@@ -1,8 +1,12 @@
 package columnar
 
 import (
+	"math"
+
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/bitutil"
+
+	"nervix/generated/datatype"
 )
 
 // Bytes returns the logical Arrow bytes of the columns as they are sliced: value buffers, offsets
@@ -17,6 +21,23 @@ func Bytes(columns []arrow.Array) int64 {
 		}
 	}
 	return total
+}
+
+// RangeBytes returns the bytes of the rows [first, first+rows) of a column, without validity.
+func RangeBytes(column arrow.Array, first, rows int) int {
+	return int(valueBytes(column.Data(), first, rows))
+}
+
+// NullBytes returns the bytes of the elements below a null; only an ARRAY has any.
+func NullBytes(t *datatype.Type) int {
+	if t.Kind != datatype.KindArray {
+		return 0
+	}
+	element := max(1, Width(t.Element.Kind), NullBytes(t.Element))
+	if t.Element.Kind == datatype.KindString || t.Element.Kind == datatype.KindVec {
+		element = 4
+	}
+	return min(int(t.Length)*element, math.MaxInt32)
 }
 
 // valueBytes counts rows [first, first+rows) of a column without its validity. Elements of

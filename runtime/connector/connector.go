@@ -69,7 +69,8 @@ type Attempt interface {
 // Admission takes records into the graph. It is given to a source by its ingestor.
 type Admission interface {
 	// Admit decodes and enqueues a group. It blocks while the graph exerts backpressure. An error
-	// means that nothing of the group was admitted. A record that does not decode goes to the
+	// means that nothing of the group was admitted, except for the first parts of one whose rows swell.
+	// A record that does not decode goes to the
 	// error policy and is no failed record of the attempt. Without acknowledgement the attempt is
 	// nil. While a hold is active the error is a *Held. The payload
 	// memory may be reused after the return.

@@ -8,8 +8,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/runtime/batch"
+	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
@@ -41,6 +43,8 @@ type delivery struct {
 	ended  chan struct{}
 	// steps counts the beginnings and ends of batches: it is odd while one is on its way.
 	steps atomic.Uint64
+	// skipping tells that the predicate was interrupted. It gets no more work until the queue is empty.
+	skipping bool
 }
 
 // attach starts the delivery of a running relay. The former one has ended.
@@ -144,7 +148,15 @@ func (d *delivery) deliver(ctx context.Context, machine *program.Machine, b *bat
 	if d.where != nil {
 		frame := program.Frame{Rows: b.Rows, Now: d.clock.Now()}
 		frame.Input = b.Columns
+		if !d.skipping {
+			machine.Work = budget.Work{Done: ctx.Done(), Account: d.consumer.Inbox.Account}
+		}
 		result, err := d.where.Run(machine, &frame)
+		if errors.Is(err, failure.CodeExecutionStopped) {
+			d.skipping = d.consumer.Inbox.Len() > 0
+			d.consumer.Dropped.Add(uint64(b.Rows)) // a hurried subscriber loses what takes long
+			return nil
+		}
 		if err != nil {
 			return err
 		}

@@ -81,8 +81,9 @@ func sideOf(columns *program.Columns, side int) *[]arrow.Array {
 
 func (c *correlator) process(ctx context.Context, r *rows) {
 	if err := c.hash(r); err != nil {
-		c.task.internal(err, r.count())
-		r.acks.Resolve(err)
+		for _, part := range c.task.halves(r, err) {
+			c.process(ctx, part)
+		}
 		return
 	}
 	for ordinal, selected := range byBranch(r) {

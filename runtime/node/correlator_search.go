@@ -18,6 +18,9 @@ func (c *correlator) hash(r *rows) error {
 	if err != nil {
 		return err
 	}
+	if len(result.Errors) > 0 {
+		return result.Errors[0].Failure // keys fail only by their size, in a frame of one row
+	}
 	c.arriving = make([]uint64, r.frame.Rows)
 	c.encoded.Read(result.Columns)
 	for i := range r.count() {

@@ -68,12 +68,21 @@ func (c *custody) want() uint64 {
 func (t *Task) guarded(ctx context.Context, change func()) {
 	c := t.custody
 	c.mu.Lock()
-	t.staging, t.owing = true, t.work.owes()
+	t.staging, t.owing, t.owed = true, false, 0
+	done := t.machine.Work.Done
+	if t.work.owes() {
+		t.owe()
+	}
 	change()
-	t.staging, t.taking = false, false
+	t.staging, t.taking, t.machine.Work.Done = false, false, done
 	c.mu.Unlock()
 	t.release(ctx)
+	t.runPostponed(ctx)
 }
+
+// owe lets the results of the running change be stored. Its programs run to their end even if the task is halted,
+// because no source brings their rows again.
+func (t *Task) owe() { t.owing, t.machine.Work.Done = true, nil }
 
 // takeOver takes the shares of the rows, and leaves out of the selection what the state has seen before. It pins the
 // branches of the batch; the caller unpins them.
@@ -107,7 +116,8 @@ func (t *Task) takeOver(r *rows) {
 	if len(fresh) < r.frame.Rows {
 		r.frame.Selection = fresh
 	}
-	t.taking, t.owing = true, true
+	t.taking = true
+	t.owe()
 }
 
 // capture adds the positions and results to the changes of a transform. The caller holds the lock.

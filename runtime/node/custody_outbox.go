@@ -88,6 +88,7 @@ func (t *Task) stage(out *output, chunk *batch.Batch) {
 		chunk.Acks = ack.Set{}
 		r := &result{first: o.next, count: chunk.Rows, bytes: columnar.Bytes(chunk.Columns), low: slices.Min(chunk.Low)}
 		r.bind(out, chunk)
+		t.owed += r.bytes
 		o.add(r)
 		staged.result, staged.write = r, t.custody.want()
 	}

@@ -56,8 +56,9 @@ func (d *deduplicator) adopt(next transform) { d.maxTime = next.(*deduplicator).
 func (d *deduplicator) process(ctx context.Context, r *rows) {
 	result, err := d.keys.Run(&d.task.machine, &r.frame)
 	if err != nil {
-		d.task.internal(err, r.count())
-		r.acks.Resolve(err)
+		for _, part := range d.task.halves(r, err) {
+			d.process(ctx, part)
+		}
 		return
 	}
 	r.restrictRoutes(ctx, d.task, &result)

@@ -79,13 +79,22 @@ func (e *emitter) consume(ctx context.Context, input int, b *batch.Batch, state 
 func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	r := e.task.begin(b, state)
 	defer e.task.end()
-	if !e.task.restrict(e.task.inputs[input].where, r) {
-		return
+	if e.task.restrict(e.task.inputs[input].where, r) {
+		e.build(ctx, input, r)
 	}
+}
+
+// build constructs the records of the selected rows.
+func (e *emitter) build(ctx context.Context, input int, r *rows) {
 	result, err := e.construct.Run(&e.task.machine, &r.frame)
 	if err != nil {
-		e.task.internal(err, r.count())
-		r.acks.Resolve(err)
+		for _, part := range e.task.halves(r, err) {
+			e.build(ctx, input, part)
+			if e.buffer.Policy().MaxBytes == 0 {
+				e.publishAll(ctx)
+			}
+			e.publishDue(ctx)
+		}
 		return
 	}
 	e.failed.handle(ctx, r, &result)
@@ -102,7 +111,7 @@ func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []ar
 		columns = append(columns, inputs...)
 		columns = append(columns, everyRow(r.frame.State, r.frame.Rows, result.Selected, result.Rows(&r.frame))...)
 	}
-	columns = e.origin.carry(columns, input, b, result.Selected)
+	columns = e.origin.carry(columns, input, &r.frame, result.Selected)
 	e.buffer.Add(r.gather(e.schema, columns, result.Selected), e.task.clock.Now())
 }
 
@@ -129,14 +138,35 @@ func (e *emitter) publishParts(ctx context.Context, parts []*batch.Batch) {
 	}
 }
 
-// publish encodes a batch and brings every record to an end.
+// publish encodes a batch and brings every record to an end. What a program makes leaves in parts.
 func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
-	sending, allowed := e.diversion.begin(ctx)
-	if !allowed {
-		e.diversion.add(e.origin.restore(b)...)
-		return
+	for b != nil {
+		sending, allowed := e.diversion.begin(ctx)
+		if !allowed {
+			e.diversion.add(e.origin.restore(b)...)
+			return
+		}
+		text, ends, broken := e.encode(b)
+		if len(ends) == 0 && b.Rows > 0 {
+			e.task.giveUp(b, ack.ErrStopped)
+			return
+		}
+		first, rest := b.Cut(len(ends))
+		e.send(ctx, sending, first, text, ends, broken)
+		b = rest
 	}
-	text, ends, broken := e.encoder.Encode(b.Columns[:e.width], b.Rows, nil)
+}
+
+// encode returns the records of the first rows of a batch; none if the task ends meanwhile.
+func (e *emitter) encode(b *batch.Batch) (text []byte, ends []int32, broken []codec.RowError) {
+	if parts, is := e.encoder.(codec.PartEncoder); is {
+		return parts.EncodePart(&e.task.machine.Work, b.Columns[:e.width], b.Rows)
+	}
+	return e.encoder.Encode(b.Columns[:e.width], b.Rows, nil)
+}
+
+// send brings the encoded records of a batch to an end.
+func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte, ends []int32, broken []codec.RowError) {
 	e.messages, e.headers, e.outcomes, e.open = e.messages[:0], e.headers[:0], e.outcomes[:0], e.open[:0]
 	var failed []failedRow
 	start, attributes := int32(0), e.attributes(b)

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/program"
 )
 
 // origin turns the buffered records of an emitter back into the rows that came from its relays.
@@ -46,13 +47,13 @@ func newOrigin(e *emitter, width int) origin {
 }
 
 // carry appends what restore needs for the selected rows of a batch; nil selects all.
-func (o *origin) carry(columns []arrow.Array, input int, b *batch.Batch, selected []int32) []arrow.Array {
-	rows := b.Rows
+func (o *origin) carry(columns []arrow.Array, input int, frame *program.Frame, selected []int32) []arrow.Array {
+	rows := frame.Rows
 	if selected != nil {
 		rows = len(selected)
 	}
 	for _, index := range o.carried {
-		column := b.Columns[index]
+		column := frame.Input[index]
 		if selected != nil {
 			column = columnar.Take(column, selected)
 		}

@@ -148,10 +148,7 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 	records.frame.Rows, records.frame.Now = len(failed), r.frame.Now
 	records.frame.Input = columnar.TakeAll(r.frame.Input, selected)
 	records.frame.Headers = r.frame.Headers.Take(selected)
-	records.frame.Branch = r.frame.Branch
-	if records.frame.Branch != nil && r.keys.Row != nil {
-		records.frame.Branch = columnar.TakeAll(records.frame.Branch, selected)
-	}
+	records.frame.Branch = spread(r.frame.Branch, r.frame.Rows, selected)
 	records.frame.Left = spread(r.frame.Left, r.frame.Rows, selected)
 	records.frame.Right = spread(r.frame.Right, r.frame.Rows, selected)
 	records.frame.State = spread(r.frame.State, r.frame.Rows, selected)
@@ -160,10 +157,17 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 	if partial == nil {
 		records.frame.PartialOutput = e.noPartial(len(failed))
 	}
+	e.build(ctx, records, failed, references)
+}
+
+// build constructs and sends the error record of each failed row.
+func (e *errorRoute) build(ctx context.Context, records *rows, failed []failedRow, references []string) {
 	result, err := e.send.construct.Run(&e.task.machine, &records.frame)
 	if err != nil {
-		e.task.internal(err, len(failed))
-		records.acks.Resolve(err)
+		for _, part := range e.task.halves(records, err) {
+			e.build(ctx, part, failed, references)
+			failed, references = failed[part.frame.Rows:], references[part.frame.Rows:]
+		}
 		return
 	}
 	for i := range result.Errors {

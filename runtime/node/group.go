@@ -66,14 +66,18 @@ func (d *decoded) add(set ack.Set, count int, arrived int64) {
 	d.rows += count
 }
 
-// charge counts the payloads of a group as held; discharge does not any more.
-func (n *ingestor) charge(group *decoded, payloads connector.Payloads) {
-	bytes := int64(payloads.Size())
-	for _, list := range payloads.Headers {
-		bytes += int64(header.Bytes(list))
+// charge counts a part of the payloads as held by a group; discharge does not any more. The payloads count with their
+// first part, and each part with what it swelled to if that is more.
+func (n *ingestor) charge(group *decoded, a *arrivals, first bool, swollen int) {
+	bytes := swollen
+	if first {
+		bytes = max(bytes, a.size)
+		for _, list := range a.Headers {
+			bytes += header.Bytes(list)
+		}
 	}
-	group.bytes += bytes
-	n.task.accounts.intake.Add(bytes)
+	group.bytes += int64(bytes)
+	n.task.accounts.intake.Add(int64(bytes))
 }
 
 func (n *ingestor) discharge(group *decoded) { n.task.accounts.intake.Add(-group.bytes) }

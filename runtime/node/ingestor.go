@@ -15,6 +15,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/confluent"
@@ -66,6 +67,8 @@ type ingestor struct {
 	idle   []*decoded // groups that were processed, used again
 	// first is the decoder that was compiled; others are made like it.
 	first codec.Decoder
+	// turns bounds the parts that swell beside each other; nil unless the codec can make them.
+	turns chan struct{}
 
 	holds    holds
 	entering atomic.Int64 // groups that have passed the holds and are not queued yet
@@ -101,30 +104,57 @@ func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (conn
 		return nil, held
 	}
 	defer n.entering.Add(-1)
-	switch {
-	case n.checksTime && payloads.Piece != nil:
-		v := &timeVerdict{given: make(chan struct{})}
-		attempt, err := n.admitAlone(ctx, payloads, v)
-		if err == nil {
-			n.awaitVerdict(ctx, v, payloads.Piece)
-		}
-		return attempt, err
-	case payloads.Size() <= sharedBytes:
-		return n.admitShared(ctx, payloads)
+	a := n.arrivals(payloads)
+	if n.turns != nil {
+		a.work = budget.Work{Done: ctx.Done(), Account: n.task.accounts.intake}
 	}
-	return n.admitAlone(ctx, payloads, nil)
+	for more := true; more; more = a.next < len(a.Records) {
+		if err := n.admitPart(ctx, &a); err != nil {
+			for record := a.next; a.root != nil && record < len(a.Records); record++ {
+				a.root.Share(record).Resolve(err)
+			}
+			return nil, err
+		}
+	}
+	if a.root == nil {
+		return nil, nil
+	}
+	return a.root, nil
+}
+
+// admitPart decodes and queues the next records: all of them, unless their rows swell.
+func (n *ingestor) admitPart(ctx context.Context, a *arrivals) error {
+	switch {
+	case a.stopped:
+		return ctx.Err()
+	case n.checksTime && a.Piece != nil:
+		v := &timeVerdict{given: make(chan struct{})}
+		err := n.admitAlone(ctx, a, v)
+		if err == nil {
+			n.awaitVerdict(ctx, v, a.Piece)
+		}
+		return err
+	case a.size <= sharedBytes:
+		return n.admitShared(ctx, a)
+	}
+	return n.admitAlone(ctx, a, nil)
 }
 
 // admitAlone decodes a group beside others, and queues it as a batch of its own.
-func (n *ingestor) admitAlone(ctx context.Context, payloads connector.Payloads, v *timeVerdict) (connector.Attempt, error) {
+func (n *ingestor) admitAlone(ctx context.Context, a *arrivals, v *timeVerdict) error {
+	if n.turns != nil {
+		if err := n.awaitTurn(ctx); err != nil {
+			return err
+		}
+		defer func() { <-n.turns }()
+	}
 	group := n.takeGroup()
 	group.verdict = v
-	n.charge(group, payloads)
-	attempt := n.decode(group, payloads)
+	n.decode(group, a)
 	group.columns, _ = group.decoder.Finish()
 	if err := n.awaitSpace(ctx); err != nil {
 		n.abandon(group, err)
-		return nil, err
+		return err
 	}
 	defer n.mu.Unlock()
 	n.returnDecoder(group)
@@ -137,29 +167,44 @@ func (n *ingestor) admitAlone(ctx context.Context, payloads connector.Payloads, 
 		group.giveVerdict()
 	}
 	n.wake()
-	return attempt, nil
+	return nil
 }
 
 // admitShared decodes a small group straight behind what is already waiting.
-func (n *ingestor) admitShared(ctx context.Context, payloads connector.Payloads) (connector.Attempt, error) {
+func (n *ingestor) admitShared(ctx context.Context, a *arrivals) error {
 	if err := n.awaitSpace(ctx); err != nil {
-		return nil, err
+		return err
 	}
 	defer n.mu.Unlock()
 	if n.shared == nil {
 		n.shared = n.newGroup()
 	}
 	rows, bytes := n.shared.size(), n.shared.bytes
-	attempt := n.decode(n.shared, payloads)
-	if n.shared.size() > rows {
-		n.charge(n.shared, payloads)
-	}
+	n.decode(n.shared, a)
 	n.queued, n.bytes = n.queued+n.shared.size()-rows, n.bytes+n.shared.bytes-bytes
-	if n.shared.size() >= groupRows {
+	switch swollen := n.turns != nil && n.shared.decoder.Swelling().Bytes >= codec.PartBytes; {
+	case swollen && n.shared.size() == 0:
+		n.shared.decoder.Finish() // forgets what failed records had made
+	case swollen || n.shared.size() >= groupRows:
 		n.seal()
 	}
 	n.wake()
-	return attempt, nil
+	return nil
+}
+
+// awaitTurn takes one of the turns. A free one is taken whatever the context, as room in the queue is.
+func (n *ingestor) awaitTurn(ctx context.Context) error {
+	select {
+	case n.turns <- struct{}{}:
+		return nil
+	default:
+	}
+	select {
+	case n.turns <- struct{}{}:
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
 }
 
 // awaitSpace waits until the queue has room and returns with the lock held, or gives an error
@@ -190,79 +235,6 @@ func (n *ingestor) wake() {
 	case n.task.notify <- struct{}{}:
 	default:
 	}
-}
-
-// decode appends the records of a group to a decoded group. The attempt is nil when the source
-// does not wait for its records.
-func (n *ingestor) decode(group *decoded, arrived connector.Payloads) connector.Attempt {
-	payloads := n.arrivals(arrived)
-	before := group.decoder.Rows()
-	defer group.forgive()
-	records := len(payloads.Records)
-	for i, payload := range payloads.Records {
-		if err := group.decoder.Append(payload); err != nil {
-			group.note(i, err)
-			continue
-		}
-		if n.positions || n.plan.TimestampColumn != nil && payloads.Positions != nil {
-			group.positions = append(group.positions, payloads.Positions[i])
-		}
-		if group.verdict != nil || n.checksTime && n.refusals != nil {
-			group.originals = append(group.originals, n.original(&payloads, i))
-		}
-		if n.headers && len(payloads.Headers) > 1 {
-			group.addHeaders(payloads.Headers[i], 1)
-		}
-	}
-	if payloads.Lines != nil {
-		records = group.decoder.AppendLines(payloads.Lines, group.note)
-	}
-	if rows := group.decoder.Rows() - before; n.headers && rows > 0 && len(payloads.Headers) <= 1 {
-		group.addHeaders(shared(payloads.Headers), rows)
-	}
-	n.received.arrive(records, arrived.Size())
-	if payloads.Piece != nil {
-		payloads.Piece.Records = records
-	}
-	return n.track(group, &payloads, records, group.decoder.Rows()-before)
-}
-
-// track gives shares to the last count rows of a group, and refuses the other records of the payloads.
-func (n *ingestor) track(group *decoded, payloads *arrivals, records, count int) connector.Attempt {
-	bad, arrived := group.bad, n.arrival(payloads.Payloads)
-	if !n.acknowledges() {
-		for _, refusal := range bad {
-			n.refuseUndecodable(group, payloads, refusal, ack.Share{})
-		}
-		if count > 0 {
-			group.add(ack.Uniform(ack.NewRoot(1, n.task.env.Tracker), count), count, arrived)
-		}
-		return nil
-	}
-	root := ack.NewRoot(records, n.task.env.Tracker)
-	n.follow(root, payloads.Positions)
-	shares := make([]ack.Share, 0, count)
-	all := ack.Records(root)
-	for record := range records {
-		if len(bad) > 0 && bad[0].Record == record {
-			n.refuseUndecodable(group, payloads, bad[0], all.Row(record))
-			bad = bad[1:]
-			continue
-		}
-		shares = append(shares, all.Row(record))
-	}
-	if count > 0 {
-		group.add(ack.Shares(shares), count, arrived)
-	}
-	return root
-}
-
-// shared is the list that all records of a group share; nil without one.
-func shared(headers [][]connector.Header) []connector.Header {
-	if len(headers) == 0 {
-		return nil
-	}
-	return headers[0]
 }
 
 // arrival is the event time of records that bring none: the domain time in a paced domain, which lies
@@ -341,8 +313,7 @@ func (n *ingestor) process(ctx context.Context, group *decoded) {
 	if n.filter != nil {
 		result, err := n.filter.Run(&n.task.machine, &r.frame)
 		if err != nil {
-			n.task.internal(err, r.count())
-			r.acks.Resolve(err)
+			n.task.failAll(r, err)
 			return
 		}
 		r.restrictRoutes(ctx, n.task, &result)

@@ -2,6 +2,7 @@ package node
 
 import (
 	"context"
+	"runtime"
 
 	"nervix/generated/driver"
 	"nervix/generated/metric"
@@ -68,6 +69,9 @@ func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 		decoder = n.schemas.Decoder(decoder)
 		decoder = withTombstones(decoder, n.plan.Source)
 		n.first, n.spare = decoder, append(n.spare, decoder)
+		if decoder.Swelling().Possible {
+			n.turns = make(chan struct{}, runtime.GOMAXPROCS(0))
+		}
 	}
 	return err
 }

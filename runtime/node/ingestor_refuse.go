@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
+	"nervix/runtime/budget"
 	"nervix/runtime/charset"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
@@ -35,17 +36,30 @@ type refusedRecord struct {
 type arrivals struct {
 	connector.Payloads
 	starts []connector.Start // nil for Lines, and for records that are no part of a body
+	// asLines tells that Records are decoded as the lines that they were.
+	asLines bool
+	size    int // of the payloads as they came
+	// next is the first of Records that is not decoded yet.
+	next int
+	// root covers all records; it is nil before the first part, and without acknowledgement.
+	root *ack.Root
+	// work is that of jaq programs, and stopped tells that it has ended.
+	work    budget.Work
+	stopped bool
 }
 
-// arrivals returns the payloads for decoding. Lines become single records where originals are needed.
+// arrivals returns the payloads for decoding. Lines become single records where originals are needed, or
+// where the batch may have to be cut.
 func (n *ingestor) arrivals(payloads connector.Payloads) arrivals {
-	a := arrivals{Payloads: payloads}
+	a := arrivals{Payloads: payloads, size: payloads.Size()}
 	if a.Lines == nil && a.Piece != nil {
 		a.starts = a.Piece.Starts
 	}
-	if a.Lines == nil || n.refusals == nil && !n.checksTime {
+	needsOriginals := n.refusals != nil || n.checksTime
+	if a.Lines == nil || !needsOriginals && n.turns == nil {
 		return a
 	}
+	a.asLines = !needsOriginals
 	start := a.start(0)
 	for line := range bytes.Lines(a.Lines) {
 		if len(bytes.Trim(charset.TrimMark(line), " \t\r\n")) > 0 {

@@ -64,10 +64,16 @@ func (o *refusalRoute) send(ctx context.Context, refused []refusedRecord) {
 	r := &rows{low: times, high: times, acks: ack.Shares(shares)}
 	r.frame.Rows, r.frame.Now, r.frame.Headers = count, o.clock.Now(), headers
 	r.frame.Error = append(o.recordColumns(refused), o.errorColumns(refused)...)
+	o.build(ctx, r, refused)
+}
+
+func (o *refusalRoute) build(ctx context.Context, r *rows, refused []refusedRecord) {
 	result, err := o.construct.Run(&o.task.machine, &r.frame)
 	if err != nil {
-		o.task.internal(err, count)
-		r.acks.Resolve(err)
+		for _, part := range o.task.halves(r, err) {
+			o.build(ctx, part, refused)
+			refused = refused[part.frame.Rows:]
+		}
 		return
 	}
 	for i := range result.Errors {

@@ -32,6 +32,7 @@ func (t *tombstones) Append(payload []byte) error {
 		return &failure.Tombstone{}
 	}
 	t.kept = append(t.kept, t.Rows())
+	t.Swelling().Bytes += t.Swelling().NullRow
 	return nil
 }
 

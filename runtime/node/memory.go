@@ -17,6 +17,8 @@ type accounts struct {
 	routes *budget.Account
 	// state is what the operation remembers.
 	state *budget.Account
+	// scratch is what expressions and jaq programs hold while they run.
+	scratch *budget.Account
 }
 
 // openAccounts opens the accounts that the node needs.
@@ -24,7 +26,7 @@ func (t *Task) openAccounts() {
 	open := func(kind string) *budget.Account {
 		return t.env.Budget.Open(kind, t.env.Revision.Domain, ownerOf(t.identity))
 	}
-	t.accounts.routes = open(metric.HoldingRoutes)
+	t.accounts.routes, t.accounts.scratch = open(metric.HoldingRoutes), open(metric.HoldingRoutes)
 	if _, polls := t.work.unpolled(); polls {
 		t.accounts.intake = open(metric.HoldingIntake)
 	}
@@ -51,7 +53,7 @@ func ownerOf(identity revision.Identity) string { return identity.Kind.String() 
 
 // closeAccounts ends the accounts after everything is settled.
 func (t *Task) closeAccounts() {
-	for _, account := range [...]*budget.Account{t.accounts.intake, t.accounts.relays, t.accounts.routes, t.accounts.state} {
+	for _, account := range [...]*budget.Account{t.accounts.intake, t.accounts.relays, t.accounts.routes, t.accounts.state, t.accounts.scratch} {
 		account.Close()
 	}
 }

@@ -61,11 +61,14 @@ func (t *Task) namePaths() {
 }
 
 // run constructs the output of the selected rows and takes over their shares.
-func (o *output) run(ctx context.Context, machine *program.Machine, r *rows) {
-	result, err := o.construct.Run(machine, &r.frame)
+func (o *output) run(ctx context.Context, r *rows) {
+	if len(o.task.postponed) > 0 { // no row overtakes them
+		o.task.postponed = append(o.task.postponed, postponed{o, r.fork()})
+		return
+	}
+	result, err := o.construct.Run(&o.task.machine, &r.frame)
 	if err != nil {
-		o.task.internal(err, r.count())
-		r.acks.Resolve(err)
+		o.runHalves(ctx, r, err)
 		return
 	}
 	o.failed.handle(ctx, r, &result)
@@ -75,30 +78,34 @@ func (o *output) run(ctx context.Context, machine *program.Machine, r *rows) {
 	}
 	chunk := r.gather(o.target.Schema, columns, result.Selected)
 	switch {
-	case o.keys != nil:
-		chunk = o.assignKeys(ctx, machine, r, chunk, result.Selected)
+	case o.keys != nil && chunk.Rows > 0:
+		o.addKeyed(ctx, chunk, r.beside(chunk, result.Selected))
+		return
 	case o.unbranched:
 		chunk.Keys = batch.Keys{}
 	}
 	o.add(ctx, chunk)
 }
 
-// assignKeys gives every row its new concrete branch. Rows without one fail in the branch that they
-// came from.
-func (o *output) assignKeys(ctx context.Context, machine *program.Machine, r *rows, chunk *batch.Batch, selected []int32) *batch.Batch {
-	if chunk.Rows == 0 {
-		return chunk
-	}
-	keyed := &rows{low: chunk.Low, high: chunk.High, keys: chunk.Keys, acks: chunk.Acks}
-	keyed.frame.Rows, keyed.frame.Now = chunk.Rows, r.frame.Now
-	keyed.frame.Input = columnar.TakeAll(r.frame.Input, selected)
-	keyed.frame.State = spread(r.frame.State, r.frame.Rows, selected)
-	keyed.frame.Output = chunk.Columns
-	result, err := o.keys.Run(machine, &keyed.frame)
+// beside returns the output of the selected rows together with what it was made from.
+func (r *rows) beside(chunk *batch.Batch, selected []int32) *rows {
+	both := &rows{low: chunk.Low, high: chunk.High, marks: chunk.Marks, keys: chunk.Keys, acks: chunk.Acks}
+	both.frame.Rows, both.frame.Now = chunk.Rows, r.frame.Now
+	both.frame.Input = columnar.TakeAll(r.frame.Input, selected)
+	both.frame.State = spread(r.frame.State, r.frame.Rows, selected)
+	both.frame.Output = chunk.Columns
+	return both
+}
+
+// addKeyed gives every row of a chunk its new concrete branch and adds it. Rows without one fail in the branch that
+// they came from.
+func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) {
+	result, err := o.keys.Run(&o.task.machine, &keyed.frame)
 	if err != nil {
-		o.task.internal(err, chunk.Rows)
-		chunk.Acks.Resolve(err)
-		return &batch.Batch{Schema: chunk.Schema}
+		for _, part := range o.task.halves(keyed, err) {
+			o.addKeyed(ctx, part.gather(chunk.Schema, part.frame.Output, nil), part)
+		}
+		return
 	}
 	if len(result.Errors) > 0 {
 		failed := failedRows(keyed, &result)
@@ -113,7 +120,7 @@ func (o *output) assignKeys(ctx context.Context, machine *program.Machine, r *ro
 	if len(evictions) > 0 {
 		o.evicted(evictions)
 	}
-	return chunk
+	o.add(ctx, chunk)
 }
 
 // add buffers finished rows, or publishes them when the route has no buffer.

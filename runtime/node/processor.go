@@ -134,8 +134,7 @@ func (t *Task) restrict(filter *program.Filter, r *rows) bool {
 	}
 	result, err := filter.Run(&t.machine, &r.frame)
 	if err != nil {
-		t.internal(err, r.count())
-		r.acks.Resolve(err)
+		t.failAll(r, err)
 		return false
 	}
 	r.restrict(&result, t.logRow)
@@ -150,7 +149,7 @@ func (t *Task) fanOut(ctx context.Context, r *rows) {
 		if i < len(t.outputs)-1 {
 			routed = r.fork()
 		}
-		out.run(ctx, &t.machine, routed)
+		out.run(ctx, routed)
 	}
 }
 

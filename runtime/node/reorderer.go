@@ -50,8 +50,9 @@ func (o *reorderer) adopt(transform) {}
 func (o *reorderer) process(ctx context.Context, r *rows) {
 	result, err := o.by.Run(&o.task.machine, &r.frame)
 	if err != nil {
-		o.task.internal(err, r.count())
-		r.acks.Resolve(err)
+		for _, part := range o.task.halves(r, err) {
+			o.process(ctx, part)
+		}
 		return
 	}
 	r.restrictRoutes(ctx, o.task, &result)

@@ -2,14 +2,17 @@ package node
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
@@ -48,6 +51,8 @@ type Task struct {
 	// routes back, owing lets it be stored, and taking tells that the rows in process were taken over.
 	custody                *custody
 	staging, owing, taking bool
+	owed                   int64 // bytes of the results of that change
+	postponed              []postponed
 
 	// progress is that of the source of an ingestor; nil elsewhere.
 	progress *watermark.Source
@@ -127,6 +132,7 @@ func (t *Task) Start() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	t.cancel = cancel
+	t.machine.Work = budget.Work{Done: ctx.Done(), Account: t.accounts.scratch}
 	t.work.start()
 	go t.run(ctx)
 }
@@ -435,8 +441,12 @@ func (t *Task) measure() {
 	t.account(bytes)
 }
 
-// internal reports a defect that affected whole batches.
+// internal reports a defect that affected whole batches. A program that ended with the task is none.
 func (t *Task) internal(err error, count int) {
+	if errors.Is(err, failure.CodeExecutionStopped) {
+		t.lose(count, err)
+		return
+	}
 	if t.staging && t.owing {
 		t.lose(count, err) // no source brings them again
 	}

@@ -100,8 +100,9 @@ func (w *windowProcessor) reset() {
 func (w *windowProcessor) process(ctx context.Context, r *rows) {
 	result, err := w.arguments.Run(&w.task.machine, &r.frame)
 	if err != nil {
-		w.task.internal(err, r.count())
-		r.acks.Resolve(err)
+		for _, part := range w.task.halves(r, err) {
+			w.process(ctx, part)
+		}
 		return
 	}
 	r.restrictRoutes(ctx, w.task, &result)

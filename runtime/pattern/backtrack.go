@@ -86,7 +86,7 @@ func (a *attempt) try(number uint32, at int) bool {
 				return false
 			}
 		case syntax.InstEmptyWidth:
-			if syntax.EmptyOp(in.Arg)&^flagsOf(lastRune(a.text[:at]), firstRune(a.text[at:])) != 0 {
+			if syntax.EmptyOp(in.Arg)&^a.flagsOf(lastRune(a.text[:at]), firstRune(a.text[at:])) != 0 {
 				return false
 			}
 		case syntax.InstRune, syntax.InstRune1, syntax.InstRuneAny, syntax.InstRuneAnyNotNL:

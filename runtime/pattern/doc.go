@@ -8,8 +8,8 @@
 //
 // Short texts are searched by trying alternatives and long ones by following all of them in step or
 // by the standard library; none of the three takes time beyond the size of the pattern times that
-// of the text.
+// of the text. A search counts its steps: it is given up beyond their bound, and when its owner ends.
 //
-// It never caches and never decides what an invalid pattern means for a row. A Pattern is
+// It never decides what an invalid pattern means for a row. A Pattern is
 // immutable and shared freely; a Matcher is the scratch memory of one goroutine.
 package pattern

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"unicode"
 	"unicode/utf8"
+
+	"nervix/runtime/budget"
 )
 
 // Matcher finds matches from any position of a text with the positions of groups and the word
@@ -13,6 +15,12 @@ import (
 // where that is small it tries one alternative after the other and remembers what failed,
 // otherwise it follows all of them in step. One goroutine owns it; the zero Matcher is ready.
 type Matcher struct {
+	// Work ends long searches with their owner; it may be nil.
+	Work  *budget.Work
+	steps int
+	err   error
+
+	narrow  bool
 	program *syntax.Prog
 	ascii   [][2]uint64
 	// matched are the positions of the last match, two per group, -1 for a group without.
@@ -56,10 +64,11 @@ func (t *threads) add(instruction uint32) (index int, added bool) {
 // search finds the first match at or after a position and the given number of positions of its
 // groups.
 func (m *Matcher) search(p *Pattern, text []byte, at, slots int) bool {
-	m.program, m.ascii, m.slots = p.program, p.ascii, slots
+	m.program, m.ascii, m.narrow, m.slots = p.program, p.ascii, p.narrow, slots
 	m.matched = slices.Grow(m.matched[:0], slots)[:slots]
 	if p.isTried(len(text) - at) {
-		return m.tryAll(p, text, at)
+		// Few of the pairs are tried as a rule, and their number has a bound of its own.
+		return m.step(len(p.program.Inst)*(len(text)-at)>>4) && m.tryAll(p, text, at)
 	}
 	return m.followAll(p, text, at)
 }
@@ -73,8 +82,8 @@ func (m *Matcher) followAll(p *Pattern, text []byte, at int) bool {
 	before := lastRune(text[:at])
 	for {
 		if len(m.current.dense) == 0 {
-			if found {
-				return true
+			if found || p.anchored && at > 0 {
+				return found
 			}
 			if len(p.prefix) > 0 {
 				skipped := bytes.Index(text[at:], p.prefix)
@@ -95,13 +104,16 @@ func (m *Matcher) followAll(p *Pattern, text []byte, at int) bool {
 			for i := range m.start {
 				m.start[i] = -1
 			}
-			m.follow(&m.current, uint32(p.program.Start), at, m.start, flagsOf(before, after))
+			m.follow(&m.current, uint32(p.program.Start), at, m.start, m.flagsOf(before, after))
+		}
+		if !m.step(len(m.current.dense) * (1 + m.slots>>5)) {
+			return false
 		}
 		var beyond rune = -1
 		if at+width < len(text) {
 			beyond, _ = utf8.DecodeRune(text[at+width:])
 		}
-		if m.advance(after, at, at+width, flagsOf(after, beyond)) {
+		if m.advance(after, at, at+width, m.flagsOf(after, beyond)) {
 			found = true
 		}
 		if width == 0 {
@@ -189,7 +201,7 @@ func lastRune(text []byte) rune {
 }
 
 // flagsOf returns the empty matches that hold between two characters, -1 for none.
-func flagsOf(before, after rune) syntax.EmptyOp {
+func (m *Matcher) flagsOf(before, after rune) syntax.EmptyOp {
 	flags := syntax.EmptyOp(0)
 	if before < 0 {
 		flags |= syntax.EmptyBeginText | syntax.EmptyBeginLine
@@ -203,16 +215,16 @@ func flagsOf(before, after rune) syntax.EmptyOp {
 	if after == '\n' {
 		flags |= syntax.EmptyEndLine
 	}
-	if isWord(before) != isWord(after) {
+	if m.isWord(before) != m.isWord(after) {
 		return flags | syntax.EmptyWordBoundary
 	}
 	return flags | syntax.EmptyNoWordBoundary
 }
 
 // isWord reports whether a character belongs to \w.
-func isWord(r rune) bool {
+func (m *Matcher) isWord(r rune) bool {
 	if r < utf8.RuneSelf {
 		return r >= 0 && isNamePart(byte(r))
 	}
-	return unicode.In(r, unicode.L, unicode.M, unicode.Nd, unicode.Nl, unicode.Pc, unicode.Other_Alphabetic, unicode.Join_Control)
+	return !m.narrow && unicode.In(r, unicode.L, unicode.M, unicode.Nd, unicode.Nl, unicode.Pc, unicode.Other_Alphabetic, unicode.Join_Control)
 }

@@ -3,6 +3,7 @@ package pattern
 import (
 	"bytes"
 	"fmt"
+	"iter"
 	"regexp"
 	"regexp/syntax"
 	"unicode/utf8"
@@ -13,15 +14,16 @@ import (
 const (
 	// MaximumText is the size of the text of a pattern in bytes.
 	MaximumText = 16 << 10
-	// maximumSize bounds the compiled pattern in bytes.
-	maximumSize = 10 << 20
+	// MaximumSize bounds the compiled pattern in bytes.
+	MaximumSize = 10 << 20
 	// maximumTranslated bounds the pattern in the form of the standard library.
 	maximumTranslated = 1 << 20
 	// maximumThreads bounds the positions of all groups that a Matcher may have to follow.
 	maximumThreads = 1 << 20
 )
 
-var errSize = fmt.Errorf("the pattern is larger than %d bytes when compiled", maximumSize)
+// ErrSize tells that a pattern needs too much memory.
+var ErrSize = fmt.Errorf("the pattern is larger than %d bytes when compiled", MaximumSize)
 
 // Pattern is a compiled regular expression.
 type Pattern struct {
@@ -34,7 +36,9 @@ type Pattern struct {
 	prefix []byte
 	// boundary tells that the pattern has \b or \B, which the standard library reads as ASCII.
 	boundary bool
-	size     int
+	// narrow tells that the words of \b are ASCII, and anchored that a match starts where the text does.
+	narrow, anchored bool
+	size, unrolled   int
 }
 
 // Compile makes a pattern of its text. The error says what is wrong with it, without quoting more
@@ -47,19 +51,27 @@ func Compile(text string) (*Pattern, error) {
 	if err := t.translate(); err != nil {
 		return nil, err
 	}
-	translated := t.out.String()
-	if len(translated) > maximumTranslated {
-		return nil, errSize
+	p, err := CompileStandard(t.out.String())
+	if err == nil {
+		p.boundary, p.narrow = t.boundary, false
 	}
-	tree, err := syntax.Parse(translated, syntax.Perl)
+	return p, err
+}
+
+// CompileStandard is Compile for the dialect of the standard library, which jaq programs use.
+func CompileStandard(text string) (*Pattern, error) {
+	if len(text) > maximumTranslated {
+		return nil, ErrSize
+	}
+	tree, err := syntax.Parse(text, syntax.Perl)
 	if err != nil {
 		return nil, plain(err)
 	}
 	size := sizeOf(tree)
-	if size > maximumSize || size/instructionBytes*2*(tree.MaxCap()+1) > maximumThreads {
-		return nil, errSize
+	if size > MaximumSize || size/instructionBytes*2*(tree.MaxCap()+1) > maximumThreads {
+		return nil, ErrSize
 	}
-	standard, err := regexp.Compile(translated)
+	standard, err := regexp.Compile(text)
 	if err != nil {
 		return nil, plain(err)
 	}
@@ -68,7 +80,11 @@ func Compile(text string) (*Pattern, error) {
 		return nil, plain(err)
 	}
 	prefix, _ := standard.LiteralPrefix()
-	return &Pattern{standard, program, asciiOf(program), []byte(prefix), t.boundary, size}, nil
+	written, compiled := instructionsOf(tree)
+	return &Pattern{
+		standard: standard, program: program, ascii: asciiOf(program), prefix: []byte(prefix),
+		narrow: true, anchored: program.StartCond()&syntax.EmptyBeginText != 0, size: size, unrolled: compiled - written,
+	}, nil
 }
 
 func asciiOf(program *syntax.Prog) [][2]uint64 {
@@ -113,11 +129,11 @@ func sizeOf(tree *syntax.Regexp) int {
 		size = (instructionBytes + 4) * (1 + len(tree.Rune))
 	}
 	for _, part := range tree.Sub {
-		size = min(size+sizeOf(part), maximumSize+1)
+		size = min(size+sizeOf(part), MaximumSize+1)
 	}
 	if tree.Op == syntax.OpRepeat {
 		times := max(tree.Min+1, tree.Max)
-		size = min(size*times, maximumSize+1)
+		size = min(size*times, MaximumSize+1)
 	}
 	return size
 }
@@ -127,7 +143,7 @@ func (p *Pattern) Size() int { return p.size }
 
 // Match reports whether the pattern matches anywhere in the text.
 func (p *Pattern) Match(m *Matcher, text []byte) bool {
-	if p.standardIsBest(text) {
+	if m.begin(); p.standardIsBest(m, text) {
 		return p.standard.Match(text)
 	}
 	return m.search(p, text, 0, 2)
@@ -135,7 +151,7 @@ func (p *Pattern) Match(m *Matcher, text []byte) bool {
 
 // Find returns the first match, which is part of the text and may be empty, and whether there is one.
 func (p *Pattern) Find(m *Matcher, text []byte) (match []byte, found bool) {
-	if p.standardIsBest(text) {
+	if m.begin(); p.standardIsBest(m, text) {
 		match = p.standard.Find(text)
 		return match, match != nil
 	}
@@ -145,20 +161,38 @@ func (p *Pattern) Find(m *Matcher, text []byte) (match []byte, found bool) {
 	return text[m.matched[0]:m.matched[1]], true
 }
 
+// All yields the positions of the groups of every match, two for each and -1 for none. They are valid until the next.
+// An empty match counts right after another match too.
+func (p *Pattern) All(m *Matcher, text []byte) iter.Seq[[]int] {
+	return func(yield func([]int) bool) {
+		m.begin()
+		for at := 0; at <= len(text) && m.search(p, text, at, 2*len(p.Groups())) && yield(m.matched); {
+			if at = m.matched[1]; at == m.matched[0] {
+				_, width := utf8.DecodeRune(text[at:])
+				at += max(1, width)
+			}
+		}
+	}
+}
+
+// Groups returns the names of the groups by their numbers, empty for those without.
+func (p *Pattern) Groups() []string { return p.standard.SubexpNames() }
+
 // standardIsBest reports whether the standard library, which is quicker with long texts, sees the text
-// as the dialect does.
-func (p *Pattern) standardIsBest(text []byte) bool {
-	if len(text) == 0 || p.isTried(len(text)) {
+// as the dialect does and is sure to end soon. If so, it counts the steps of that search.
+func (p *Pattern) standardIsBest(m *Matcher, text []byte) bool {
+	steps := len(p.program.Inst) * len(text)
+	if len(text) == 0 || p.isTried(len(text)) || steps > maximumStandard {
 		return false
 	}
-	return !p.boundary || bytes.IndexFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }) < 0
+	return (!p.boundary || bytes.IndexFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }) < 0) && m.step(steps)
 }
 
 // Replace appends the text with all matches replaced. It returns false, and an undefined appendix,
 // when that would be longer than the limit.
 func (p *Pattern) Replace(m *Matcher, to, text []byte, r *Replacement, limit int) ([]byte, bool) {
 	// The standard library is quicker to see that a long text has no match.
-	if p.standardIsBest(text) && !p.standard.Match(text) {
+	if m.begin(); p.standardIsBest(m, text) && !p.standard.Match(text) {
 		return append(to, text...), len(text) <= limit
 	}
 	end := len(to) + limit
@@ -170,7 +204,7 @@ func (p *Pattern) Replace(m *Matcher, to, text []byte, r *Replacement, limit int
 		if until > last || from == 0 {
 			to = r.expand(to, text, m.matched, end)
 		}
-		if len(to) > end {
+		if len(to) > end || !m.step(len(r.parts)) {
 			return to, false
 		}
 		last, at = until, until
@@ -201,12 +235,14 @@ type part struct {
 // that the pattern does not have stands for no text.
 func (r *Replacement) Parse(p *Pattern, text []byte) {
 	r.parts, r.slots = r.parts[:0], 2
+	// No name ends in the text behind the last brace, and none is looked for there.
+	unclosed := len(text) - 1 - bytes.LastIndexByte(text, '}')
 	for {
 		at := bytes.IndexByte(text, '$')
 		if at < 0 || at+1 == len(text) {
 			break
 		}
-		name, rest := groupName(text[at+1:])
+		name, rest := groupName(text[at+1:], unclosed)
 		switch {
 		case text[at+1] == '$':
 			r.literal(text[:at+1])
@@ -238,12 +274,12 @@ func (r *Replacement) literal(text []byte) {
 }
 
 // groupName reads the name after a dollar sign; rest is nil when there is none.
-func groupName(text []byte) (name, rest []byte) {
+func groupName(text []byte, unclosed int) (name, rest []byte) {
 	if text[0] == '{' {
-		end := bytes.IndexByte(text, '}')
-		if end < 0 {
+		if len(text) <= unclosed {
 			return nil, nil
 		}
+		end := bytes.IndexByte(text, '}')
 		return text[1:end], text[end+1:]
 	}
 	end := 0

@@ -191,7 +191,7 @@ func TestWordClassIsThatOfUnicode(t *testing.T) {
 		if r >= 0xd800 && r < 0xe000 {
 			continue
 		}
-		if isWord(r) != class.MatchString(string(r)) || unicode.Is(unicode.White_Space, r) != blank.MatchString(string(r)) {
+		if new(Matcher).isWord(r) != class.MatchString(string(r)) || unicode.Is(unicode.White_Space, r) != blank.MatchString(string(r)) {
 			t.Fatalf("classes differ for %x", r)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/revision"
+	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
 )
 
@@ -49,13 +50,19 @@ type compiler struct {
 	constants []*vector
 	used      []bool
 	nesting   int
+	// folding has ended from the start, which leaves it the work of an ordinary batch. What takes longer is computed
+	// when the program runs and can be stopped.
+	folding budget.Work
 }
 
 func newCompiler(registers uint32, schemas Schemas, library Library, target *Target) (*compiler, error) {
 	if registers > maximumRegisters {
 		return nil, fmt.Errorf("%d registers are above the bound of %d", registers, maximumRegisters)
 	}
+	ended := make(chan struct{})
+	close(ended)
 	return &compiler{
+		folding: budget.Work{Done: ended},
 		program: program{registers: registers}, schemas: schemas, library: library, target: target,
 		types: make([]*datatype.Type, registers), constants: make([]*vector, registers), used: make([]bool, registers),
 	}, nil
@@ -125,8 +132,16 @@ func (c *compiler) instruction(in *revision.Instruction) (step, error) {
 }
 
 // fold computes a pure step over constants unless it fails.
-func (c *compiler) fold(s step) step {
-	m := Machine{rows: 1, frame: &Frame{Rows: 1}, registers: c.constants}
+func (c *compiler) fold(s step) (folded step) {
+	m := Machine{rows: 1, frame: &Frame{Rows: 1}, registers: c.constants, Work: c.folding}
+	m.matcher.Work = &m.Work
+	defer func() {
+		if c.folding = m.Work; m.abandoned != nil {
+			_ = recover()
+			folded = s
+		}
+	}()
+	m.step(0)
 	result := s.run(&m, new(vector))
 	if !result.constant || len(m.faults) > 0 || m.defect != nil || len(result.text) > maximumFolded {
 		return s

@@ -44,6 +44,8 @@ type Construction struct {
 	finalize    int32
 	// paths are the names of the output fields in row errors.
 	paths []string
+	// blank are the bytes of a row in the columns that stay null.
+	blank int
 }
 
 // operation initialises or changes one output column.
@@ -111,6 +113,9 @@ func (p *Construction) compile(c *compiler, source *revision.Construction) error
 		if !field.Nullable && !initialised[i] {
 			return fmt.Errorf("required field %s is not initialised", field.Name)
 		}
+		if !initialised[i] {
+			p.blank += columnar.NullBytes(&field.Type)
+		}
 	}
 	p.finalize = c.site(OperationFinalize, -1, nil)
 	if source.Where != nil {
@@ -170,9 +175,9 @@ func (o *operationCompiler) VisitAssignColumn(s *revision.AssignColumn) error {
 }
 
 // Run builds the output rows of a frame. An error concerns the whole frame: its columns do not
-// fit the schemas.
-func (p *Construction) Run(m *Machine, frame *Frame) (Result, error) {
-	defer m.end()
+// fit the schemas, its owner has ended, or it is ErrSplit.
+func (p *Construction) Run(m *Machine, frame *Frame) (_ Result, err error) {
+	defer m.end(&err)
 	if err := m.begin(frame, &p.program); err != nil {
 		return Result{}, err
 	}
@@ -180,6 +185,9 @@ func (p *Construction) Run(m *Machine, frame *Frame) (Result, error) {
 	clear(m.outputs)
 	for i := range p.operations {
 		m.operate(&p.operations[i])
+	}
+	if mark := len(m.faults); p.blank > 0 && !m.spend(&m.resulting, p.blank*m.rows) {
+		m.attribute(mark, p.finalize)
 	}
 	p.requireValues(m)
 	passed := m.where(p.where)
@@ -199,7 +207,7 @@ func (m *Machine) operate(o *operation) {
 		return
 	}
 	mark := len(m.faults)
-	value := m.run(o.value)
+	value := m.runColumn(o.value)
 	if m.attribute(mark, o.site) {
 		value = m.keepPrevious(m.outputs[o.output], value, mark)
 	}

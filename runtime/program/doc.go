@@ -15,4 +15,7 @@
 //
 // Collections are read in place. Constant regular expressions are compiled with their program; of
 // others a Machine keeps a bounded number.
+//
+// The memory of an execution is bounded. Rows that exceed the bound together give ErrSplit, so the result of a row
+// never depends on its batch.
 package program

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"errors"
 	"fmt"
 	"math/bits"
 
@@ -45,9 +46,43 @@ func (c *compiler) predicate(source *revision.Predicate, operation Operation) (p
 	return predicate{condition, c.site(operation, -1, source.Fields)}, nil
 }
 
-// Run selects the rows for which the predicate is true; a row in which it fails is an error.
+// Run selects the rows for which the predicate is true; a row in which it fails is an error. It never gives
+// ErrSplit: its result is small, so that it joins those of the halves itself.
 func (p *Filter) Run(m *Machine, frame *Frame) (Result, error) {
-	defer m.end()
+	result, err := p.run(m, frame)
+	if err != nil && errors.Is(err, ErrSplit) {
+		return p.runHalves(m, frame)
+	}
+	return result, err
+}
+
+func (p *Filter) runHalves(m *Machine, frame *Frame) (Result, error) {
+	whole := Result{Selected: []int32{}}
+	for _, rows := range frame.Halves() {
+		half := frame.Take(rows)
+		result, err := p.Run(m, &half)
+		if err != nil {
+			return Result{}, err
+		}
+		if result.Selected == nil {
+			whole.Selected = append(whole.Selected, rows...)
+		}
+		for _, row := range result.Selected {
+			whole.Selected = append(whole.Selected, rows[row])
+		}
+		for _, failed := range result.Errors {
+			failed.Row = rows[failed.Row]
+			whole.Errors = append(whole.Errors, failed)
+		}
+	}
+	if len(whole.Selected) == frame.Rows {
+		whole.Selected = nil
+	}
+	return whole, nil
+}
+
+func (p *Filter) run(m *Machine, frame *Frame) (_ Result, err error) {
+	defer m.end(&err)
 	if err := m.begin(frame, &p.program); err != nil {
 		return Result{}, err
 	}
@@ -194,15 +229,15 @@ func (l Library) CompileValues(name string, source *revision.Values, schemas Sch
 // Types returns the types of the values.
 func (p *Values) Types() []datatype.Type { return p.types }
 
-// Run computes the values of the rows that do not fail.
-func (p *Values) Run(m *Machine, frame *Frame) (Result, error) {
-	defer m.end()
+// Run computes the values of the rows that do not fail. Its errors are those of Construction.Run.
+func (p *Values) Run(m *Machine, frame *Frame) (_ Result, err error) {
+	defer m.end(&err)
 	if err := m.begin(frame, &p.program); err != nil {
 		return Result{}, err
 	}
 	m.outputs = grow(m.outputs, len(p.blocks))
 	for i := range p.blocks {
-		m.outputs[i] = m.run(&p.blocks[i])
+		m.outputs[i] = m.runColumn(&p.blocks[i])
 	}
 	m.attribute(0, p.site)
 	if m.defect != nil {

@@ -75,7 +75,6 @@ func (s *allHeaders) run(m *Machine, to *vector) *vector {
 	names := m.registers[s.name]
 	name, rows := index(names), make([]int32, m.rows+1)
 	ends, text := []int32{0}, []byte(nil)
-	var large []int
 	for row := range m.rows {
 		if !names.isNull(row) {
 			wanted := name.at(row)
@@ -83,8 +82,7 @@ func (s *allHeaders) run(m *Machine, to *vector) *vector {
 				if field.Name != string(wanted) {
 					continue
 				}
-				if len(text)+len(field.Value) > maximumColumn {
-					large = append(large, row)
+				if !m.spend(&m.computed, len(field.Value)+4) {
 					break
 				}
 				text = append(text, field.Value...)
@@ -98,9 +96,6 @@ func (s *allHeaders) run(m *Machine, to *vector) *vector {
 	data := array.NewData(headersType, m.rows, []*memory.Buffer{nil, memory.NewBufferBytes(arrow.GetBytes(rows))}, []arrow.ArrayData{values.Data()}, 0, 0)
 	defer data.Release()
 	to.load(array.NewListData(data), datatype.KindVec, false)
-	for _, row := range large {
-		m.fail(to, row, textTooLarge)
-	}
 	return to
 }
 

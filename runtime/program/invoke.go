@@ -73,9 +73,9 @@ func (p *Construction) invoke(m *Machine) (arguments [][2]*vector) {
 		call, mark := &p.invocations[i], len(m.faults)
 		var name *vector
 		if call.name != nil {
-			name = m.run(call.name)
+			name = m.runColumn(call.name)
 		}
-		arguments = append(arguments, [2]*vector{name, m.run(&call.value)})
+		arguments = append(arguments, [2]*vector{name, m.runColumn(&call.value)})
 		m.attribute(mark, call.site)
 	}
 	return arguments

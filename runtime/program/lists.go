@@ -297,6 +297,13 @@ func (s *collection) run(m *Machine, to *vector) *vector {
 	if !m.strict(to, s.kind, items...) {
 		return s.null
 	}
+	total := 0
+	for _, item := range items {
+		total += item.size(to.rows) + 4*to.rows // each element is gathered by its index
+	}
+	if !m.spend(&m.computed, total) {
+		return s.null
+	}
 	columns := make([]arrow.Array, len(items))
 	for i, item := range items {
 		columns[i] = item.array(s.element, to.rows)

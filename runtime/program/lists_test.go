@@ -1,7 +1,6 @@
 package program
 
 import (
-	"fmt"
 	"math"
 	"strings"
 	"testing"
@@ -15,7 +14,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
-	"nervix/runtime/pattern"
 )
 
 // TestLists covers the functions of collections.
@@ -127,20 +125,4 @@ func TestPatternFailureNamesWhatIsWrong(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, result.Errors, 1)
 	require.Equal(t, &failure.InvalidArgument{Operation: "regexp_like", Reason: "invalid regular expression: look-around is not supported"}, result.Errors[0].Failure)
-}
-
-// TestPatternsAreBounded runs more patterns than a machine keeps.
-func TestPatternsAreBounded(t *testing.T) {
-	var p patterns
-	for i := range 3 * maximumPatterns {
-		text := fmt.Sprintf(`^\w+%d$`, i)
-		require.True(t, p.of([]byte(text)).pattern.Match(new(pattern.Matcher), fmt.Appendf(nil, "x%d", i)))
-		require.LessOrEqual(t, len(p.known), maximumPatterns)
-		require.LessOrEqual(t, p.bytes, maximumPatternBytes)
-	}
-	same := p.of([]byte("a"))
-	require.Same(t, same.pattern, p.of([]byte("a")).pattern)
-	require.Zero(t, testing.AllocsPerRun(10, func() { p.of([]byte("a")) }))
-	p.of([]byte(strings.Repeat("a", 1<<20)))
-	require.Less(t, p.bytes, 1<<20)
 }

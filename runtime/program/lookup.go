@@ -1,7 +1,6 @@
 package program
 
 import (
-	"math"
 	"unsafe"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -89,13 +88,11 @@ func (s *lookUp) run(m *Machine, to *vector) *vector {
 		m.gather(to, &m.temporary, m.elements)
 		return to
 	}
-	total, lists := int64(0), listsOf(&m.temporary)
+	total := 0
 	for _, entry := range m.elements {
-		from, until := lists.at(int(entry))
-		total += int64(until - from)
+		total += columnar.RangeBytes(s.column, int(entry), 1)
 	}
-	if total > math.MaxInt32 {
-		m.defect = &failure.Internal{Detail: "a collection is too large"}
+	if !m.spend(&m.computed, total) {
 		return s.null
 	}
 	to.load(columnar.Take(s.column, m.elements), s.kind, to.constant)

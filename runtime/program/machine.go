@@ -8,6 +8,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
 	"nervix/runtime/pattern"
 )
@@ -15,6 +16,9 @@ import (
 // Machine is the scratch memory of running programs. One goroutine owns it and may run any number
 // of programs on it, one after the other. The zero Machine is ready.
 type Machine struct {
+	// Work ends a long execution with failure.ExecutionStopped, and is charged with its memory.
+	Work budget.Work
+
 	frame *Frame
 	rows  int
 	// registers are the values of the running program; scratch are the vectors that instructions
@@ -38,7 +42,7 @@ type Machine struct {
 	random    []byte
 	temporary vector
 	// patterns, matcher and replacement serve regular expressions.
-	patterns    patterns
+	patterns    pattern.Cache
 	matcher     pattern.Matcher
 	replacement pattern.Replacement
 	// elements are indexes of list elements or of entries of a hash map, keyText the text of a key.
@@ -48,6 +52,10 @@ type Machine struct {
 	values []string
 	// defect fails the whole execution.
 	defect error
+	// abandoned is why the execution is being left.
+	abandoned error
+	// computed and resulting are the bytes that count against maximumBatch.
+	computed, resulting int
 }
 
 // fault is one row error.
@@ -88,7 +96,12 @@ func (m *Machine) begin(frame *Frame, program *program) error {
 	if program.headers && (frame.Headers == nil || len(frame.Headers.Row) != frame.Rows) {
 		return misfit("the frame has no headers")
 	}
-	m.frame, m.rows = frame, frame.Rows
+	cells := int(program.registers) * frame.Rows
+	if m.step(cells / bytesPerStep); cells > maximumCells {
+		return ErrSplit
+	}
+	m.frame, m.rows, m.matcher.Work = frame, frame.Rows, &m.Work
+	m.computed, m.resulting = 0, 0
 	m.faults, m.depth, m.defect = m.faults[:0], 0, nil
 	for len(m.scratch) < int(program.registers) {
 		m.scratch = append(m.scratch, new(vector))
@@ -105,16 +118,27 @@ func (m *Machine) begin(frame *Frame, program *program) error {
 	return nil
 }
 
-// end drops every reference to the frame, so that an idle machine keeps no batch alive.
-func (m *Machine) end() {
+// end drops every reference to the frame, so that an idle machine keeps no batch alive. It is deferred, and gives
+// the error of an execution that was abandoned.
+func (m *Machine) end(err *error) {
+	if m.abandoned != nil {
+		_ = recover()
+		*err, m.abandoned = m.abandoned, nil
+		m.temporary.reset(0, 0, false)
+	}
+	m.Work.Hold(0)
 	m.frame = nil
 	clear(m.registers)
 	clear(m.outputs)
 	for i := range m.loaded {
 		m.loaded[i].reset(0, 0, false)
 	}
+	kept := 0
 	for _, v := range m.scratch {
 		v.idle()
+		if kept += cap(v.scratch.text); kept > maximumBatch {
+			v.scratch.text = nil
+		}
 	}
 }
 
@@ -180,6 +204,9 @@ func (m *Machine) strict(to *vector, kind datatype.Kind, operands ...*vector) bo
 	}
 	to.reset(kind, rows, constant)
 	for _, operand := range operands {
+		if operand.unbounded() {
+			m.read(operand, rows)
+		}
 		switch {
 		case operand.valid == nil || operand.constant:
 		case to.valid == nil:

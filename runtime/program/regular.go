@@ -1,51 +1,32 @@
 package program
 
 import (
+	"errors"
+
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/runtime/pattern"
 )
 
-// Bounds of the patterns that a machine keeps.
-const (
-	maximumPatterns     = 256
-	maximumPatternBytes = 32 << 20
-)
+// compileSteps is the work of compiling a pattern that fails, which may be found late.
+const compileSteps = 1 << 16
 
-// patterns are compiled patterns by their text, and what is wrong with those that do not compile.
-type patterns struct {
-	known map[string]compiled
-	bytes int
+// compile returns the pattern of a text that came with a row.
+func (m *Machine) compile(text string) (*pattern.Pattern, error) {
+	made, err := pattern.Compile(text)
+	if err != nil {
+		m.step(compileSteps)
+		return nil, err
+	}
+	if m.step(made.Size()); made.Excessive() {
+		return nil, pattern.ErrUnrolled
+	}
+	return made, nil
 }
 
 type compiled struct {
 	pattern *pattern.Pattern
 	wrong   error
-}
-
-// of compiles a pattern unless it is known. When there is no more room, all of them make way.
-func (p *patterns) of(text []byte) compiled {
-	if known, ok := p.known[string(text)]; ok {
-		return known
-	}
-	made := compile(string(text))
-	size := 2 * len(text)
-	if made.pattern != nil {
-		size += made.pattern.Size()
-	}
-	if p.known == nil || len(p.known) == maximumPatterns || p.bytes+size > maximumPatternBytes {
-		p.known, p.bytes = map[string]compiled{}, 0
-	}
-	if len(text) <= pattern.MaximumText {
-		p.known[string(text)] = made
-		p.bytes += size
-	}
-	return made
-}
-
-func compile(text string) compiled {
-	made, err := pattern.Compile(text)
-	return compiled{made, err}
 }
 
 // regular is what the functions of regular expressions share: the operands and the pattern, which
@@ -59,7 +40,7 @@ type regular struct {
 func regularOf(name string, a []term) regular {
 	r := regular{name: name, operands: registersOf(a)}
 	if known := a[1].known; known != nil && !known.isNull(0) {
-		r.fixed = compile(string(known.textAt(0)))
+		r.fixed.pattern, r.fixed.wrong = pattern.Compile(string(known.textAt(0)))
 	}
 	return r
 }
@@ -68,12 +49,21 @@ func regularOf(name string, a []term) regular {
 func (r *regular) pattern(m *Machine, from indexed, row int) (*pattern.Pattern, failure.Failure) {
 	found := r.fixed
 	if found == (compiled{}) {
-		found = m.patterns.of(from.at(row))
+		found.pattern, found.wrong = m.patterns.Of(from.at(row), m.compile)
 	}
 	if found.wrong != nil {
 		return nil, &failure.InvalidArgument{Operation: r.name, Reason: "invalid regular expression: " + found.wrong.Error()}
 	}
 	return found.pattern, nil
+}
+
+// givenUp returns the failure of a row whose search has an error.
+func (r *regular) givenUp(m *Machine) failure.Failure {
+	err := m.matcher.Err()
+	if !errors.Is(err, pattern.ErrSteps) {
+		m.abandon(err)
+	}
+	return &failure.InvalidArgument{Operation: r.name, Reason: err.Error()}
 }
 
 // matching tells whether a pattern matches.
@@ -94,6 +84,8 @@ func (s *matching) run(m *Machine, to *vector) *vector {
 			m.fail(to, row, why)
 		} else if found.Match(&m.matcher, text.at(row)) {
 			setBit(to.values, row)
+		} else if m.matcher.Err() != nil {
+			m.fail(to, row, s.givenUp(m))
 		}
 	}
 	return to
@@ -114,6 +106,9 @@ func (s *matched) run(m *Machine, to *vector) *vector {
 			return text, why
 		}
 		match, any := found.Find(&m.matcher, source.at(row))
+		if m.matcher.Err() != nil {
+			return text, s.givenUp(m)
+		}
 		if !any {
 			to.invalidate(row)
 		}
@@ -132,6 +127,7 @@ func (s *replaced) run(m *Machine, to *vector) *vector {
 		return to
 	}
 	source, from, by := index(operands[0]), index(operands[1]), index(operands[2])
+	defer m.replacement.Clear()
 	m.writeText(to, func(text []byte, row int) ([]byte, failure.Failure) {
 		found, why := s.pattern(m, from, row)
 		if why != nil {
@@ -139,11 +135,13 @@ func (s *replaced) run(m *Machine, to *vector) *vector {
 		}
 		m.replacement.Parse(found, by.at(row))
 		written, fits := found.Replace(&m.matcher, text, source.at(row), &m.replacement, maximumText)
+		if m.matcher.Err() != nil {
+			return text, s.givenUp(m)
+		}
 		if !fits {
 			return written, textTooLarge
 		}
 		return written, nil
 	})
-	m.replacement.Clear()
 	return to
 }

@@ -25,6 +25,10 @@ func (s *asciiMap) run(m *Machine, to *vector) *vector {
 		return to
 	}
 	start, end := from.offsets[0], from.offsets[to.rows]
+	if !m.spend(&m.computed, int(end-start)) {
+		to.null(datatype.KindString)
+		return to
+	}
 	to.scratch.text = grow(to.scratch.text, int(end-start))
 	to.text = to.scratch.text
 	changeCase(to.text, from.text[start:end], s.first)
@@ -197,7 +201,7 @@ func contains(to, left, right *vector) {
 }
 
 // containsConstant searches the text of all rows at once. A match that reaches over the end of
-// its row does not count.
+// its row does not count, and no later one of that row can.
 func containsConstant(to, left *vector, needle []byte) {
 	if len(needle) == 0 {
 		fillBits(to.values, true)
@@ -215,11 +219,9 @@ func containsConstant(to, left *vector, needle []byte) {
 		for int(offsets[row+1]) <= at {
 			row++
 		}
-		if at+len(needle) > int(offsets[row+1]) {
-			from = at + 1
-			continue
+		if at+len(needle) <= int(offsets[row+1]) {
+			setBit(to.values, row)
 		}
-		setBit(to.values, row)
 		from = int(offsets[row+1])
 	}
 }

@@ -190,11 +190,16 @@ func repeat(m *Machine, operands []*vector) writer {
 		if n > maximumText/int64(len(from)) {
 			return text, textTooLarge
 		}
-		for range n {
-			text = append(text, from...)
-		}
-		return text, nil
+		return appendCopies(text, from, int(n)), nil
 	}
+}
+
+// appendCopies appends a part n times.
+func appendCopies(text, part []byte, n int) []byte {
+	start, size := len(text), n*len(part)
+	text = slices.Grow(text, size)[:start+size]
+	repeatValue(text[start:], part)
+	return text
 }
 
 func replace(_ *Machine, operands []*vector) writer {
@@ -264,10 +269,8 @@ func pad(m *Machine, operands []*vector, before bool) writer {
 		if !before {
 			text = append(text, from...)
 		}
-		for size := characters(filler); missing >= size; missing -= size {
-			text = append(text, filler...)
-		}
-		text = append(text, prefix(filler, missing)...)
+		size := characters(filler)
+		text = append(appendCopies(text, filler, int(missing/size)), prefix(filler, missing%size)...)
 		if before {
 			text = append(text, from...)
 		}
@@ -315,6 +318,9 @@ func translate(_ *Machine, operands []*vector) writer {
 	}
 	return func(text []byte, row int) ([]byte, failure.Failure) {
 		from, old, new := x.at(row), search.at(row), by.at(row)
+		if min(len(from), len(old)) > longTranslation {
+			return translateLong(text, from, old, new), nil
+		}
 		for len(from) > 0 {
 			run := 0
 			for run < len(from) && from[run] < utf8.RuneSelf && kept[from[run]] {
@@ -338,6 +344,29 @@ func translate(_ *Machine, operands []*vector) writer {
 		}
 		return text, nil
 	}
+}
+
+// longTranslation is the size of text and alphabet beyond which a table is quicker than a search for each character.
+const longTranslation = 256
+
+// translateLong appends a translated text in linear time.
+func translateLong(text, from, old, new []byte) []byte {
+	table := map[rune][]byte{}
+	for _, r := range bytesAsString(old) {
+		_, size := utf8.DecodeRune(new)
+		if _, known := table[r]; !known {
+			table[r] = new[:size]
+		}
+		new = new[size:]
+	}
+	for _, r := range bytesAsString(from) {
+		if by, found := table[r]; found {
+			text = append(text, by...)
+		} else {
+			text = utf8.AppendRune(text, r)
+		}
+	}
+	return text
 }
 
 func toHex(m *Machine, operands []*vector) writer {

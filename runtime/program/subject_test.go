@@ -189,7 +189,7 @@ func ratio(a, b func()) float64 {
 func (p *Values) compute(m *Machine, frame *Frame) {
 	_ = m.begin(frame, &p.program)
 	m.run(&p.blocks[0])
-	m.end()
+	m.end(new(error))
 }
 
 // Kernels allocate for batches, never for rows, and none of the values that are measured fails.

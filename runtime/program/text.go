@@ -5,12 +5,8 @@ import (
 	"nervix/generated/failure"
 )
 
-// Bounds of computed text: of one value, and of all values of a column together. A row beyond
-// them fails with invalid_argument.
-const (
-	maximumText   = 16 << 20
-	maximumColumn = 1 << 30
-)
+// maximumText bounds one computed text. A row beyond it fails with invalid_argument.
+const maximumText = 16 << 20
 
 var textTooLarge = &failure.InvalidArgument{Operation: "text", Reason: "the result is too large"}
 
@@ -24,22 +20,29 @@ func (m *Machine) writeText(to *vector, write writer) {
 		text = make([]byte, 0, min(to.rows*to.textPerRow, maximumIdle))
 	}
 	offsets[0] = 0
+	room := m.room() - m.computed
 	for row := range to.rows {
 		if to.valid == nil || bitAt(to.valid, row) {
 			grown, why := write(text, row)
-			if why == nil && len(grown) > maximumColumn {
-				why = textTooLarge
+			if why == nil && len(grown) > room {
+				m.step(len(grown) / bytesPerStep)
+				why = m.overflow()
 			}
 			if why == nil {
 				text = grown
 			} else {
 				m.fail(to, row, why)
+				m.step((len(grown) - len(text)) / bytesPerStep)
 				text = grown[:len(text)]
 			}
 		}
 		offsets[row+1] = int32(len(text))
 	}
+	if cap(text) > maximumIdle && cap(text) > 4*len(text) {
+		text = append([]byte(nil), text...) // what failed rows left behind counts nowhere
+	}
 	to.scratch.text, to.text = text, text
+	m.spend(&m.computed, len(text))
 }
 
 // textual computes a STRING row by row with one of the writers of its function.

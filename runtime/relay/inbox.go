@@ -33,7 +33,7 @@ type Inbox struct {
 	// they were queued.
 	holds  map[*branch.Key]int
 	closed bool
-	// bytes is what Account was told in sum; only builds that check invariants count it.
+	// bytes is what Account was told in sum.
 	bytes int64
 	// space is closed and forgotten when a batch leaves; nil while no publisher waits.
 	space chan struct{}
@@ -58,7 +58,7 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 			i.mu.Unlock()
 			return ErrClosed
 		}
-		if i.admits(b.Keys) {
+		if i.admits(b) {
 			i.append(b)
 			i.mu.Unlock()
 			i.wake()
@@ -80,7 +80,7 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 // Offer appends a batch if no branch is at capacity and reports whether it did.
 func (i *Inbox) Offer(b *batch.Batch) bool {
 	i.mu.Lock()
-	fits := !i.closed && i.admits(b.Keys)
+	fits := !i.closed && i.admits(b)
 	if fits {
 		i.append(b)
 	}
@@ -91,8 +91,17 @@ func (i *Inbox) Offer(b *batch.Batch) bool {
 	return fits
 }
 
-func (i *Inbox) admits(keys batch.Keys) bool {
-	capacity := i.capacity()
+// A capacity counts batches of ordinary size. A large one also waits while the queue holds fullBytes.
+const (
+	largeBatch = 8 << 20
+	fullBytes  = 64 << 20
+)
+
+func (i *Inbox) admits(b *batch.Batch) bool {
+	if b.Size >= largeBatch && i.bytes >= fullBytes {
+		return false
+	}
+	keys, capacity := b.Keys, i.capacity()
 	if len(i.queue)-i.head < capacity && len(i.holds) == 0 {
 		return true
 	}
@@ -153,9 +162,7 @@ const emptyInbox = "an empty inbox accounts for nothing"
 
 func (i *Inbox) charge(bytes int64) {
 	i.Account.Add(bytes)
-	if invariant.Enabled {
-		i.bytes += bytes
-	}
+	i.bytes += bytes
 }
 
 func (i *Inbox) count(keys batch.Keys, change int) {

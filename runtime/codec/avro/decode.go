@@ -50,6 +50,9 @@ func (d *Decoder) Another() codec.Decoder {
 // Rows implements codec.Decoder.
 func (d *Decoder) Rows() int { return d.columns.Rows() }
 
+// Swelling implements codec.Decoder.
+func (d *Decoder) Swelling() *codec.Swelling { return d.columns.Swelling() }
+
 // Finish implements codec.Decoder.
 func (d *Decoder) Finish() (columns []arrow.Array, rows int) { return d.columns.Finish() }
 

@@ -21,17 +21,21 @@ const yamlFormat = revision.DocumentFormatYaml
 // aliasFactor bounds how many nodes a YAML document may stand for, per byte of it.
 const aliasFactor = 4
 
+// aliasText bounds the bytes of scalars that aliases add beyond that factor. Each is read again.
+const aliasText = 64 << 20
+
 // readYAML reads one document. Keys must be scalars and stand once; << merges.
 func readYAML(payload []byte) (any, error) {
 	root, err := onlyDocument(payload)
 	if err != nil {
 		return nil, err
 	}
-	r := &yamlReader{left: aliasFactor*len(payload) + aliasFactor}
+	r := &yamlReader{left: aliasFactor*len(payload) + aliasFactor, text: aliasFactor*len(payload) + aliasText}
 	return r.value(root, 0)
 }
 
 type yamlReader struct {
+	text int // bytes of scalars that may still be read
 	left int // nodes that the document may still stand for
 }
 
@@ -39,7 +43,7 @@ func (r *yamlReader) value(node *yaml.Node, depth int) (any, error) {
 	if depth > codec.MaximumDepth {
 		return nil, tooDeep()
 	}
-	if r.left--; r.left < 0 {
+	if r.left, r.text = r.left-1, r.text-len(node.Value); r.left < 0 || r.text < 0 {
 		return nil, malformedNode(node, "aliases make the document too large")
 	}
 	switch node.Kind {

@@ -45,6 +45,7 @@ func NewFormDecoder(name string, form Form, source string, fuel uint64, schema *
 	if err != nil {
 		return nil, err
 	}
+	columns.Swelling().Possible = true
 	return &Decoder{form: form, program: program, fields: fields(schema), columns: columns}, nil
 }
 
@@ -63,11 +64,14 @@ func (d *Decoder) Another() codec.Decoder { return d.Copy() }
 
 // Copy is Another as what it is.
 func (d *Decoder) Copy() *Decoder {
-	return &Decoder{form: d.form, program: d.program, fields: d.fields, columns: d.columns.Another()}
+	return &Decoder{form: d.form, program: d.program.another(), fields: d.fields, columns: d.columns.Another()}
 }
 
 // Rows implements codec.Decoder.
 func (d *Decoder) Rows() int { return d.columns.Rows() }
+
+// Swelling implements codec.Decoder.
+func (d *Decoder) Swelling() *codec.Swelling { return d.columns.Swelling() }
 
 // Finish implements codec.Decoder.
 func (d *Decoder) Finish() (columns []arrow.Array, rows int) { return d.columns.Finish() }
@@ -83,7 +87,9 @@ func (d *Decoder) Append(payload []byte) error {
 	if err != nil {
 		return err
 	}
-	if value, err = d.program.run(value); err != nil {
+	swelling := d.Swelling()
+	value, size, err := d.program.run(&swelling.Work, value, len(payload))
+	if err != nil {
 		return err
 	}
 	object, is := value.(map[string]any)
@@ -96,6 +102,7 @@ func (d *Decoder) Append(payload []byte) error {
 		return err
 	}
 	d.columns.Commit()
+	swelling.Bytes += size
 	return nil
 }
 

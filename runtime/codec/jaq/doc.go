@@ -6,6 +6,7 @@
 // object to the program ON EMITTING and writes what comes out as a document.
 //
 // Programs are jq with its standard library, without modules, inputs and environment. They are
-// compiled once and shared; a run gives exactly one value within its fuel. What a program says
+// compiled for each goroutine; a run gives exactly one value within its fuel and its memory, and ends
+// with its owner. What a program says
 // when it fails may repeat the record and is left out of the failure.
 package jaq

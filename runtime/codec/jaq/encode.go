@@ -11,6 +11,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/budget"
 	"nervix/runtime/codec"
 	"nervix/runtime/instant"
 )
@@ -26,6 +27,7 @@ type Encoder struct {
 	views   []*codec.View
 	records codec.Records
 	path    codec.Path
+	work    *budget.Work
 }
 
 // NewEncoder compiles an encoder. The failure is CodecMismatch when the codec is not of documents
@@ -54,7 +56,14 @@ func NewFormEncoder(name string, form Form, source string, fuel uint64, schema *
 
 // Encode implements codec.Encoder.
 func (e *Encoder) Encode(columns []arrow.Array, rows int, selection []int32) (buffer []byte, ends []int32, errors []codec.RowError) {
+	e.work = new(budget.Work)
 	return e.records.Write(e.views, columns, rows, selection, e.record)
+}
+
+// EncodePart implements codec.PartEncoder.
+func (e *Encoder) EncodePart(work *budget.Work, columns []arrow.Array, rows int) ([]byte, []int32, []codec.RowError) {
+	e.work = work
+	return e.records.WritePart(e.views, columns, rows, e.record)
 }
 
 // record appends the document of one row.
@@ -63,9 +72,12 @@ func (e *Encoder) record(to []byte, row int) ([]byte, error) {
 	if err != nil {
 		return to, err
 	}
-	value, err := e.program.run(object)
+	value, size, err := e.program.run(e.work, object, 0)
 	if err != nil {
 		return to, err
+	}
+	if escaped(value, size)-size > MaximumDocument {
+		return to, &failure.PayloadTooLarge{Limit: MaximumDocument}
 	}
 	start := len(to)
 	if to, err = e.form.Append(to, value); err == nil && len(to)-start > MaximumDocument {

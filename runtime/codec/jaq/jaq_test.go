@@ -18,6 +18,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/budget"
 	"nervix/runtime/codec/codectest"
 )
 
@@ -207,7 +208,7 @@ func TestCostlyInstructionsAreBounded(t *testing.T) {
 
 func TestWaitingIsNoWork(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		work := &meter{Context: context.Background(), limits: limitsOf(0)}
+		work := &meter{Context: context.Background(), limits: limitsOf(0), usage: usage{work: new(budget.Work)}}
 		defer work.stop()
 		for range 4 * timedEvery {
 			time.Sleep(time.Minute)

@@ -6,6 +6,11 @@ import (
 	"runtime"
 	"strconv"
 	"time"
+
+	"github.com/itchyny/gojq"
+
+	"nervix/generated/failure"
+	"nervix/runtime/budget"
 )
 
 // DefaultFuel is the number of instructions of one run for a codec without MAX FUEL.
@@ -17,6 +22,8 @@ const (
 	timePerFuel = 200 * time.Nanosecond
 	// timedEvery is the number of instructions between looks at the clock.
 	timedEvery = 256
+	// watchedBytes is the memory from which every instruction of a run is looked at.
+	watchedBytes = 256 << 10
 	// untimed is how long a run lasts before its processor time counts; most runs end sooner.
 	untimed = 10 * time.Millisecond
 )
@@ -36,13 +43,26 @@ func limitsOf(fuel uint64) limits {
 	return limits{fuel: fuel, processor: time.Duration(timed) * timePerFuel}
 }
 
-// meter counts the work of one run. It is a context because the interpreter has no other hook: it
+// meter counts the work of the runs of a program. It is a context because the interpreter has no other hook: it
 // calls Done before each instruction, on the goroutine of the run.
 type meter struct {
 	context.Context
 	limits
-	used uint64
-	err  error
+	searching
+	usage
+}
+
+// usage is what belongs to one run.
+type usage struct {
+	holding
+	work        *budget.Work
+	input       any
+	outputs     gojq.Iter
+	interpreter *interpreter // of outputs; nil until it is needed
+
+	used  uint64
+	steps int // since the last look at the clock
+	err   error
 
 	due    time.Time     // when the processor time is read next
 	pinned bool          // the run stays on one thread, whose processor time is therefore its own
@@ -59,13 +79,45 @@ var closed = func() chan struct{} {
 func (m *meter) Done() <-chan struct{} {
 	switch m.used++; {
 	case m.used > m.fuel:
-		m.err = failed("needs more than " + strconv.FormatUint(m.fuel, 10) + " instructions" + advice)
-	case m.used%timedEvery == 0 && m.overtime():
-		m.err = failed("needs more than " + m.processor.String() + " of processor time" + advice)
-	default:
-		return nil
+		m.end(failed("needs more than " + strconv.FormatUint(m.fuel, 10) + " instructions" + advice))
+	case m.used%timedEvery == 0:
+		m.reserve(timedEvery * instructionBytes)
 	}
-	return closed
+	if m.held+m.made > watchedBytes {
+		m.watchIteration()
+	}
+	if m.err != nil {
+		return closed
+	}
+	return nil
+}
+
+// step counts steps of work and reports whether the run goes on.
+func (m *meter) step(steps int) bool {
+	if !m.work.Step(steps) {
+		return m.end(&failure.ExecutionStopped{})
+	}
+	if m.steps += steps; m.steps >= timedEvery {
+		if m.steps = 0; m.overtime() {
+			m.end(failed("needs more than " + m.processor.String() + " of processor time" + advice))
+		}
+	}
+	return m.err == nil
+}
+
+// end gives the run its failure, which the program cannot catch, and returns false.
+func (m *meter) end(err error) bool {
+	if m.err == nil {
+		m.err = err
+	}
+	return false
+}
+
+func (m *meter) inside() *interpreter {
+	if m.interpreter == nil {
+		m.interpreter = interpreterOf(m.outputs)
+	}
+	return m.interpreter
 }
 
 const advice = "; MAX FUEL of the codec raises the limit"
@@ -96,4 +148,6 @@ func (m *meter) stop() {
 	if m.pinned {
 		runtime.UnlockOSThread()
 	}
+	m.work.Hold(0)
+	m.usage = usage{}
 }

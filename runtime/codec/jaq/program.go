@@ -1,76 +1,105 @@
 package jaq
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"maps"
 	"slices"
 
 	"github.com/itchyny/gojq"
 
 	"nervix/generated/failure"
+	"nervix/runtime/budget"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/document"
 )
 
-// program is a compiled jaq program. It may run on several goroutines.
+// program is a compiled jaq program. It belongs to one goroutine, because its built-in functions report to its meter.
 type program struct {
-	code   *gojq.Code
-	limits limits
+	meter
+	text string
+	code *gojq.Code // nil in a copy that has not run yet
 }
 
 func compile(text string, fuel uint64) (*program, error) {
-	parsed, err := gojq.Parse(text)
-	if err != nil {
-		return nil, err
-	}
-	code, err := gojq.Compile(parsed)
-	if err != nil {
-		return nil, err
-	}
-	return &program{code: code, limits: limitsOf(fuel)}, nil
+	p := &program{text: text, meter: meter{Context: context.Background(), limits: limitsOf(fuel)}}
+	return p, p.compile()
 }
 
-// run returns the only value that a program makes of an input.
-func (p *program) run(input any) (any, error) {
-	work := &meter{Context: context.Background(), limits: p.limits}
-	defer work.stop()
-	outputs := p.code.RunWithContext(work, input)
+// another returns the same program for another goroutine.
+func (p *program) another() *program {
+	return &program{text: p.text, meter: meter{Context: p.Context, limits: p.limits}}
+}
+
+func (p *program) compile() error {
+	parsed, err := gojq.Parse(p.text)
+	if err != nil {
+		return err
+	}
+	if p.code, err = gojq.Compile(parsed); err != nil {
+		return err
+	}
+	intercept(p.code, p.guard)
+	p.literals = map[string]bool{}
+	for operand := range operandsOf(p.code) {
+		p.literals[textOf(*operand)] = true
+	}
+	return nil
+}
+
+// run returns the only value that a program makes of an input, and its expanded size. weight is a guess of the
+// input's size.
+func (p *program) run(work *budget.Work, input any, weight int) (value any, size int, err error) {
+	if p.code == nil {
+		if err := p.compile(); err != nil {
+			return nil, 0, err
+		}
+	}
+	p.work, p.input, p.held = work, input, weight
+	defer p.stop()
+	p.outputs = p.code.RunWithContext(&p.meter, input)
+	if value, err = only(p.outputs); p.err != nil || err != nil {
+		return nil, 0, cmp.Or(p.err, err)
+	}
+	value, _, err = p.settle(value, 0, &size)
+	return value, size, err
+}
+
+// only returns the one value of a run.
+func only(outputs gojq.Iter) (any, error) {
 	value, ok := outputs.Next()
 	if !ok {
 		return nil, failed("gave no value")
 	}
-	if err, is := value.(error); is {
-		return nil, fault(err)
+	if _, is := value.(error); is {
+		return nil, errProgram
 	}
 	switch second, more := outputs.Next(); {
 	case !more:
-		value, _, err := settle(value, 0)
-		return value, err
+		return value, nil
 	default:
-		if err, is := second.(error); is {
-			return nil, fault(err)
+		if _, is := second.(error); is {
+			return nil, errProgram
 		}
 		return nil, failed("gave more than one value")
 	}
 }
 
-// fault hides what an error of a program says; that of a meter passes.
-func fault(err error) error {
-	if errors.Is(err, failure.CodeTransformationFailed) {
-		return err
-	}
-	return failed("failed")
-}
+// errProgram hides what an error of a program says.
+var errProgram = failed("failed")
 
 func failed(reason string) error { return &failure.TransformationFailed{Reason: reason} }
 
 // settle returns a value in which no number is kept as text, as jq keeps those it only passes on, and
-// reports whether it differs. What is not changed is shared, since the program may own it.
-func settle(value any, depth int) (settled any, changed bool, err error) {
+// reports whether it differs. What is not changed is shared, since the program may own it. It adds the expanded
+// value to size, since that is what will be written.
+func (m *meter) settle(value any, depth int, size *int) (settled any, changed bool, err error) {
 	if depth > codec.MaximumDepth {
 		return nil, false, &failure.PayloadTooDeep{Limit: codec.MaximumDepth}
+	}
+	if *size += shallow(value); *size > maximumHeld && *size > m.most() {
+		return nil, false, errMemory
 	}
 	switch value := value.(type) {
 	case json.Number:
@@ -82,7 +111,7 @@ func settle(value any, depth int) (settled any, changed bool, err error) {
 	case []any:
 		list := value
 		for i, item := range value {
-			settled, differs, err := settle(item, depth+1)
+			settled, differs, err := m.settle(item, depth+1, size)
 			if err != nil {
 				return nil, false, err
 			}
@@ -97,7 +126,8 @@ func settle(value any, depth int) (settled any, changed bool, err error) {
 	case map[string]any:
 		object := value
 		for key, item := range value {
-			settled, differs, err := settle(item, depth+1)
+			*size += len(key)
+			settled, differs, err := m.settle(item, depth+1, size)
 			if err != nil {
 				return nil, false, err
 			}

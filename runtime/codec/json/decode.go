@@ -91,6 +91,9 @@ func (d *Decoder) begin() {
 // Rows is the number of decoded records that wait for Finish.
 func (d *Decoder) Rows() int { return d.columns.Rows() }
 
+// Swelling implements codec.Decoder.
+func (d *Decoder) Swelling() *codec.Swelling { return d.columns.Swelling() }
+
 // Finish hands over the decoded columns in schema order and starts an empty batch.
 func (d *Decoder) Finish() (columns []arrow.Array, rows int) { return d.columns.Finish() }
 
