@@ -2,6 +2,7 @@ package avro
 
 import (
 	"cmp"
+	"encoding/binary"
 	"fmt"
 	"slices"
 	"strings"
@@ -90,10 +91,17 @@ func (f *field) schema() *Schema {
 
 // Parse reads a schema in JSON. referenced are the schemas whose names it uses, each behind those that it needs.
 func Parse(text string, referenced []string) (*Schema, error) {
-	var cache parser.SchemaCache
+	texts := append(slices.Clip(referenced), text)
+	if err := affordable(texts); err != nil {
+		return nil, err
+	}
+	parse := parser.Parse
+	if len(referenced) > 0 {
+		parse = new(parser.SchemaCache).Parse
+	}
 	known, made := names{}, (*Schema)(nil)
-	for _, text := range append(slices.Clip(referenced), text) {
-		parsed, err := cache.Parse(text)
+	for _, text := range texts {
+		parsed, err := parse(text)
 		if err != nil {
 			return nil, err
 		}
@@ -152,15 +160,20 @@ func (n names) parts(of *Schema, node *parser.SchemaNode, namespace string) (err
 		if err != nil {
 			return err
 		}
-		of.members = append(of.members, member{field.Name, field.Aliases, schema, fallback(field)})
+		of.members = append(of.members, member{field.Name, field.Aliases, schema, fallback(field, schema)})
 	}
 	return nil
 }
 
 // fallback returns the encoded default of a field; nil when it has none that can be written.
-func fallback(field *parser.SchemaField) []byte {
-	if !field.HasDefault {
+func fallback(field *parser.SchemaField, of *Schema) []byte {
+	switch {
+	case !field.HasDefault:
 		return nil
+	case field.Default == nil:
+		return of.datum(kindNull)
+	case emptyList(field.Default):
+		return of.datum(kindArray, 0)
 	}
 	schema, err := field.Type.Schema()
 	if err != nil {
@@ -171,6 +184,17 @@ func fallback(field *parser.SchemaField) []byte {
 		return nil
 	}
 	return encoded
+}
+
+// datum returns an encoded value of a kind, behind its branch in a union; nil when the schema has no such kind.
+func (s *Schema) datum(of kind, encoded ...byte) []byte {
+	if s.kind == of {
+		return append([]byte{}, encoded...)
+	}
+	if i := slices.IndexFunc(s.branches, func(branch *Schema) bool { return branch.kind == of }); i >= 0 {
+		return append(binary.AppendVarint(nil, int64(i)), encoded...)
+	}
+	return nil
 }
 
 func (s *Schema) integer() bool { return s.kind == kindInt || s.kind == kindLong }
