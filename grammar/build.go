@@ -86,6 +86,12 @@ func (b *builder) place(tree antlr.ParserRuleContext) failure.Place {
 
 // mark records the span of a path.
 func (b *builder) mark(path string, tree antlr.ParserRuleContext) {
+	if b.spans.weight > maximumWeight {
+		return
+	}
+	if b.spans.weight += len(path); b.spans.weight > maximumWeight {
+		b.fault(&failure.RequestTooComplex{Limit: maximumWeight, Place: b.place(tree)})
+	}
 	b.spans.marks = append(b.spans.marks, mark{path, b.span(tree)})
 }
 

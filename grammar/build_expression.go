@@ -50,6 +50,9 @@ func (b *builder) expr(path string, tree nspl.IExprContext, depth int) model.Exp
 		b.tooDeep(tree)
 		return &model.NullLiteral{}
 	}
+	if b.spans.weight > maximumWeight {
+		return &model.NullLiteral{}
+	}
 	var result model.Expression
 	switch tree := tree.(type) {
 	case *nspl.PrimaryExprContext:
@@ -160,6 +163,9 @@ func (b *builder) caseExpr(path string, tree nspl.ICaseExprContext, depth int) m
 func (b *builder) exprs(path, field string, trees []nspl.IExprContext, depth int) []model.Expression {
 	var all []model.Expression
 	for i, tree := range trees {
+		if b.spans.weight > maximumWeight {
+			break
+		}
 		all = append(all, b.expr(list(path, field, i), tree, depth+1))
 	}
 	return all

@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"errors"
+	"math"
 
 	"github.com/antlr4-go/antlr/v4"
 
@@ -31,11 +32,22 @@ type Parsed struct {
 // Parse reads the text of a request. All mistakes of the request are reported together, each with
 // its place; at most one per statement comes from the parser. Failures are Syntax, LexicalError,
 // UnterminatedText, InvalidLiteral, InvalidName, InvalidClause, InvalidEncoding, NestingTooDeep,
-// MissingSemicolon, and the bounds TextTooLarge, StatementTooLong and TooManyStatements.
-func Parse(text string) (Request, error) {
+// MissingSemicolon, and the bounds TextTooLarge, StatementTooLong, RequestTooComplex and TooManyStatements.
+func Parse(text string) (Request, error) { return parse(text, math.MaxInt) }
+
+// ParseBounded is Parse for the text of a stranger: all statements together may keep only as much memory as one.
+func ParseBounded(text string) (Request, error) { return parse(text, maximumWeight) }
+
+func parse(text string, room int) (Request, error) {
 	var request Request
 	var faults []error
 	for piece := range Each(text) {
+		if room -= tokenWeight * len(piece.tokens); piece.Spans != nil {
+			room -= piece.Spans.weight
+		}
+		if room < 0 {
+			return Request{}, &failure.RequestTooComplex{Limit: maximumWeight, Place: failure.AtSpan(piece.Start, piece.Start+1)}
+		}
 		faults = append(faults, piece.Faults...)
 		request.Statements = append(request.Statements, piece.Parsed)
 		if len(faults) >= maximumFaults {

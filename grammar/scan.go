@@ -22,6 +22,10 @@ const (
 	MaximumTokens = 250_000
 	// MaximumDepth is how deep expressions and types nest.
 	MaximumDepth = 500
+	// maximumWeight bounds the memory that a statement or a bounded request keeps: its paths, which grow with
+	// the depth, and tokenWeight for each word and mark.
+	maximumWeight = 128 << 20
+	tokenWeight   = 128
 	// maximumFaults is how many mistakes of one request are reported together.
 	maximumFaults = 100
 )

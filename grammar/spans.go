@@ -20,6 +20,7 @@ type Span struct{ Start, End int }
 // first one is asked for.
 type Spans struct {
 	whole  Span
+	weight int // bytes of the paths
 	marks  []mark
 	nodes  []node
 	sorted sync.Once

@@ -789,6 +789,75 @@ func (f *StatementTooLong) Locate(place Place) {
 	f.Place = place
 }
 
+// RequestTooComplex reports: a request has about a million words and marks, or fewer that are
+// deeply nested.
+//
+// Code request_too_complex, class Limit.
+type RequestTooComplex struct {
+	Limit uint64
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *RequestTooComplex) Message() string {
+	return "the request is too complex: its statements need more than " + strconv.FormatUint(f.Limit, 10) + " bytes of memory"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *RequestTooComplex) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives request_too_complex.
+func (f *RequestTooComplex) Code() Code {
+	return CodeRequestTooComplex
+}
+
+// Class gives Limit.
+func (f *RequestTooComplex) Class() Class {
+	return ClassLimit
+}
+
+// Hint advises what to do.
+func (f *RequestTooComplex) Hint() string {
+	return "send fewer statements at a time, and nest long lists less deeply"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *RequestTooComplex) Fields() []Field {
+	return []Field{
+		{"Limit", strconv.FormatUint(f.Limit, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *RequestTooComplex) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *RequestTooComplex) Is(target error) bool {
+	return target == CodeRequestTooComplex || target == ClassLimit
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *RequestTooComplex) WithCause(cause error) *RequestTooComplex {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *RequestTooComplex) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *RequestTooComplex) Locate(place Place) {
+	f.Place = place
+}
+
 // TooManyStatements reports: a request is above the bound for one request.
 //
 // Code too_many_statements, class Limit.

@@ -135,6 +135,7 @@ const (
 	CodeNestingTooDeep    Code = "nesting_too_deep"
 	CodeTextTooLarge      Code = "text_too_large"
 	CodeStatementTooLong  Code = "statement_too_long"
+	CodeRequestTooComplex Code = "request_too_complex"
 	CodeTooManyStatements Code = "too_many_statements"
 	CodeInvalidEncoding   Code = "invalid_encoding"
 	CodeClientStatement   Code = "client_statement"
@@ -1511,6 +1512,17 @@ func All() []Description {
 			Name:    "StatementTooLong",
 			New: func() Failure {
 				return &StatementTooLong{}
+			},
+		},
+		{
+			Area:    "language",
+			Class:   ClassLimit,
+			Code:    CodeRequestTooComplex,
+			Hint:    "send fewer statements at a time, and nest long lists less deeply",
+			Message: "the request is too complex: its statements need more than {Limit} bytes of memory",
+			Name:    "RequestTooComplex",
+			New: func() Failure {
+				return &RequestTooComplex{}
 			},
 		},
 		{

@@ -101,6 +101,14 @@ failures:
     doc: A statement is above the bound for one statement.
     fields:
       - {name: Limit, type: int, doc: "Words and marks accepted."}
+  - name: RequestTooComplex
+    code: request_too_complex
+    class: Limit
+    placed: true
+    message: "the request is too complex: its statements need more than {Limit} bytes of memory"
+    hint: "send fewer statements at a time, and nest long lists less deeply"
+    doc: "A request has about a million words and marks, or fewer that are deeply nested."
+    fields: [{name: Limit, type: u64}]
   - name: TooManyStatements
     code: too_many_statements
     class: Limit
