@@ -6,7 +6,7 @@ export CGO_ENABLED ?= 0
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 
-.PHONY: build demo test invariants race generate toolchain check compat bench microbench soak fuzz clean
+.PHONY: build demo test invariants race generate toolchain check compat bench microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -o $(BIN)/ ./cmd/...
@@ -58,6 +58,9 @@ soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-ove
 	$(BIN)/nervix-soak -bin $(BIN) -duration $(DURATION) $(SOAKFLAGS)
 
 FUZZTIME ?= 20s
+crowd: ## Serve users for two minutes among 1,000 clients that never authenticate
+	go test -count=1 -v -run /mixed ./tools/crowd -for 2m -within 1s
+
 fuzz: ## Run every fuzz target for FUZZTIME, and random graphs for long
 	./tools/check/fuzz $(FUZZTIME)
 

@@ -20,6 +20,8 @@ import (
 // when it is assembled.
 type configuration struct {
 	listen    addresses
+	transport transport
+	observers int // connections of the observability listener
 	store     store
 	consensus consensus.Config
 	intake    intake.Options
@@ -49,6 +51,11 @@ type store struct {
 func configure(s *setting.Server) configuration {
 	return configuration{
 		listen: addresses{sessions: s.GRPCListen, intake: s.HTTPListen, secure: s.HTTPSListen, observability: s.ObservabilityListen},
+		transport: transport{
+			files:          session.TLSFiles{Certificate: s.GRPCTLSCertFile, Key: s.GRPCTLSKeyFile, ClientCA: s.GRPCTLSClientCaFile},
+			allowPlaintext: s.GRPCAllowPlaintext,
+		},
+		observers: observerConnections,
 		store: store{
 			root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),
 			resources: filepath.Join(s.DBPath, "resources"), nodes: filepath.Join(s.DBPath, "nodes"), cache: int64(s.StoreCacheSize),
@@ -89,7 +96,7 @@ func sessions(s *setting.Server) session.Config {
 	c := session.DefaultConfig()
 	c.Version, c.Node = version, s.NodeID
 	c.Sessions, c.Commands, c.Notices, c.Window = s.SessionLimit, s.SessionRequestQueue, s.SessionNoticeQueue, s.SessionRowWindow
-	c.FrameBytes = int(s.SessionFrameLimit)
+	c.FrameBytes, c.Strangers = int(s.SessionFrameLimit), s.SessionLoginLimit
 	// A silent peer is probed after three quarters of the timeout and has the rest to answer.
 	c.KeepaliveTimeout = s.SessionIdleTimeout / 4
 	c.KeepaliveInterval = s.SessionIdleTimeout - c.KeepaliveTimeout

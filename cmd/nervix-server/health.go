@@ -12,6 +12,13 @@ import (
 	"nervix/generated/failure"
 )
 
+// Bounds of the observability listener.
+const (
+	observerConnections = 256
+	observerGrace       = 100 * time.Millisecond
+	observerTimeout     = 10 * time.Second
+)
+
 // health answers /livez, /readyz and /metrics.
 type health struct {
 	ready atomic.Bool
@@ -42,7 +49,7 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 		}
 		answer(w, http.StatusNotFound, "not found")
 	})
-	return &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute, MaxHeaderBytes: 64 << 10}
+	return &http.Server{Handler: mux, ReadTimeout: observerTimeout, IdleTimeout: time.Minute, MaxHeaderBytes: 64 << 10}
 }
 
 func answer(w http.ResponseWriter, status int, text string) {

@@ -4,6 +4,8 @@ import (
 	"net"
 
 	"nervix/generated/failure"
+	"nervix/generated/metric"
+	"nervix/runtime/door"
 )
 
 // listeners are the bound addresses of the node. They are bound before anything is opened, so that
@@ -34,6 +36,23 @@ func listen(at addresses) (*listeners, error) {
 		*each.to = bound
 	}
 	return l, nil
+}
+
+// boundListeners fits the bounds of all listeners into the descriptors of the process. The session and
+// intake servers apply theirs themselves.
+func (n *node) boundListeners() {
+	c := &n.config
+	if limit := descriptorLimit(); c.fitConnections(limit) {
+		n.log.Warn("the limit of open files lowers the bounds on connections; raise it with ulimit -n or LimitNOFILE", "files", limit,
+			"session-limit", c.sessions.Sessions, "session-login-limit", c.sessions.Strangers, "http-max-connections", c.intake.Connections)
+	}
+	if n.listeners.observability != nil {
+		// No connection counts as busy: its requests are short, and can be repeated.
+		n.listeners.observability = door.Listen(n.listeners.observability, door.Config{
+			Name: metric.ListenerObservability, Metrics: n.metrics, Places: door.NewPlaces(c.observers),
+			Grace: observerGrace, WriteTimeout: observerTimeout,
+		})
+	}
 }
 
 func (l *listeners) close() {

@@ -68,6 +68,7 @@ func (n *node) watch() {
 	m.Sessions.Watch(func() float64 { return float64(n.sessions.Queues().Sessions) })
 	m.IntakeInFlight.Watch(func() float64 { return float64(n.intake.InFlight()) })
 
+	n.watchQueue(metric.QueueSessionLogins, func() (int, int) { return n.sessions.Strangers(), n.config.sessions.Strangers })
 	n.watchQueue(metric.QueueSessionRequests, func() (int, int) { q := n.sessions.Queues(); return q.Requests, q.RequestLimit })
 	n.watchQueue(metric.QueueSessionNotices, func() (int, int) { q := n.sessions.Queues(); return q.Notices, q.NoticeLimit })
 	n.watchQueue(metric.QueueSessionRows, func() (int, int) { q := n.sessions.Queues(); return q.Rows, q.RowLimit })

@@ -86,15 +86,22 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 			return nil, err
 		}
 	}
+	if err := n.secureSessions(); err != nil {
+		return nil, err
+	}
 	if n.lock, err = lockStore(n.config.store.root); err != nil {
 		return nil, err
 	}
 	if n.listeners, err = listen(n.config.listen); err != nil {
 		return nil, err
 	}
+	if err := n.config.store.markStrict(); err != nil {
+		return nil, err
+	}
 	if err := n.openStores(ctx); err != nil {
 		return nil, err
 	}
+	n.boundListeners()
 	n.assemble(password)
 	return n, nil
 }

@@ -46,7 +46,7 @@ type Command struct {
 }
 
 // Dial connects and authenticates. A refusal is a *RemoteError, an unreachable server
-// failure.ConnectFailed. Neither is tried again.
+// failure.ConnectFailed, a disagreement about TLS failure.TLSHandshakeFailed. None is tried again.
 func Dial(ctx context.Context, config Config) (*Client, error) {
 	config.complete()
 	c := &Client{config: config, address: config.Address, domain: config.Domain, connecting: make(chan struct{}, 1)}

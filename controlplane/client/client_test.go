@@ -113,15 +113,13 @@ func TestWrongPasswordsAreSlowedDown(t *testing.T) {
 	config := configure(server)
 	config.Password = "wrong"
 	start := time.Now()
-	for range 9 {
+	for range 3 {
 		_, err := client.Dial(background(t), config)
 		require.ErrorContains(t, err, "authentication failed")
 	}
 	require.GreaterOrEqual(t, time.Since(start), 300*time.Millisecond)
-	config.User, config.Password = "bob", sessiontest.Password
-	start = time.Now()
+	config.Password = sessiontest.Password
 	dial(t, config)
-	require.Less(t, time.Since(start), 300*time.Millisecond, "another user does not wait")
 }
 
 func TestCommandsAndTheirReferences(t *testing.T) {

@@ -14,13 +14,13 @@ import (
 type Config struct {
 	// Address is host:port of any node.
 	Address string
-	// User and Password authenticate every connection.
+	// User and Password authenticate every connection. A token goes in Password and names its user itself.
 	User, Password string
 	// Name introduces the program to operators.
 	Name string
 	// Domain is the domain selected at first; it is not checked.
 	Domain string
-	// TLS protects the connection; nil is plaintext.
+	// TLS protects the connection; nil is plaintext. See TLSFiles.
 	TLS *tls.Config
 	// FrameBytes bounds a received frame; default 64 MiB.
 	FrameBytes int

@@ -2,7 +2,6 @@ package client
 
 import (
 	"context"
-	"crypto/tls"
 	"errors"
 	"net"
 	"strconv"
@@ -10,8 +9,6 @@ import (
 	"sync/atomic"
 
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials"
-	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/metadata"
 
@@ -67,8 +64,9 @@ type call struct {
 
 // connect opens a stream and authenticates. Former is the session that it replaces, or empty.
 func connect(ctx context.Context, config *Config, address, former string) (*connection, error) {
+	greeting := newHandshake(config.TLS, address)
 	conn, err := grpc.NewClient("passthrough:///"+address,
-		grpc.WithTransportCredentials(transportCredentials(config.TLS)),
+		grpc.WithTransportCredentials(greeting),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return config.Dial(ctx, address) }),
 		grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: keepaliveInterval, Timeout: keepaliveTimeout}),
 		grpc.WithDefaultCallOptions(grpc.ForceCodecV2(frames.Codec()),
@@ -87,19 +85,15 @@ func connect(ctx context.Context, config *Config, address, former string) (*conn
 	c.sends = c.limits
 	if err := c.open(ctx, lifetime, config); err != nil {
 		cancel()
+		if fault := greeting.fault.Load(); fault != nil {
+			err = fault
+		}
 		return nil, errors.Join(err, conn.Close())
 	}
 	c.running.Go(func() { c.transmit(lifetime) })
 	c.running.Go(c.receive)
 	c.running.Go(func() { c.notify(config.OnNotice) })
 	return c, nil
-}
-
-func transportCredentials(config *tls.Config) credentials.TransportCredentials {
-	if config == nil {
-		return insecure.NewCredentials()
-	}
-	return credentials.NewTLS(config)
 }
 
 // open performs the first exchange. It may take as long as ctx and the connect timeout allow;

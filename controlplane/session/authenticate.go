@@ -4,88 +4,104 @@ import (
 	"context"
 	"encoding/hex"
 	"errors"
+	"time"
 
 	"github.com/google/uuid"
-	"google.golang.org/grpc/peer"
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/runtime/door"
 )
 
 // authenticate reads the first frame and returns the session's peer. Nothing else of the session
 // exists yet. The context ends with the stream; the deadline bounds the whole exchange.
-func (s *Server) authenticate(ctx context.Context, first <-chan received) (Peer, error) {
+func (s *Server) authenticate(ctx context.Context, over *link, from reader) (Peer, error) {
+	ctx, end := context.WithCancelCause(ctx)
+	defer end(nil)
 	ctx, cancel := context.WithTimeout(ctx, s.config.AuthDeadline)
 	defer cancel()
-	defer context.AfterFunc(s.stopping, cancel)()
-	var message received
-	select {
-	case message = <-first:
-	case <-ctx.Done():
-		return Peer{}, s.late(&failure.NotAuthenticated{})
-	}
-	credentials, err := s.credentials(message)
+	defer context.AfterFunc(s.stopping, func() { end(&failure.ShuttingDown{}) })()
+	place := s.logins.Seize(over.origin, func() { end(&failure.LoginDisplaced{}) })
+	defer place.Leave()
+	credentials, err := s.credentials(ctx, from)
 	if err != nil {
 		return Peer{}, err
 	}
-	var address string
-	if remote, ok := peer.FromContext(ctx); ok {
-		address = remote.Addr.String()
-	}
-	identity, err := s.identify(ctx, credentials)
+	attempt, answerAt := s.identify(ctx, over, place, credentials)
 	if s.config.Attempted != nil {
-		s.config.Attempted(Attempt{User: credentials.User, Address: address, Identity: identity, Err: err})
+		s.config.Attempted(attempt)
 	}
-	if err != nil {
-		return Peer{}, err
+	if attempt.Err != nil {
+		select {
+		case <-time.After(time.Until(answerAt)):
+		case <-ctx.Done():
+		}
+		return Peer{}, attempt.Err
 	}
 	id, err := uuid.NewV7()
-	if err != nil {
-		return Peer{}, err
-	}
-	return Peer{Session: id.String(), Identity: identity, Address: address, Client: credentials.Client, contract: credentials.Fingerprint}, nil
+	return Peer{
+		Session: id.String(), Identity: attempt.Identity, Address: attempt.Address, Client: credentials.Client, contract: credentials.Fingerprint,
+	}, err
 }
 
-// identify returns who the credentials belong to.
-func (s *Server) identify(ctx context.Context, credentials *wire.Authenticate) (Identity, error) {
-	if s.config.Token != nil {
+// identify returns who the credentials belong to, and when a refusal may be sent.
+func (s *Server) identify(ctx context.Context, over *link, place *door.Place, credentials *wire.Authenticate) (Attempt, time.Time) {
+	place.Busy()
+	defer place.Idle()
+	defer over.busy()()
+	a := Attempt{User: credentials.User, Address: over.RemoteAddr().String(), Err: checkContract(credentials.Fingerprint)}
+	if a.Err == nil && s.config.Token != nil {
 		if identity, valid := s.config.Token(credentials.Password); valid {
-			return identity, nil
+			a.Identity = identity
+			return a, time.Time{}
 		}
 	}
-	if s.throttle.await(ctx, credentials.User) != nil {
-		return Identity{}, s.late(&failure.AuthenticationThrottled{})
+	// Another contract takes its turn too, so that the pace bounds the refusals that Attempted sees.
+	answerAt, err := s.throttle.check(ctx, claimant{origin: over.origin, user: a.User}, func() bool {
+		if a.Err != nil {
+			return false
+		}
+		a.Identity, a.Err = s.handler.Authenticate(ctx, a.User, credentials.Password)
+		return !errors.Is(a.Err, failure.ClassAuthentication)
+	})
+	if errors.Is(a.Err, failure.ClassAuthentication) {
+		s.config.Metrics.AuthenticationFailuresTotal.Inc()
+	} else if err != nil || a.Err != nil && ctx.Err() != nil {
+		a.Err = typedOr(context.Cause(ctx), &failure.AuthenticationThrottled{})
 	}
-	identity, err := s.handler.Authenticate(ctx, credentials.User, credentials.Password)
+	return a, answerAt
+}
+
+// typedOr returns err if it is a typed failure, or else the other one.
+func typedOr(err, other error) error {
+	if _, typed := failure.Of(err); typed {
+		return err
+	}
+	return other
+}
+
+// credentials returns the first frame, which must be an Authenticate.
+func (s *Server) credentials(ctx context.Context, from reader) (*wire.Authenticate, error) {
+	var frame []byte
+	read := make(chan error, 1)
+	// A read ends only with its stream.
+	s.goroutines.Go(func() {
+		size, err := from.size(min(s.limits.Bytes, smallFrameBytes))
+		if err == nil {
+			frame, err = from.frame(size)
+		}
+		read <- err
+	})
+	var err error
+	select {
+	case err = <-read:
+	case <-ctx.Done():
+		err = context.Cause(ctx)
+	}
 	if err != nil {
-		if errors.Is(err, failure.ClassAuthentication) {
-			s.config.Metrics.AuthenticationFailuresTotal.Inc()
-			s.throttle.failed(credentials.User)
-		}
-		return Identity{}, err
+		return nil, typedOr(err, &failure.NotAuthenticated{})
 	}
-	s.throttle.succeeded(credentials.User)
-	return identity, nil
-}
-
-// late returns the failure of an exchange that ran out of time, or ShuttingDown when the server
-// ended it.
-func (s *Server) late(err error) error {
-	if s.stopping.Err() != nil {
-		return &failure.ShuttingDown{}
-	}
-	return err
-}
-
-// credentials checks that the first frame is an Authenticate of this wire contract or of a release that it
-// continues.
-func (s *Server) credentials(message received) (*wire.Authenticate, error) {
-	limits := s.limits
-	limits.Bytes = min(limits.Bytes, authFrameBytes)
-	if message.err != nil {
-		return nil, &failure.NotAuthenticated{}
-	}
-	request, err := decodeRequest(message.frame, limits)
+	request, err := decodeRequest(frame, s.limits)
 	if err != nil {
 		return nil, err
 	}
@@ -93,12 +109,15 @@ func (s *Server) credentials(message received) (*wire.Authenticate, error) {
 	if !ok {
 		return nil, &failure.NotAuthenticated{}
 	}
-	if _, known := wire.ReleaseOf(credentials.Fingerprint); !known {
-		return nil, &failure.ContractMismatch{
-			Peer: "the client", Found: short(credentials.Fingerprint), Expected: short(wire.Fingerprint[:]),
-		}
-	}
 	return credentials, nil
+}
+
+// checkContract requires this wire contract, or that of a release that it continues.
+func checkContract(fingerprint []byte) error {
+	if _, known := wire.ReleaseOf(fingerprint); !known {
+		return &failure.ContractMismatch{Peer: "the client", Found: short(fingerprint), Expected: short(wire.Fingerprint[:])}
+	}
+	return nil
 }
 
 // short returns the start of a fingerprint for people.

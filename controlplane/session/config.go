@@ -16,8 +16,10 @@ type Config struct {
 	TLS *tls.Config
 	// FrameBytes bounds every frame in both directions.
 	FrameBytes int
-	// Sessions bounds the open streams, authenticated or not.
+	// Sessions bounds the authenticated streams.
 	Sessions int
+	// Strangers bounds the connections without a session, and likewise the streams that have not authenticated.
+	Strangers int
 	// AuthDeadline bounds the time from the start of a stream to Welcome or Refused, delay of
 	// failed attempts included.
 	AuthDeadline time.Duration
@@ -39,9 +41,9 @@ type Config struct {
 	Farewell time.Duration
 	// Metrics count sessions and requests; nil exposes nothing.
 	Metrics *metric.Families
-	// Budget counts the rows that wait for clients; it may be nil.
+	// Budget counts the frames that wait in both directions; it may be nil.
 	Budget *budget.Budget
-	// Throttle delays repeated failed authentication of one user.
+	// Throttle slows the guessing of passwords.
 	Throttle Throttle
 	// Token returns the identity of a password that is a valid token. It is asked before any wait, so it
 	// must be cheap. Nil knows no tokens.
@@ -59,14 +61,16 @@ type Attempt struct {
 	Err      error
 }
 
-// Throttle says how failed attempts delay the next attempt of the same user: the first Free
-// failures do not, then Base, doubled with every further failure, up to Cap.
+// Throttle says how wrong passwords are slowed. The first Free refusals of a user at an address are
+// delayed by Base, each further one twice as long, up to Cap. Up to half of a delay is left out at random.
 type Throttle struct {
 	Free      int
 	Base, Cap time.Duration
-	// Memory is how long a failure counts.
+	// Pace is the least time from the check of a wrong password to the next check.
+	Pace time.Duration
+	// Memory is the time without a failure after which the earlier ones do not count.
 	Memory time.Duration
-	// Users bounds the remembered users; the one that failed longest ago is forgotten first.
+	// Users bounds the remembered users and addresses; the one that failed longest ago is forgotten first.
 	Users int
 }
 
@@ -75,6 +79,7 @@ func DefaultConfig() Config {
 	return Config{
 		FrameBytes:        16 << 20,
 		Sessions:          1024,
+		Strangers:         1024,
 		AuthDeadline:      10 * time.Second,
 		Commands:          64,
 		Inspections:       16,
@@ -85,9 +90,25 @@ func DefaultConfig() Config {
 		KeepaliveTimeout:  10 * time.Second,
 		ConnectionIdle:    time.Minute,
 		Farewell:          time.Second,
-		Throttle:          Throttle{Free: 3, Base: 10 * time.Millisecond, Cap: 500 * time.Millisecond, Memory: 10 * time.Minute, Users: 4096},
+		Throttle:          Throttle{Free: 3, Base: 250 * time.Millisecond, Cap: 8 * time.Second, Pace: 4 * time.Millisecond, Memory: time.Minute, Users: 4096},
 	}
 }
 
-// authFrameBytes bounds the frame of a peer that was not authenticated yet.
-const authFrameBytes = 16 << 10
+const (
+	// smallFrameBytes bounds the frame of a peer that has not authenticated.
+	smallFrameBytes = 16 << 10
+	// sessionFrames and serverFrames bound the bytes of waiting frames, in multiples of FrameBytes.
+	sessionFrames, serverFrames = 2, 16
+	// streamWindow is what a client may send on a stream before the server asks for it, and the least
+	// that gRPC offers. connectionWindow bounds only bytes in transit; no buffer belongs to it.
+	streamWindow, connectionWindow = 64 << 10, 16 << 20
+	// strangerBytes bounds all that a connection sends before its first session. It is above the window, so that
+	// a client with a large first frame hears why it is refused.
+	strangerBytes = streamWindow + 32<<10
+	// strangerGrace is the time that a new connection has for its login before it can be displaced.
+	strangerGrace = 250 * time.Millisecond
+	// connectionStreams bounds the streams of a connection, headerBytes the metadata of a stream.
+	connectionStreams, headerBytes = 64, 8 << 10
+	// readBufferBytes is small because every connection has the buffer; large reads go past it.
+	readBufferBytes = 512
+)

@@ -13,6 +13,8 @@ import (
 type dispatcher struct {
 	session *session
 	id      uint64
+	// size is that of the frame, until a job takes it over.
+	size int
 	// err is a violation of the protocol; closing tells that no frame follows.
 	err     error
 	closing bool
@@ -70,7 +72,7 @@ func (d *dispatcher) command(reference string, waitMillis uint64, ask func(conte
 		s.transaction.Store(result.Transaction)
 		return &result
 	}
-	d.err = s.submit(s.commands, &job{
+	d.submit(s.commands, &job{
 		id: d.id, ctx: ctx, cancel: cancel,
 		run: func(ctx context.Context) wire.Report {
 			s.command.Store(d.id)
@@ -131,7 +133,7 @@ func (d *dispatcher) inspect(ask func(context.Context) (wire.Report, error)) {
 		d.session.server.measure(err, time.Since(arrived))
 		return &result
 	}
-	d.err = d.session.submit(d.session.inspections, &job{
+	d.submit(d.session.inspections, &job{
 		id: d.id, ctx: ctx, cancel: cancel, refuse: refuse,
 		run: func(ctx context.Context) wire.Report {
 			report, err := ask(ctx)
@@ -142,6 +144,12 @@ func (d *dispatcher) inspect(ask func(context.Context) (wire.Report, error)) {
 			return report
 		},
 	})
+}
+
+// submit queues a job, which keeps the room of its frame.
+func (d *dispatcher) submit(l *lane, j *job) {
+	j.size, d.size = d.size, 0
+	d.err = d.session.submit(l, j)
 }
 
 // bounded returns the context of a request with its wait bound; 0 is no bound.

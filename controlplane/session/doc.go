@@ -1,6 +1,7 @@
 // Package session serves the client session protocol (spec/wire/session.fbs) over gRPC.
 //
-// It owns the listener, authentication before anything else with its progressive delay, the
+// It owns the listener with its TLS, the places of clients that have not authenticated, authentication
+// before anything else with its delay of refusals, the bytes of waiting frames, the
 // verification of every frame, the order of requests (commands one by one, inspections beside
 // them, cancel, credit and close at once), the bounded outbound queue, row subscriptions with
 // blocking and dropping delivery, clean and unclean ends, and the bounded stop.

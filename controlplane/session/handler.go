@@ -11,7 +11,7 @@ import (
 // an internal error.
 type Handler interface {
 	// Authenticate checks a password. A wrong user or password is a failure of class
-	// Authentication; only those delay later attempts.
+	// Authentication; only those are delayed.
 	Authenticate(ctx context.Context, user, password string) (Identity, error)
 	// Open starts the conversation of an authenticated session. The context ends with the session;
 	// the sink may be used until then.

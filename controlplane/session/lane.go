@@ -17,6 +17,7 @@ type lane struct {
 // job is one request that awaits its answer.
 type job struct {
 	id     uint64
+	size   int // of its frame
 	ctx    context.Context
 	cancel context.CancelFunc
 	// run performs the request.
@@ -70,5 +71,6 @@ func (l *lane) perform(s *session, j *job) {
 	}
 	j.cancel()
 	s.forget(j)
-	s.out.answer(j.id, report, func() { <-l.places })
+	s.in.give(j.size)
+	s.out.answer(s.ctx, j.id, report, func() { <-l.places })
 }

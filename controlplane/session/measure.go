@@ -20,6 +20,29 @@ func (s *Server) measure(err error, took time.Duration) {
 	s.config.Metrics.SessionRequestSeconds.Observe(took.Seconds())
 }
 
+// refusalCauses names the failures of streams that did not become sessions, as metrics do.
+var refusalCauses = map[failure.Code]string{
+	failure.CodeLoginDisplaced:          metric.CauseDisplaced,
+	failure.CodeNotAuthenticated:        metric.CauseSlow,
+	failure.CodeFrameTooLarge:           metric.CauseTooLarge,
+	failure.CodeMalformedFrame:          metric.CauseMalformed,
+	failure.CodeUnexpectedFrame:         metric.CauseMalformed,
+	failure.CodeContractMismatch:        metric.CauseMalformed,
+	failure.CodeAuthenticationFailed:    metric.CauseCredentials,
+	failure.CodeAuthenticationThrottled: metric.CauseThrottled,
+	failure.CodeSessionLimit:            metric.CauseFull,
+}
+
+func (s *Server) countRefusal(code failure.Code) {
+	if cause, counts := refusalCauses[code]; counts {
+		s.config.Metrics.StreamsRefusedTotal.With(metric.DoorLabels{Listener: metric.ListenerSessions, Cause: cause}).Inc()
+	}
+}
+
+// Strangers returns the number of connections without a session, or of streams that have not
+// authenticated if those are more. Config.Strangers bounds it.
+func (s *Server) Strangers() int { return max(s.strangers.Len(), s.logins.Len()) }
+
 // track makes a session part of the queues that metrics show, until the result is called.
 func (s *Server) track(opened *session) (untrack func()) {
 	s.sessions.Lock()
@@ -34,7 +57,7 @@ func (s *Server) track(opened *session) (untrack func()) {
 
 // Queues are the bounded queues of the open sessions, summed up.
 type Queues struct {
-	// Sessions of SessionLimit streams are open, those that authenticate included.
+	// Sessions of SessionLimit sessions are open.
 	Sessions, SessionLimit int
 	// Requests that were not answered, Notices and row frames that wait to be sent, with what the
 	// open sessions and their subscriptions may hold of each.

@@ -1,7 +1,10 @@
 package session
 
 import (
+	"context"
 	"sync"
+
+	"golang.org/x/sync/semaphore"
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
@@ -11,12 +14,14 @@ import (
 // outbound is what waits to be sent to one client, in three classes. The sender takes control
 // frames first, then notices, then rows of the subscriptions in turn.
 //
-// Control frames never block and need no bound of their own: answers are bounded by the requests
+// Control frames never wait for rows. Answers are bounded by their bytes and by the requests
 // in flight, whose place is free again only when the answer is being sent, and openings by the
 // subscriptions. So a subscriber that takes no rows cannot hold up a command's result.
 type outbound struct {
 	config *Config
 	limits wire.Limits
+	// answers bounds the bytes of the answers that wait.
+	answers *semaphore.Weighted
 
 	mu      sync.Mutex
 	control []outgoing
@@ -36,7 +41,7 @@ type outbound struct {
 	ended             chan struct{}
 	wake              chan struct{}
 
-	// rows counts the bytes of the row frames that wait, which are rowBytes; nil after the end.
+	// rows counts the bytes of the row frames and answers that wait, which are rowBytes; nil after the end.
 	rows     *budget.Account
 	rowBytes int64
 }
@@ -59,7 +64,7 @@ func (e outgoing) bytes(o *outbound) ([]byte, error) {
 
 func newOutbound(config *Config, limits wire.Limits, rows *budget.Account) *outbound {
 	return &outbound{
-		config: config, limits: limits, rows: rows,
+		config: config, limits: limits, rows: rows, answers: semaphore.NewWeighted(sessionFrames * int64(limits.Bytes)),
 		named: map[string]*Subscription{}, open: map[uint64]*Subscription{},
 		ended: make(chan struct{}), wake: make(chan struct{}, 1),
 	}
@@ -71,8 +76,8 @@ func (o *outbound) encode(request uint64, report wire.Report) ([]byte, error) {
 }
 
 // answer queues the one answer of a request. An answer that exceeds the protocol's bounds is
-// replaced by a failed result, never cut short.
-func (o *outbound) answer(request uint64, report wire.Report, sending func()) {
+// replaced by a failed result, never cut short. It waits while the client leaves large answers unread.
+func (o *outbound) answer(ctx context.Context, request uint64, report wire.Report, sending func()) {
 	frame, err := o.encode(request, report)
 	if err != nil {
 		refusal := wire.Result{Disposition: wire.DispositionFailed, Failures: failures(o.unsendable(err))}
@@ -83,8 +88,19 @@ func (o *outbound) answer(request uint64, report wire.Report, sending func()) {
 			frame, _ = o.encode(request, &wire.Result{Disposition: wire.DispositionFailed})
 		}
 	}
+	room := int64(len(frame))
+	if o.answers.Acquire(ctx, room) != nil {
+		room = 0 // the session ends, and no further request runs
+	}
 	o.mu.Lock()
-	o.control = append(o.control, outgoing{frame: frame, sending: sending})
+	o.account(len(frame))
+	o.control = append(o.control, outgoing{frame: frame, sending: func() {
+		o.mu.Lock()
+		o.account(-len(frame))
+		o.mu.Unlock()
+		o.answers.Release(room)
+		sending()
+	}})
 	o.mu.Unlock()
 	o.signal()
 }
@@ -141,7 +157,7 @@ func (o *outbound) finish(last wire.Report) {
 	o.signal()
 }
 
-// account counts row frames that wait from now on, or do not any more; the lock is held.
+// account counts frames that wait from now on, or do not any more; the lock is held.
 func (o *outbound) account(bytes int) {
 	o.rowBytes += int64(bytes)
 	o.rows.Add(int64(bytes))

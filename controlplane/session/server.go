@@ -6,8 +6,9 @@ import (
 	"slices"
 	"sync"
 
+	"golang.org/x/sync/semaphore"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials"
+	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/keepalive"
 	"google.golang.org/grpc/metadata"
 	"google.golang.org/grpc/status"
@@ -17,6 +18,7 @@ import (
 	"nervix/generated/metric"
 	wire "nervix/generated/session"
 	"nervix/runtime/budget"
+	"nervix/runtime/door"
 )
 
 // Server accepts client sessions. Create it with New, call Serve once per listener, and Stop.
@@ -25,14 +27,18 @@ type Server struct {
 	limits   wire.Limits
 	handler  Handler
 	throttle *throttle
-	rows     *budget.Account // row frames that wait, of all sessions
+	rows     *budget.Account     // rows and answers that wait, of all sessions
+	requests *budget.Account     // received frames, of all sessions
+	room     *semaphore.Weighted // bounds the large ones of those
 	grpc     *grpc.Server
 
 	// open holds the authenticated sessions.
 	sessions sync.Mutex
 	open     map[*session]struct{}
 
-	// places holds one token per open stream.
+	// strangers holds the connections without a session, logins the streams that have not authenticated.
+	strangers, logins *door.Places
+	// places holds one token per session.
 	places chan struct{}
 	// stopping ends when Stop begins.
 	stopping context.Context
@@ -48,18 +54,28 @@ func New(config Config, handler Handler) *Server {
 		config.Metrics, _ = metric.New(nil)
 	}
 	s := &Server{
-		config:   config,
-		limits:   wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
-		handler:  handler,
-		open:     map[*session]struct{}{},
-		throttle: newThrottle(config.Throttle),
-		rows:     config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
-		places:   make(chan struct{}, config.Sessions),
+		config:    config,
+		limits:    wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
+		handler:   handler,
+		open:      map[*session]struct{}{},
+		throttle:  newThrottle(config.Throttle),
+		rows:      config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
+		requests:  config.Budget.Open(metric.HoldingSessions, metric.None, "requests of sessions"),
+		room:      semaphore.NewWeighted(serverFrames * int64(config.FrameBytes)),
+		strangers: door.NewPlaces(config.Strangers),
+		logins:    door.NewPlaces(config.Strangers),
+		places:    make(chan struct{}, config.Sessions),
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	options := []grpc.ServerOption{
 		grpc.ForceServerCodecV2(frames.Codec()),
-		grpc.MaxRecvMsgSize(config.FrameBytes + oversizeSlack),
+		grpc.Creds(greeter{insecure.NewCredentials(), s}),
+		grpc.ConnectionTimeout(config.AuthDeadline + config.Farewell),
+		grpc.MaxConcurrentStreams(connectionStreams),
+		grpc.MaxHeaderListSize(headerBytes),
+		grpc.StaticStreamWindowSize(streamWindow),
+		grpc.StaticConnWindowSize(connectionWindow),
+		grpc.ReadBufferSize(readBufferBytes),
 		grpc.MaxSendMsgSize(config.FrameBytes),
 		grpc.KeepaliveParams(keepalive.ServerParameters{
 			MaxConnectionIdle: config.ConnectionIdle, Time: config.KeepaliveInterval, Timeout: config.KeepaliveTimeout,
@@ -68,7 +84,8 @@ func New(config Config, handler Handler) *Server {
 		grpc.WaitForHandlers(true),
 	}
 	if config.TLS != nil {
-		options = append(options, grpc.Creds(credentials.NewTLS(config.TLS)))
+		s.config.TLS = config.TLS.Clone()
+		s.config.TLS.NextProtos = []string{alpn}
 	}
 	s.grpc = grpc.NewServer(options...)
 	stream := frames.StreamDesc
@@ -78,7 +95,12 @@ func New(config Config, handler Handler) *Server {
 }
 
 // Serve accepts connections until Stop; it closes the listener. It returns nil after Stop.
-func (s *Server) Serve(listener net.Listener) error { return s.grpc.Serve(listener) }
+func (s *Server) Serve(listener net.Listener) error {
+	return s.grpc.Serve(door.Listen(listener, door.Config{
+		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Places: s.strangers,
+		Grace: strangerGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
+	}))
+}
 
 // Stop refuses new sessions, says Bye to the open ones, ends the waits of their requests and
 // waits until every goroutine has ended. When the context ends first, the connections are cut;
@@ -99,29 +121,28 @@ func (s *Server) Stop(ctx context.Context) {
 	}
 }
 
-// oversizeSlack is how far above FrameBytes a frame may be to be refused in the protocol's own
-// words. The transport cuts the stream of a larger one, with status ResourceExhausted.
-const oversizeSlack = 1 << 20
-
-// received is one message of a stream, or why there is none.
-type received struct {
-	frame []byte
-	err   error
-}
-
 // serve runs one stream.
 func (s *Server) serve(stream grpc.ServerStream) error {
-	if err := s.admit(); err != nil {
+	from, err := newReader(stream)
+	if err != nil {
+		return s.refuse(stream, err)
+	}
+	over := linkOf(stream.Context())
+	who, err := s.authenticate(stream.Context(), over, from)
+	if err == nil {
+		err = s.admit()
+	}
+	if err != nil {
 		return s.refuse(stream, err)
 	}
 	defer func() { <-s.places }()
-	first := make(chan received, 1)
-	receiving := make(chan func([]byte, error) bool, 1)
-	s.goroutines.Go(func() { receive(stream, first, receiving) })
-	who, err := s.authenticate(stream.Context(), first)
-	if err == nil {
-		err = s.succeed(stream.Context(), who)
-	}
+	defer over.carry()()
+	return s.converse(stream, from, who)
+}
+
+// converse runs the session of an admitted stream.
+func (s *Server) converse(stream grpc.ServerStream, from reader, who Peer) error {
+	err := s.succeed(stream.Context(), who)
 	if err != nil {
 		return s.refuse(stream, err)
 	}
@@ -138,10 +159,10 @@ func (s *Server) serve(stream grpc.ServerStream) error {
 		return s.refuse(stream, err)
 	}
 	defer s.track(session)()
-	return session.run(welcome, receiving)
+	return session.run(welcome, from)
 }
 
-// admit takes a place for a stream.
+// admit takes a place for a session.
 func (s *Server) admit() error {
 	if s.stopping.Err() != nil {
 		return &failure.ShuttingDown{}
@@ -154,33 +175,10 @@ func (s *Server) admit() error {
 	}
 }
 
-// receive reads the stream: the first message goes to authentication, the others to the session
-// once it is open. It ends with the stream.
-func receive(stream grpc.ServerStream, first chan<- received, receiving <-chan func([]byte, error) bool) {
-	var frame frames.Frame
-	err := stream.RecvMsg(&frame)
-	first <- received{frame.Bytes, err}
-	if err != nil {
-		return
-	}
-	var dispatch func([]byte, error) bool
-	select {
-	case dispatch = <-receiving:
-	case <-stream.Context().Done():
-		return
-	}
-	for {
-		var frame frames.Frame
-		err := stream.RecvMsg(&frame)
-		if !dispatch(frame.Bytes, err) {
-			return
-		}
-	}
-}
-
 // refuse sends Refused and ends the stream with the status of the failure's class.
 func (s *Server) refuse(stream grpc.ServerStream, err error) error {
 	refused := firstFailure(err)
+	s.countRefusal(failure.Code(refused.Code))
 	frame, encodeErr := wire.Encode(&wire.Frame{Body: &wire.Event{Report: &wire.Refused{Failure: refused}}}, s.limits)
 	if encodeErr == nil && stream.SendMsg(&frames.Frame{Bytes: frame}) != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"golang.org/x/sync/semaphore"
 	"google.golang.org/grpc"
 
 	"nervix/controlplane/session/frames"
@@ -22,6 +23,7 @@ type session struct {
 	ctx    context.Context
 	cancel context.CancelFunc
 
+	in           *inbound
 	out          *outbound
 	conversation Conversation
 	commands     *lane
@@ -51,6 +53,7 @@ func newSession(server *Server, stream grpc.ServerStream, peer Peer) *session {
 	ctx, cancel := context.WithCancel(stream.Context())
 	return &session{
 		server: server, stream: stream, peer: peer, ctx: ctx, cancel: cancel,
+		in:       &inbound{server: server, room: semaphore.NewWeighted(sessionFrames * int64(server.config.FrameBytes))},
 		out:      newOutbound(&server.config, peer.limits(server.limits), server.rows),
 		commands: newLane(server.config.Commands), inspections: newLane(server.config.Inspections),
 		requests: map[uint64]*job{}, end: make(chan ending, 1), ended: make(chan struct{}),
@@ -58,7 +61,7 @@ func newSession(server *Server, stream grpc.ServerStream, peer Peer) *session {
 }
 
 // run serves the session until it ends. Frames arrive through dispatch, which the receiver calls.
-func (s *session) run(welcome []byte, receiving chan<- func([]byte, error) bool) error {
+func (s *session) run(welcome []byte, from reader) error {
 	var lanes sync.WaitGroup
 	lanes.Go(func() { s.commands.work(s) })
 	lanes.Go(func() { s.inspections.work(s) })
@@ -67,7 +70,7 @@ func (s *session) run(welcome []byte, receiving chan<- func([]byte, error) bool)
 		defer close(sent)
 		s.send(welcome)
 	})
-	receiving <- s.dispatch
+	s.server.goroutines.Go(func() { s.receive(from) })
 
 	var how ending
 	select {
@@ -80,6 +83,7 @@ func (s *session) run(welcome []byte, receiving chan<- func([]byte, error) bool)
 	// Publishers that wait are freed first: the conversation may wait for them.
 	s.out.end()
 	lanes.Wait()
+	s.in.close()
 	s.conversation.Closed(how.clean)
 	close(s.ended)
 	s.out.finish(&how.bye)
@@ -145,18 +149,15 @@ func (s *session) violated(err error) {
 }
 
 // dispatch handles one received frame and reports whether more may follow.
-func (s *session) dispatch(data []byte, err error) bool {
-	if err != nil {
-		s.leave(ending{})
-		return false
-	}
+func (s *session) dispatch(data []byte) bool {
 	request, err := decodeRequest(data, s.server.limits)
 	if err != nil {
 		s.violated(err)
 		return false
 	}
-	d := &dispatcher{session: s, id: request.ID}
+	d := &dispatcher{session: s, id: request.ID, size: len(data)}
 	wire.VisitAction(request.Action, d)
+	s.in.give(d.size)
 	if d.err != nil {
 		s.violated(d.err)
 	}
@@ -165,9 +166,6 @@ func (s *session) dispatch(data []byte, err error) bool {
 
 // decodeRequest verifies a frame and requires it to be a request.
 func decodeRequest(data []byte, limits wire.Limits) (*wire.Request, error) {
-	if len(data) > limits.Bytes {
-		return nil, &failure.FrameTooLarge{Size: uint64(len(data)), Limit: uint64(limits.Bytes)}
-	}
 	frame, err := wire.Decode(data, limits)
 	if err != nil {
 		return nil, &failure.MalformedFrame{Reason: err.Error()}

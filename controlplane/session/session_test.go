@@ -69,7 +69,9 @@ func TestSessionsAreBounded(t *testing.T) {
 	handler := &sessiontest.Handler{}
 	server := sessiontest.StartInMemory(t, config, handler)
 	first := openRaw(t, server)
-	refused := dialRaw(t, server).next().Report.(*wire.Refused)
+	second := dialRaw(t, server)
+	second.request(0, authenticate("alice", sessiontest.Password))
+	refused := second.next().Report.(*wire.Refused)
 	require.Equal(t, string(failure.CodeSessionLimit), refused.Failure.Code)
 
 	first.request(0, &wire.Close{})

@@ -1,126 +1,183 @@
 package session
 
 import (
+	"cmp"
 	"container/list"
 	"context"
+	"math/rand/v2"
+	"net/netip"
+	"slices"
 	"sync"
 	"time"
 )
 
-// throttle delays authentication of users whose attempts failed. Other users never wait.
+// throttle lets checks of passwords begin in turns, and delays refusals. It never delays a check because
+// of earlier failures: nothing but the check tells a user from a guesser at the same address.
+//
+// A turn lasts for Pace, or until its password proves right. A check that needs a hash outlasts its turn,
+// and holds up only its own claimant.
 type throttle struct {
 	config Throttle
-	now    func() time.Time
-	wait   func(context.Context, time.Duration) error
 
-	mu    sync.Mutex
-	users map[string]*list.Element
-	// recent holds *attempts, the latest failure in front.
+	mu       sync.Mutex
+	taken    bool // a turn is running
+	checking map[claimant]bool
+	waiting  []*waiter // in the order of arrival
+	turns    uint64
+	known    map[claimant]*list.Element
+	// recent holds *history, the latest failure in front.
 	recent list.List
 }
 
-// attempts is what is remembered of one user.
-type attempts struct {
-	user     string
+// claimant is a user name at an origin.
+type claimant struct {
+	origin netip.Addr
+	user   string
+	anyone bool // stands for all names at the origin
+}
+
+func (c claimant) all() claimant { return claimant{origin: c.origin, anyone: true} }
+
+// usersPerOrigin is how many failures of any name at an origin count as one of each name there.
+const usersPerOrigin = 8
+
+// history is what is remembered of a claimant.
+type history struct {
+	of       claimant
 	failures int
 	last     time.Time
-	// next is when the next attempt may be checked.
-	next time.Time
+}
+
+type waiter struct {
+	claimant
+	turn chan struct{}
 }
 
 func newThrottle(config Throttle) *throttle {
-	return &throttle{config: config, now: time.Now, wait: pause, users: map[string]*list.Element{}}
+	return &throttle{config: config, checking: map[claimant]bool{}, known: map[claimant]*list.Element{}}
 }
 
-// pause waits for a duration or the end of the context.
-func pause(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
+// check calls right in the claimant's turn and returns when a wrong attempt may be answered. That time
+// does not depend on how long the check took, which would tell whether the user exists.
+func (t *throttle) check(ctx context.Context, who claimant, right func() bool) (time.Time, error) {
+	if err := t.await(ctx, who); err != nil {
+		return time.Time{}, err
+	}
+	began := time.Now()
+	turn := time.AfterFunc(t.config.Pace, t.pass)
+	defer t.checked(who)
+	if right() {
+		if turn.Stop() {
+			t.pass()
+		}
+		return time.Time{}, nil
+	}
+	delay := t.delay(max(t.failed(who), t.failed(who.all())/usersPerOrigin))
+	// Clients that began together must not come back together.
+	return began.Add(delay - rand.N(delay/2+1)), nil
+}
+
+// await waits for the turn.
+func (t *throttle) await(ctx context.Context, who claimant) error {
+	w := &waiter{who, make(chan struct{})}
+	t.mu.Lock()
+	t.waiting = append(t.waiting, w)
+	t.call()
+	t.mu.Unlock()
 	select {
-	case <-timer.C:
+	case <-w.turn:
 		return nil
 	case <-ctx.Done():
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if i := slices.Index(t.waiting, w); i >= 0 {
+		t.waiting = slices.Delete(t.waiting, i, i+1)
 		return ctx.Err()
 	}
+	return nil // the turn came meanwhile
 }
 
-// await waits until an attempt of the user may be checked. Concurrent attempts of one user line
-// up behind each other.
-func (t *throttle) await(ctx context.Context, user string) error {
-	delay := t.reserve(user)
-	if delay <= 0 {
-		return nil
-	}
-	return t.wait(ctx, delay)
-}
-
-// reserve takes the user's next place in time and returns the delay until then.
-func (t *throttle) reserve(user string) time.Duration {
+// pass ends a turn.
+func (t *throttle) pass() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	element, known := t.users[user]
-	if !known {
-		return 0
-	}
-	now := t.now()
-	a := element.Value.(*attempts)
-	if now.Sub(a.last) > t.config.Memory {
-		t.forget(element)
-		return 0
-	}
-	at := a.next
-	if at.Before(now) {
-		at = now
-	}
-	a.next = at.Add(t.delay(a.failures))
-	return at.Sub(now)
+	t.taken = false
+	t.call()
 }
 
-// failed counts a failed attempt.
-func (t *throttle) failed(user string) {
+// checked ends a check.
+func (t *throttle) checked(who claimant) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	element, known := t.users[user]
-	if !known {
-		element = t.recent.PushFront(&attempts{user: user})
-		t.users[user] = element
-	}
-	a := element.Value.(*attempts)
-	a.failures++
-	a.last = t.now()
-	if next := a.last.Add(t.delay(a.failures)); next.After(a.next) {
-		a.next = next
-	}
-	t.recent.MoveToFront(element)
-	for len(t.users) > t.config.Users {
-		t.forget(t.recent.Back())
-	}
+	delete(t.checking, who)
+	t.call()
 }
 
-// succeeded forgets the failures of the user.
-func (t *throttle) succeeded(user string) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if element, known := t.users[user]; known {
-		t.forget(element)
+// call gives a free turn to a waiter. Every second one goes to the oldest, which bounds every wait.
+func (t *throttle) call() {
+	if t.taken {
+		return
 	}
+	next := slices.IndexFunc(t.waiting, func(w *waiter) bool { return !t.checking[w.claimant] })
+	if next < 0 {
+		return
+	}
+	if t.turns++; t.turns%2 == 0 {
+		next = t.likeliest()
+	}
+	t.taken, t.checking[t.waiting[next].claimant] = true, true
+	close(t.waiting[next].turn)
+	t.waiting = slices.Delete(t.waiting, next, next+1)
 }
 
-func (t *throttle) forget(element *list.Element) {
-	delete(t.users, t.recent.Remove(element).(*attempts).user)
-}
-
-// delay is how long an attempt waits after the given number of failures.
-func (t *throttle) delay(failures int) time.Duration {
-	excess := failures - t.config.Free
-	if excess <= 0 {
-		return 0
-	}
-	delay := t.config.Base
-	for range excess - 1 {
-		if delay >= t.config.Cap {
-			break
+// likeliest returns the waiter whose origin, and then whose name, failed longest ago. Among equals it is
+// the newest, so that a user passes the backlog of a flood.
+func (t *throttle) likeliest() int {
+	best := -1
+	var bestOrigin, bestUser time.Time
+	for i, w := range t.waiting {
+		if t.checking[w.claimant] {
+			continue
 		}
+		origin, user := t.lastFailure(w.all()), t.lastFailure(w.claimant)
+		if best < 0 || cmp.Or(origin.Compare(bestOrigin), user.Compare(bestUser)) <= 0 {
+			best, bestOrigin, bestUser = i, origin, user
+		}
+	}
+	return best
+}
+
+func (t *throttle) lastFailure(who claimant) time.Time {
+	if element := t.known[who]; element != nil {
+		return element.Value.(*history).last
+	}
+	return time.Time{}
+}
+
+// failed counts a failure and returns how many count. A success forgets none: it may be another client's.
+func (t *throttle) failed(who claimant) int {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.known[who] == nil {
+		t.known[who] = t.recent.PushFront(&history{of: who})
+	}
+	t.recent.MoveToFront(t.known[who])
+	h := t.known[who].Value.(*history)
+	if time.Since(h.last) > t.config.Memory {
+		h.failures = 0
+	}
+	h.failures, h.last = h.failures+1, time.Now()
+	if len(t.known) > t.config.Users {
+		delete(t.known, t.recent.Remove(t.recent.Back()).(*history).of)
+	}
+	return h.failures
+}
+
+// delay returns the longest delay of a refusal after a number of failures.
+func (t *throttle) delay(failures int) time.Duration {
+	delay := t.config.Base
+	for ; failures > t.config.Free && delay < t.config.Cap; failures-- {
 		delay *= 2
 	}
 	return min(delay, t.config.Cap)

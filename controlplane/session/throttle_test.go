@@ -2,82 +2,98 @@ package session
 
 import (
 	"context"
-	"fmt"
+	"net/netip"
+	"strconv"
+	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
 )
 
-// still is a throttle on a clock that only moves when somebody waits.
-func still(config Throttle) (*throttle, *time.Time) {
-	now := time.Unix(1_000, 0)
-	t := newThrottle(config)
-	t.now = func() time.Time { return now }
-	t.wait = func(ctx context.Context, d time.Duration) error {
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		now = now.Add(d)
-		return nil
-	}
-	return t, &now
+var here, there = netip.MustParseAddr("127.0.0.1"), netip.MustParseAddr("127.0.0.2")
+
+// delayed makes a wrong attempt and requires its refusal to wait between half of a delay and all of it.
+func delayed(t *testing.T, th *throttle, who claimant, delay time.Duration) {
+	t.Helper()
+	at, err := th.check(t.Context(), who, func() bool { return false })
+	require.NoError(t, err)
+	require.InDelta(t, delay*3/4, time.Until(at), float64(delay/4))
 }
 
 func TestRepeatedFailuresAreDelayedProgressively(t *testing.T) {
-	throttle, now := still(DefaultConfig().Throttle)
-	start := *now
-	ctx := context.Background()
-	var last time.Duration
-	for range 18 {
-		before := *now
-		require.NoError(t, throttle.await(ctx, "eve"))
-		waited := now.Sub(before)
-		require.GreaterOrEqual(t, waited, last)
-		last = waited
-		throttle.failed("eve")
-		before = *now
-		require.NoError(t, throttle.await(ctx, "alice"))
-		require.Equal(t, before, *now, "another user never waits")
-	}
-	require.Equal(t, throttle.config.Cap, last)
-	require.GreaterOrEqual(t, now.Sub(start), 500*time.Millisecond)
-	require.Less(t, now.Sub(start), 10*time.Second)
-
-	throttle.succeeded("eve")
-	before := *now
-	require.NoError(t, throttle.await(ctx, "eve"))
-	require.Equal(t, before, *now)
+	synctest.Test(t, func(t *testing.T) {
+		th, alice := newThrottle(DefaultConfig().Throttle), claimant{origin: here, user: "alice"}
+		for _, millis := range []int{250, 250, 250, 500, 1000, 2000, 4000, 8000, 8000} {
+			delayed(t, th, alice, time.Duration(millis)*time.Millisecond)
+		}
+		delayed(t, th, claimant{origin: here, user: "bob"}, th.config.Base)
+		delayed(t, th, claimant{origin: there, user: "alice"}, th.config.Base)
+		time.Sleep(th.config.Memory)
+		delayed(t, th, alice, th.config.Base)
+	})
 }
 
-func TestConcurrentAttemptsOfOneUserLineUp(t *testing.T) {
-	throttle, now := still(Throttle{Free: 0, Base: time.Second, Cap: time.Second, Memory: time.Hour, Users: 8})
-	throttle.failed("eve")
-	*now = now.Add(time.Minute)
-	require.Equal(t, time.Duration(0), throttle.reserve("eve"))
-	require.Equal(t, time.Second, throttle.reserve("eve"))
-	require.Equal(t, 2*time.Second, throttle.reserve("eve"))
+func TestChangingNamesEscapesNoDelay(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		th := newThrottle(DefaultConfig().Throttle)
+		th.config.Users = 10
+		for i := range 64 {
+			_, err := th.check(t.Context(), claimant{origin: here, user: strconv.Itoa(i)}, func() bool { return false })
+			require.NoError(t, err)
+		}
+		delayed(t, th, claimant{origin: here, user: "new"}, th.config.Cap)
+		require.Len(t, th.known, 10)
+	})
 }
 
-func TestFailuresAreForgotten(t *testing.T) {
-	throttle, now := still(Throttle{Free: 0, Base: time.Second, Cap: time.Minute, Memory: time.Hour, Users: 3})
-	throttle.failed("eve")
-	*now = now.Add(2 * time.Hour)
-	require.Zero(t, throttle.reserve("eve"))
-	require.Empty(t, throttle.users)
-	for i := range 10 {
-		throttle.failed(fmt.Sprint(i))
-	}
-	require.Len(t, throttle.users, 3)
-	require.Equal(t, 3, throttle.recent.Len())
-	require.Positive(t, throttle.reserve("9"))
-	require.Zero(t, throttle.reserve("0"))
+// The guessers do not wait for their refusals, so the queue is always full.
+func TestGuessesAreBoundedAndUsersPass(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		config := DefaultConfig()
+		th, alice := newThrottle(config.Throttle), claimant{origin: here, user: "alice"}
+		ctx, cancel := context.WithTimeout(t.Context(), config.AuthDeadline)
+		defer cancel()
+		var guessers sync.WaitGroup
+		var guesses atomic.Int64
+		for range 1000 {
+			guessers.Go(func() {
+				for ctx.Err() == nil {
+					_, _ = th.check(ctx, alice, func() bool { return guesses.Add(1) == 0 })
+				}
+			})
+		}
+		synctest.Wait()
+		login := func(who claimant) time.Duration {
+			began := time.Now()
+			_, err := th.check(ctx, who, func() bool { return true })
+			require.NoError(t, err)
+			return time.Since(began)
+		}
+		require.LessOrEqual(t, login(claimant{origin: there, user: "alice"}), 2*th.config.Pace)
+		require.LessOrEqual(t, login(claimant{origin: here, user: "bob"}), 2*th.config.Pace)
+		login(alice)
+		guessers.Wait()
+		require.InDelta(t, 2500, guesses.Load(), 1)
+		require.Empty(t, th.waiting)
+	})
 }
 
-func TestAwaitEndsWithItsContext(t *testing.T) {
-	throttle := newThrottle(Throttle{Free: 0, Base: time.Hour, Cap: time.Hour, Memory: time.Hour, Users: 3})
-	throttle.failed("eve")
-	ctx, cancel := context.WithCancel(context.Background())
-	cancel()
-	require.ErrorIs(t, throttle.await(ctx, "eve"), context.Canceled)
+func TestSlowCheckHoldsUpOnlyItsClaimant(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		th, outcome := newThrottle(DefaultConfig().Throttle), make(chan bool)
+		var begun atomic.Int64
+		for _, who := range []claimant{{here, "alice", false}, {here, "alice", false}, {here, "bob", false}, {there, "alice", false}} {
+			go func() {
+				_, _ = th.check(t.Context(), who, func() bool { return begun.Add(1) > 0 && <-outcome })
+			}()
+		}
+		time.Sleep(time.Second)
+		require.EqualValues(t, 3, begun.Load())
+		close(outcome)
+		synctest.Wait()
+		require.EqualValues(t, 4, begun.Load())
+	})
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/subtle"
+	"runtime"
+	"runtime/metrics"
 
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/sync/semaphore"
@@ -30,19 +32,18 @@ const (
 	maxLanes     = 16
 )
 
-// concurrent bounds the hashes that run at a time, and so their memory.
-const concurrent = 4
+// concurrent bounds the hashes that run at a time, and so their cores and memory.
+const concurrent = 1
 
 // Hasher hashes passwords, a bounded number at a time. It is safe for concurrent use.
 type Hasher struct {
 	slots *semaphore.Weighted
-	decoy *record.Secret
+	known *known
 }
 
 // NewHasher makes a hasher.
 func NewHasher() *Hasher {
-	decoy := record.Secret{Salt: make([]byte, saltBytes), Hash: make([]byte, hashBytes), Time: passes, Memory: memoryKiB, Threads: lanes}
-	return &Hasher{slots: semaphore.NewWeighted(concurrent), decoy: &decoy}
+	return &Hasher{slots: semaphore.NewWeighted(concurrent), known: newKnown()}
 }
 
 // Hash derives what is stored of a password, with a new salt. An empty password gives nil: such a
@@ -55,8 +56,10 @@ func (h *Hasher) Hash(ctx context.Context, password string) (*record.Secret, err
 	// Reading random bytes never fails.
 	_, _ = rand.Read(salt)
 	s := &record.Secret{Salt: salt, Time: passes, Memory: memoryKiB, Threads: lanes}
-	hash, err := h.derive(ctx, password, s, hashBytes)
-	s.Hash = hash
+	hash, err := h.derive(ctx, password, s)
+	if s.Hash = hash; err == nil {
+		h.known.learn(s, password, true)
+	}
 	return s, err
 }
 
@@ -64,41 +67,64 @@ func (h *Hasher) Hash(ctx context.Context, password string) (*record.Secret, err
 // stored, it neither shows the password nor helps to guess it faster than a hash does.
 func (h *Hasher) Bind(ctx context.Context, password, to string) ([]byte, error) {
 	s := &record.Secret{Salt: []byte("nervix request binding\x00" + to), Time: passes, Memory: memoryKiB, Threads: lanes}
-	return h.derive(ctx, password, s, hashBytes)
+	return h.derive(ctx, password, s)
 }
 
-// Check compares a password with that of a user; nil is an unknown user and costs the same. It
-// fails with failure.AuthenticationFailed or the error of the context.
+// Check compares a password with that of a user; nil is an unknown user. It fails with
+// failure.AuthenticationFailed or the error of the context. Its duration depends on the user, so a
+// caller must not show it to strangers.
 func (h *Hasher) Check(ctx context.Context, u *record.User, name, password string) error {
-	if u != nil && u.Secret == nil {
-		if password == "" {
-			return nil
-		}
-		u = nil
-	}
-	secret := h.decoy
-	if u != nil {
-		secret = u.Secret
-	}
-	if secret.Time > maxPasses || secret.Memory > maxMemoryKiB || secret.Threads > maxLanes ||
-		secret.Time == 0 || secret.Threads == 0 || len(secret.Hash) != hashBytes {
-		secret, u = h.decoy, nil
-	}
-	hash, err := h.derive(ctx, password, secret, uint32(len(secret.Hash)))
-	if err != nil {
-		return err
-	}
-	equal := subtle.ConstantTimeCompare(hash, secret.Hash) == 1
-	if u == nil || !equal {
+	right, err := h.matches(ctx, u, password)
+	if err == nil && !right {
 		return &failure.AuthenticationFailed{User: name}
 	}
-	return nil
+	return err
 }
 
-func (h *Hasher) derive(ctx context.Context, password string, s *record.Secret, size uint32) ([]byte, error) {
+func (h *Hasher) matches(ctx context.Context, u *record.User, password string) (bool, error) {
+	if u == nil || u.Secret == nil {
+		return u != nil && password == "", nil
+	}
+	s := u.Secret
+	if s.Time > maxPasses || s.Memory > maxMemoryKiB || s.Threads > maxLanes || s.Time == 0 || s.Threads == 0 || len(s.Hash) != hashBytes {
+		return false, nil
+	}
+	if right, certain := h.known.recall(s, password); certain {
+		return right, nil
+	}
+	if err := h.slots.Acquire(ctx, 1); err != nil {
+		return false, err
+	}
+	defer h.slots.Release(1)
+	// Clients of one user come together after a restart, and one hash serves them all.
+	if right, certain := h.known.recall(s, password); certain {
+		return right, nil
+	}
+	right := subtle.ConstantTimeCompare(argon(password, s), s.Hash) == 1
+	if h.known.learn(s, password, right); !right {
+		reclaim()
+	}
+	return right, nil
+}
+
+// reclaim frees the memory of a hash before the next one takes its own, because a series of guesses would
+// multiply a small heap. A large heap has room for that garbage, and costs more to collect than a hash.
+func reclaim() {
+	const smallHeap = 64 << 20
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	if metrics.Read(live); live[0].Value.Uint64() < smallHeap {
+		runtime.GC()
+	}
+}
+
+func (h *Hasher) derive(ctx context.Context, password string, s *record.Secret) ([]byte, error) {
 	if err := h.slots.Acquire(ctx, 1); err != nil {
 		return nil, err
 	}
 	defer h.slots.Release(1)
-	return argon2.IDKey([]byte(password), s.Salt, s.Time, s.Memory, s.Threads, size), nil
+	return argon(password, s), nil
+}
+
+func argon(password string, s *record.Secret) []byte {
+	return argon2.IDKey([]byte(password), s.Salt, s.Time, s.Memory, s.Threads, hashBytes)
 }

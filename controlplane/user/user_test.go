@@ -79,3 +79,25 @@ func TestHashEndsWithItsContext(t *testing.T) {
 	_, err := h.Hash(ctx, "pw")
 	require.ErrorIs(t, err, context.Canceled)
 }
+
+func TestCheckedPasswordsNeedNoSecondHash(t *testing.T) {
+	stored := func(password string) *record.User {
+		secret, err := NewHasher().Hash(t.Context(), password)
+		require.NoError(t, err)
+		return &record.User{Name: "u", Secret: secret}
+	}
+	// No hash runs under a context that has ended.
+	ended, cancel := context.WithCancel(t.Context())
+	cancel()
+	h, u := NewHasher(), stored("old")
+	require.ErrorIs(t, h.Check(t.Context(), u, "u", "new"), failure.CodeAuthenticationFailed)
+	require.ErrorIs(t, h.Check(ended, u, "u", "new"), failure.CodeAuthenticationFailed)
+	require.NoError(t, h.Check(t.Context(), u, "u", "old"))
+	require.NoError(t, h.Check(ended, u, "u", "old"))
+	require.ErrorIs(t, h.Check(ended, u, "u", "guess"), failure.CodeAuthenticationFailed)
+
+	altered := stored("new")
+	require.ErrorIs(t, h.Check(t.Context(), altered, "u", "old"), failure.CodeAuthenticationFailed)
+	require.NoError(t, h.Check(t.Context(), altered, "u", "new"))
+	require.ErrorIs(t, h.Check(t.Context(), nil, "u", "new"), failure.CodeAuthenticationFailed)
+}

@@ -61,7 +61,7 @@ func (f *AuthenticationFailed) WithCause(cause error) *AuthenticationFailed {
 	return f
 }
 
-// AuthenticationThrottled reports: attempts come faster than the bound for one user.
+// AuthenticationThrottled reports: so many attempts wait that this one was not checked in time.
 //
 // Code authentication_throttled, class Authentication.
 type AuthenticationThrottled struct {
@@ -667,6 +667,180 @@ func (f *ConnectFailed) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *ConnectFailed) WithCause(cause error) *ConnectFailed {
+	f.cause = cause
+	return f
+}
+
+// LoginDisplaced reports: a newer stream took the place of one that had not authenticated.
+//
+// Code login_displaced, class Unavailable.
+type LoginDisplaced struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *LoginDisplaced) Message() string {
+	return "too many clients are logging in"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *LoginDisplaced) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives login_displaced.
+func (f *LoginDisplaced) Code() Code {
+	return CodeLoginDisplaced
+}
+
+// Class gives Unavailable.
+func (f *LoginDisplaced) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint advises what to do.
+func (f *LoginDisplaced) Hint() string {
+	return "connect again"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *LoginDisplaced) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *LoginDisplaced) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *LoginDisplaced) Is(target error) bool {
+	return target == CodeLoginDisplaced || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *LoginDisplaced) WithCause(cause error) *LoginDisplaced {
+	f.cause = cause
+	return f
+}
+
+// TLSHandshakeFailed reports: only one side speaks TLS, or one does not trust the certificate of
+// the other.
+//
+// Code tls_handshake_failed, class Unavailable.
+type TLSHandshakeFailed struct {
+	Address string
+	Reason  string
+	Advice  string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *TLSHandshakeFailed) Message() string {
+	return "cannot connect to " + f.Address + ": " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TLSHandshakeFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives tls_handshake_failed.
+func (f *TLSHandshakeFailed) Code() Code {
+	return CodeTLSHandshakeFailed
+}
+
+// Class gives Unavailable.
+func (f *TLSHandshakeFailed) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *TLSHandshakeFailed) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TLSHandshakeFailed) Fields() []Field {
+	return []Field{
+		{"Address", f.Address},
+		{"Reason", f.Reason},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TLSHandshakeFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TLSHandshakeFailed) Is(target error) bool {
+	return target == CodeTLSHandshakeFailed || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TLSHandshakeFailed) WithCause(cause error) *TLSHandshakeFailed {
+	f.cause = cause
+	return f
+}
+
+// TLSFilesUnusable reports: a certificate, key or authority is missing, cannot be read or does
+// not fit.
+//
+// Code tls_files_unusable, class Configuration.
+type TLSFilesUnusable struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *TLSFilesUnusable) Message() string {
+	return "the TLS files of sessions are not usable: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TLSFilesUnusable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives tls_files_unusable.
+func (f *TLSFilesUnusable) Code() Code {
+	return CodeTLSFilesUnusable
+}
+
+// Class gives Configuration.
+func (f *TLSFilesUnusable) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *TLSFilesUnusable) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TLSFilesUnusable) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TLSFilesUnusable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TLSFilesUnusable) Is(target error) bool {
+	return target == CodeTLSFilesUnusable || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TLSFilesUnusable) WithCause(cause error) *TLSFilesUnusable {
 	f.cause = cause
 	return f
 }

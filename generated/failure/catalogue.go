@@ -246,6 +246,9 @@ const (
 	CodeSessionClosed           Code = "session_closed"
 	CodeShuttingDown            Code = "shutting_down"
 	CodeConnectFailed           Code = "connect_failed"
+	CodeLoginDisplaced          Code = "login_displaced"
+	CodeTLSHandshakeFailed      Code = "tls_handshake_failed"
+	CodeTLSFilesUnusable        Code = "tls_files_unusable"
 	CodeConnectionLost          Code = "connection_lost"
 	CodeDuplicateSubscription   Code = "duplicate_subscription"
 	CodeUnknownSubscription     Code = "unknown_subscription"
@@ -2522,6 +2525,38 @@ func All() []Description {
 			Name:    "ConnectFailed",
 			New: func() Failure {
 				return &ConnectFailed{}
+			},
+		},
+		{
+			Area:    "session",
+			Class:   ClassUnavailable,
+			Code:    CodeLoginDisplaced,
+			Hint:    "connect again",
+			Message: "too many clients are logging in",
+			Name:    "LoginDisplaced",
+			New: func() Failure {
+				return &LoginDisplaced{}
+			},
+		},
+		{
+			Area:    "session",
+			Class:   ClassUnavailable,
+			Code:    CodeTLSHandshakeFailed,
+			Hint:    "{Advice}",
+			Message: "cannot connect to {Address}: {Reason}",
+			Name:    "TLSHandshakeFailed",
+			New: func() Failure {
+				return &TLSHandshakeFailed{}
+			},
+		},
+		{
+			Area:    "session",
+			Class:   ClassConfiguration,
+			Code:    CodeTLSFilesUnusable,
+			Message: "the TLS files of sessions are not usable: {Reason}",
+			Name:    "TLSFilesUnusable",
+			New: func() Failure {
+				return &TLSFilesUnusable{}
 			},
 		},
 		{

@@ -12,6 +12,11 @@ type Families struct {
 	SessionRequestsTotal ClassCounter
 	// SessionRequestSeconds: time from the arrival of a request to its result.
 	SessionRequestSeconds prometheus.Observer
+	// ConnectionsRefusedTotal: connections that a listener ended to keep its bounds.
+	ConnectionsRefusedTotal DoorCounter
+	// StreamsRefusedTotal: streams that did not become sessions, and request bodies that were ended
+	// for their rate or compression.
+	StreamsRefusedTotal DoorCounter
 	// SessionEventsDroppedTotal: notices discarded for slow clients, and rows that DROPPING or
 	// stalled subscriptions lost.
 	SessionEventsDroppedTotal prometheus.Counter
@@ -156,6 +161,8 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		Sessions:                    Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:        ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},
 		SessionRequestSeconds:       r.histogram("nervix_session_request_seconds", "Time from the arrival of a request to its result.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 60.0}),
+		ConnectionsRefusedTotal:     DoorCounter{r.counters("nervix_connections_refused_total", "Connections that a listener ended to keep its bounds.", "listener", "cause")},
+		StreamsRefusedTotal:         DoorCounter{r.counters("nervix_streams_refused_total", "Streams that did not become sessions, and request bodies that were ended for their rate or compression.", "listener", "cause")},
 		SessionEventsDroppedTotal:   r.counter("nervix_session_events_dropped_total", "Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost."),
 		AuthenticationFailuresTotal: r.counter("nervix_authentication_failures_total", "Refused authentications."),
 		CommandsTotal:               DispositionCounter{r.counters("nervix_commands_total", "Executions of ordered commands by how they ended on this node.", "disposition")},

@@ -52,7 +52,7 @@ const (
 	HoldMemoryPressure = "memory_pressure"
 )
 
-// The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, rows on their way to subscribers, or records in the client libraries of sources and sinks.
+// The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks.
 const (
 	HoldingIntake   = "intake"
 	HoldingRelays   = "relays"
@@ -66,6 +66,26 @@ const (
 const (
 	LossStopped = "stopped"
 	LossEvicted = "evicted"
+)
+
+// The values of the label listener: the listener that a client came to.
+const (
+	ListenerSessions      = "sessions"
+	ListenerHTTP          = "http"
+	ListenerHTTPS         = "https"
+	ListenerObservability = "observability"
+)
+
+// The values of the label cause: why a client was turned away: a newcomer took its place, it sent or read too slowly, it sent too much, TLS failed, it broke the protocol, its credentials were wrong, they were not checked in time, or all sessions are taken.
+const (
+	CauseDisplaced   = "displaced"
+	CauseSlow        = "slow"
+	CauseTooLarge    = "too_large"
+	CauseHandshake   = "handshake"
+	CauseMalformed   = "malformed"
+	CauseCredentials = "credentials"
+	CauseThrottled   = "throttled"
+	CauseFull        = "full"
 )
 
 // The values of the label outcome: how a piece of work ended; a refused one had no effect, the fate of an unknown one is open.
@@ -92,6 +112,7 @@ const (
 
 // The values of the label queue: kind of the bounded queue. Those of sessions are summed over the open sessions; relay_batches is one consumer's queue, whose bound holds for each concrete branch.
 const (
+	QueueSessionLogins    = "session_logins"
 	QueueSessionRequests  = "session_requests"
 	QueueSessionNotices   = "session_notices"
 	QueueSessionRows      = "session_rows"
@@ -403,6 +424,31 @@ func (f LossCounter) With(labels LossLabels) prometheus.Counter {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
+// DoorLabels: clients that one listener turned away.
+type DoorLabels struct {
+	// Listener: the listener that a client came to.
+	Listener string
+	// Cause: why a client was turned away: a newcomer took its place, it sent or read too slowly, it
+	// sent too much, TLS failed, it broke the protocol, its credentials were wrong, they were not
+	// checked in time, or all sessions are taken.
+	Cause string
+}
+
+// values gives the label values in the order of the family.
+func (l DoorLabels) values() []string {
+	return []string{l.Listener, l.Cause}
+}
+
+// DoorCounter is a counter family over DoorLabels.
+type DoorCounter struct {
+	vector *prometheus.CounterVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f DoorCounter) With(labels DoorLabels) prometheus.Counter {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
 // OutcomeLabels: how work of one kind ended.
 type OutcomeLabels struct {
 	// Outcome: how a piece of work ended; a refused one had no effect, the fate of an unknown one is
@@ -625,8 +671,8 @@ func (f QueueWatched) Watch(labels QueueLabels, read func() float64) (stop func(
 // HoldingLabels: memory that is held for one purpose.
 type HoldingLabels struct {
 	// Holding: what memory is held for: records on their way in, batches that wait for a consumer,
-	// rows that wait for a flush or a sink, what nodes, relays and branches remember, rows on their
-	// way to subscribers, or records in the client libraries of sources and sinks.
+	// rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their
+	// way from and to sessions, or records in the client libraries of sources and sinks.
 	Holding string
 }
 

@@ -22,6 +22,27 @@ type CLI struct {
 	// PasswordFile: file whose first line is the password. Flag --password-file, environment
 	// NERVIX_PASSWORD_FILE, empty by default.
 	PasswordFile string
+	// Token: token to authenticate with; it names its user, and wins over a password. Prefer the
+	// environment variable or the file. Flag --token, environment NERVIX_TOKEN, empty by default.
+	Token string
+	// TokenFile: file whose first line is the token. Flag --token-file, environment
+	// NERVIX_TOKEN_FILE, empty by default.
+	TokenFile string
+	// TLS: connects with TLS; every other TLS setting implies it. Flag --tls, environment NERVIX_TLS,
+	// default false.
+	TLS bool
+	// TLSCaFile: PEM authorities that the server's certificate is checked against; empty takes those
+	// of the system. Flag --tls-ca-file, environment NERVIX_TLS_CA_FILE, empty by default.
+	TLSCaFile string
+	// TLSServerName: name that the server's certificate must have; empty takes the host of the
+	// address. Flag --tls-server-name, environment NERVIX_TLS_SERVER_NAME, empty by default.
+	TLSServerName string
+	// TLSCertFile: PEM certificate for a server that asks for one. Flag --tls-cert-file, environment
+	// NERVIX_TLS_CERT_FILE, empty by default.
+	TLSCertFile string
+	// TLSKeyFile: PEM private key of that certificate. Flag --tls-key-file, environment
+	// NERVIX_TLS_KEY_FILE, empty by default.
+	TLSKeyFile string
 	// ConnectTimeout: time to reach and authenticate with a server. Flag --connect-timeout,
 	// environment NERVIX_CONNECT_TIMEOUT, default 10s, at least 100ms.
 	ConnectTimeout time.Duration
@@ -61,6 +82,7 @@ func NewCLI() *CLI {
 		ConnectTimeout: 10 * time.Second,
 		Output:         "table",
 		Quiet:          false,
+		TLS:            false,
 		User:           "admin",
 		WaitTimeout:    0,
 	}
@@ -73,6 +95,13 @@ func (s *CLI) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.User, "user", "u", s.User, "User to authenticate as. Environment: NERVIX_USER")
 	flags.StringVarP(&s.Password, "password", "", s.Password, "Password of the user. Prefer the environment variable or the file, flags are visible in process lists. Environment: NERVIX_PASSWORD")
 	flags.StringVarP(&s.PasswordFile, "password-file", "", s.PasswordFile, "File whose first line is the password. Environment: NERVIX_PASSWORD_FILE")
+	flags.StringVarP(&s.Token, "token", "", s.Token, "Token to authenticate with; it names its user, and wins over a password. Prefer the environment variable or the file. Environment: NERVIX_TOKEN")
+	flags.StringVarP(&s.TokenFile, "token-file", "", s.TokenFile, "File whose first line is the token. Environment: NERVIX_TOKEN_FILE")
+	flags.BoolVarP(&s.TLS, "tls", "", s.TLS, "Connects with TLS; every other TLS setting implies it. Environment: NERVIX_TLS")
+	flags.StringVarP(&s.TLSCaFile, "tls-ca-file", "", s.TLSCaFile, "PEM authorities that the server's certificate is checked against; empty takes those of the system. Environment: NERVIX_TLS_CA_FILE")
+	flags.StringVarP(&s.TLSServerName, "tls-server-name", "", s.TLSServerName, "Name that the server's certificate must have; empty takes the host of the address. Environment: NERVIX_TLS_SERVER_NAME")
+	flags.StringVarP(&s.TLSCertFile, "tls-cert-file", "", s.TLSCertFile, "PEM certificate for a server that asks for one. Environment: NERVIX_TLS_CERT_FILE")
+	flags.StringVarP(&s.TLSKeyFile, "tls-key-file", "", s.TLSKeyFile, "PEM private key of that certificate. Environment: NERVIX_TLS_KEY_FILE")
 	flags.DurationVarP(&s.ConnectTimeout, "connect-timeout", "", s.ConnectTimeout, "Time to reach and authenticate with a server. Environment: NERVIX_CONNECT_TIMEOUT")
 	flags.DurationVarP(&s.WaitTimeout, "wait-timeout", "", s.WaitTimeout, "Time to wait for the result of one request; 0s waits as long as the server works on it. Environment: NERVIX_WAIT_TIMEOUT")
 	flags.StringVarP(&s.Domain, "domain", "d", s.Domain, "Domain to select first, as USE does. Environment: NERVIX_DOMAIN")
@@ -119,6 +148,9 @@ func (s *CLI) Validate() error {
 	if givenTexts(s.Password, s.PasswordFile) > 1 {
 		found.add("password", "NERVIX_PASSWORD", "must not be given together with --password-file")
 	}
+	if givenTexts(s.Token, s.TokenFile) > 1 {
+		found.add("token", "NERVIX_TOKEN", "must not be given together with --token-file")
+	}
 	return found.join()
 }
 
@@ -150,6 +182,50 @@ func CLISettings() []Description {
 		{
 			Environment: "NERVIX_PASSWORD_FILE",
 			Flag:        "password-file",
+			Group:       "Connection",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_TOKEN",
+			Flag:        "token",
+			Group:       "Connection",
+			Secret:      true,
+			Type:        "string",
+		},
+		{
+			Environment: "NERVIX_TOKEN_FILE",
+			Flag:        "token-file",
+			Group:       "Connection",
+			Type:        "path",
+		},
+		{
+			Default:     "false",
+			Environment: "NERVIX_TLS",
+			Flag:        "tls",
+			Group:       "Connection",
+			Type:        "bool",
+		},
+		{
+			Environment: "NERVIX_TLS_CA_FILE",
+			Flag:        "tls-ca-file",
+			Group:       "Connection",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_TLS_SERVER_NAME",
+			Flag:        "tls-server-name",
+			Group:       "Connection",
+			Type:        "string",
+		},
+		{
+			Environment: "NERVIX_TLS_CERT_FILE",
+			Flag:        "tls-cert-file",
+			Group:       "Connection",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_TLS_KEY_FILE",
+			Flag:        "tls-key-file",
 			Group:       "Connection",
 			Type:        "path",
 		},

@@ -26,6 +26,21 @@ type Server struct {
 	// GRPCListen: address of the session listener for clients. Flag --grpc-listen, environment
 	// NERVIX_GRPC_LISTEN, default 127.0.0.1:47391, not empty.
 	GRPCListen string
+	// GRPCTLSCertFile: PEM certificate chain of the session listener; with its key it turns TLS on.
+	// Changed files count from the next connection on. Flag --grpc-tls-cert-file, environment
+	// NERVIX_GRPC_TLS_CERT_FILE, empty by default.
+	GRPCTLSCertFile string
+	// GRPCTLSKeyFile: PEM private key of the session listener. Flag --grpc-tls-key-file, environment
+	// NERVIX_GRPC_TLS_KEY_FILE, empty by default.
+	GRPCTLSKeyFile string
+	// GRPCTLSClientCaFile: PEM authorities; every session client must then present a certificate that
+	// one of them signed, besides its password or token. Flag --grpc-tls-client-ca-file, environment
+	// NERVIX_GRPC_TLS_CLIENT_CA_FILE, empty by default.
+	GRPCTLSClientCaFile string
+	// GRPCAllowPlaintext: serves sessions without TLS on an address that is not loopback; passwords
+	// then cross the network in plain text. Flag --grpc-allow-plaintext, environment
+	// NERVIX_GRPC_ALLOW_PLAINTEXT, default false.
+	GRPCAllowPlaintext bool
 	// HTTPListen: address of the HTTP endpoint listener; empty turns it off. Flag --http-listen,
 	// environment NERVIX_HTTP_LISTEN, default 127.0.0.1:8080.
 	HTTPListen string
@@ -49,6 +64,11 @@ type Server struct {
 	// SessionLimit: sessions one node holds at a time. Flag --session-limit, environment
 	// NERVIX_SESSION_LIMIT, default 1024, at least 1, at most 65536.
 	SessionLimit int
+	// SessionLoginLimit: connections without a session, and streams that have not authenticated, that
+	// one node holds of each. A further one displaces the idlest of the address that holds the most.
+	// Flag --session-login-limit, environment NERVIX_SESSION_LOGIN_LIMIT, default 1024, at least 1,
+	// at most 65536.
+	SessionLoginLimit int
 	// SessionRequestQueue: unanswered commands of one session, the running one included; a client
 	// that sends more breaks the protocol. Flag --session-request-queue, environment
 	// NERVIX_SESSION_REQUEST_QUEUE, default 64, at least 1, at most 4096.
@@ -81,8 +101,9 @@ type Server struct {
 	// NERVIX_HTTP_MAX_CONNECTIONS, default 4096, at least 1, at most 1000000.
 	HTTPMaxConnections int
 	// HTTPReadTimeout: time a client has for a TLS handshake and to send a request header, and the
-	// longest time without progress in its body. Flag --http-read-timeout, environment
-	// NERVIX_HTTP_READ_TIMEOUT, default 30s, at least 100ms.
+	// longest time without progress in its body or answer. The least rate of a body is taken over
+	// this time. Flag --http-read-timeout, environment NERVIX_HTTP_READ_TIMEOUT, default 30s, at
+	// least 100ms.
 	HTTPReadTimeout time.Duration
 	// HTTPIdleTimeout: time a kept connection may stay without a request. Flag --http-idle-timeout,
 	// environment NERVIX_HTTP_IDLE_TIMEOUT, default 2m, at least 1s.
@@ -222,6 +243,7 @@ func NewServer() *Server {
 		DeriveQuiesce:                 false,
 		DrainTimeout:                  30 * time.Second,
 		EntityGateTimeout:             1 * time.Minute,
+		GRPCAllowPlaintext:            false,
 		GRPCListen:                    "127.0.0.1:47391",
 		HTTPIdleTimeout:               2 * time.Minute,
 		HTTPListen:                    "127.0.0.1:8080",
@@ -247,6 +269,7 @@ func NewServer() *Server {
 		SessionFrameLimit:             8 * MiB,
 		SessionIdleTimeout:            2 * time.Minute,
 		SessionLimit:                  1024,
+		SessionLoginLimit:             1024,
 		SessionNoticeQueue:            1024,
 		SessionRequestQueue:           64,
 		SessionRowWindow:              16,
@@ -272,6 +295,10 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.NodeID, "node-id", "", s.NodeID, "Name of the node in its cluster; it must not change during the life of a store. Environment: NERVIX_NODE_ID")
 	flags.StringVarP(&s.ClusterID, "cluster-id", "", s.ClusterID, "Name of the cluster, shown by SHOW CLUSTER STATUS. Environment: NERVIX_CLUSTER_ID")
 	flags.StringVarP(&s.GRPCListen, "grpc-listen", "", s.GRPCListen, "Address of the session listener for clients. Environment: NERVIX_GRPC_LISTEN")
+	flags.StringVarP(&s.GRPCTLSCertFile, "grpc-tls-cert-file", "", s.GRPCTLSCertFile, "PEM certificate chain of the session listener; with its key it turns TLS on. Changed files count from the next connection on. Environment: NERVIX_GRPC_TLS_CERT_FILE")
+	flags.StringVarP(&s.GRPCTLSKeyFile, "grpc-tls-key-file", "", s.GRPCTLSKeyFile, "PEM private key of the session listener. Environment: NERVIX_GRPC_TLS_KEY_FILE")
+	flags.StringVarP(&s.GRPCTLSClientCaFile, "grpc-tls-client-ca-file", "", s.GRPCTLSClientCaFile, "PEM authorities; every session client must then present a certificate that one of them signed, besides its password or token. Environment: NERVIX_GRPC_TLS_CLIENT_CA_FILE")
+	flags.BoolVarP(&s.GRPCAllowPlaintext, "grpc-allow-plaintext", "", s.GRPCAllowPlaintext, "Serves sessions without TLS on an address that is not loopback; passwords then cross the network in plain text. Environment: NERVIX_GRPC_ALLOW_PLAINTEXT")
 	flags.StringVarP(&s.HTTPListen, "http-listen", "", s.HTTPListen, "Address of the HTTP endpoint listener; empty turns it off. Environment: NERVIX_HTTP_LISTEN")
 	flags.StringVarP(&s.HTTPSListen, "https-listen", "", s.HTTPSListen, "Address of the endpoint listener for virtual hosts with TLS; empty turns it off. Environment: NERVIX_HTTPS_LISTEN")
 	flags.StringVarP(&s.ObservabilityListen, "observability-listen", "", s.ObservabilityListen, "Address of /livez, /readyz and /metrics; empty turns it off. Environment: NERVIX_OBSERVABILITY_LISTEN")
@@ -279,6 +306,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only. Environment: NERVIX_SUPERUSER_PASSWORD")
 	flags.StringVarP(&s.SuperuserPasswordFile, "superuser-password-file", "", s.SuperuserPasswordFile, "File whose first line is the password of the superuser. Environment: NERVIX_SUPERUSER_PASSWORD_FILE")
 	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Sessions one node holds at a time. Environment: NERVIX_SESSION_LIMIT")
+	flags.IntVarP(&s.SessionLoginLimit, "session-login-limit", "", s.SessionLoginLimit, "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most. Environment: NERVIX_SESSION_LOGIN_LIMIT")
 	flags.IntVarP(&s.SessionRequestQueue, "session-request-queue", "", s.SessionRequestQueue, "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol. Environment: NERVIX_SESSION_REQUEST_QUEUE")
 	flags.IntVarP(&s.SessionNoticeQueue, "session-notice-queue", "", s.SessionNoticeQueue, "Notices that may wait for a slow client; further ones are discarded and counted. Environment: NERVIX_SESSION_NOTICE_QUEUE")
 	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards. Environment: NERVIX_SESSION_ROW_WINDOW")
@@ -287,7 +315,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Size of one record: a request body, or one line, document or array element of it; a larger one is refused. Environment: NERVIX_HTTP_MAX_BODY_SIZE")
 	flags.VarP(&s.HTTPMaxStreamSize, "http-max-stream-size", "", "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken. Environment: NERVIX_HTTP_MAX_STREAM_SIZE")
 	flags.IntVarP(&s.HTTPMaxConnections, "http-max-connections", "", s.HTTPMaxConnections, "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy. Environment: NERVIX_HTTP_MAX_CONNECTIONS")
-	flags.DurationVarP(&s.HTTPReadTimeout, "http-read-timeout", "", s.HTTPReadTimeout, "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body. Environment: NERVIX_HTTP_READ_TIMEOUT")
+	flags.DurationVarP(&s.HTTPReadTimeout, "http-read-timeout", "", s.HTTPReadTimeout, "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body or answer. The least rate of a body is taken over this time. Environment: NERVIX_HTTP_READ_TIMEOUT")
 	flags.DurationVarP(&s.HTTPIdleTimeout, "http-idle-timeout", "", s.HTTPIdleTimeout, "Time a kept connection may stay without a request. Environment: NERVIX_HTTP_IDLE_TIMEOUT")
 	flags.IntVarP(&s.ProposalQueue, "proposal-queue", "", s.ProposalQueue, "Changes that may wait for consensus on one node; further ones are refused as busy. Environment: NERVIX_PROPOSAL_QUEUE")
 	flags.VarP(&s.ProposalSizeLimit, "proposal-size-limit", "", "Size of one change in the log. Environment: NERVIX_PROPOSAL_SIZE_LIMIT")
@@ -362,6 +390,9 @@ func (s *Server) Validate() error {
 	}
 	if s.SessionLimit < 1 || s.SessionLimit > 65536 {
 		found.add("session-limit", "NERVIX_SESSION_LIMIT", "must lie between 1 and 65536")
+	}
+	if s.SessionLoginLimit < 1 || s.SessionLoginLimit > 65536 {
+		found.add("session-login-limit", "NERVIX_SESSION_LOGIN_LIMIT", "must lie between 1 and 65536")
 	}
 	if s.SessionRequestQueue < 1 || s.SessionRequestQueue > 4096 {
 		found.add("session-request-queue", "NERVIX_SESSION_REQUEST_QUEUE", "must lie between 1 and 4096")
@@ -496,6 +527,17 @@ func (s *Server) ValidateWithoutStoredPassword() error {
 	return found.join()
 }
 
+// ValidatePlaintext checks a rule that Validate leaves out: its setting must be a loopback
+// address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or
+// --grpc-allow-plaintext.
+func (s *Server) ValidatePlaintext() error {
+	var found faults
+	if s.GRPCTLSCertFile == "" && !isLoopback(s.GRPCListen) {
+		found.add("grpc-listen", "NERVIX_GRPC_LISTEN", "must be a loopback address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext")
+	}
+	return found.join()
+}
+
 // ServerSettings describes the settings in the order of the reference page. The result is the
 // caller's own.
 func ServerSettings() []Description {
@@ -527,6 +569,31 @@ func ServerSettings() []Description {
 			Flag:        "grpc-listen",
 			Group:       "Listeners",
 			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_GRPC_TLS_CERT_FILE",
+			Flag:        "grpc-tls-cert-file",
+			Group:       "Listeners",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_GRPC_TLS_KEY_FILE",
+			Flag:        "grpc-tls-key-file",
+			Group:       "Listeners",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_GRPC_TLS_CLIENT_CA_FILE",
+			Flag:        "grpc-tls-client-ca-file",
+			Group:       "Listeners",
+			Type:        "path",
+		},
+		{
+			Default:     "false",
+			Environment: "NERVIX_GRPC_ALLOW_PLAINTEXT",
+			Flag:        "grpc-allow-plaintext",
+			Group:       "Listeners",
+			Type:        "bool",
 		},
 		{
 			Default:     "127.0.0.1:8080",
@@ -573,6 +640,13 @@ func ServerSettings() []Description {
 			Default:     "1024",
 			Environment: "NERVIX_SESSION_LIMIT",
 			Flag:        "session-limit",
+			Group:       "Sessions",
+			Type:        "int",
+		},
+		{
+			Default:     "1024",
+			Environment: "NERVIX_SESSION_LOGIN_LIMIT",
+			Flag:        "session-login-limit",
 			Group:       "Sessions",
 			Type:        "int",
 		},

@@ -10,6 +10,13 @@ settings:
   - {flag: user, shorthand: u, type: string, group: Connection, default: admin, required: true, doc: "User to authenticate as."}
   - {flag: password, type: string, group: Connection, secret: true, doc: "Password of the user. Prefer the environment variable or the file, flags are visible in process lists."}
   - {flag: password-file, type: path, group: Connection, doc: "File whose first line is the password."}
+  - {flag: token, type: string, group: Connection, secret: true, doc: "Token to authenticate with; it names its user, and wins over a password. Prefer the environment variable or the file."}
+  - {flag: token-file, type: path, group: Connection, doc: "File whose first line is the token."}
+  - {flag: tls, type: bool, group: Connection, default: "false", doc: "Connects with TLS; every other TLS setting implies it."}
+  - {flag: tls-ca-file, type: path, group: Connection, doc: "PEM authorities that the server's certificate is checked against; empty takes those of the system."}
+  - {flag: tls-server-name, type: string, group: Connection, doc: "Name that the server's certificate must have; empty takes the host of the address."}
+  - {flag: tls-cert-file, type: path, group: Connection, doc: "PEM certificate for a server that asks for one."}
+  - {flag: tls-key-file, type: path, group: Connection, doc: "PEM private key of that certificate."}
   - {flag: connect-timeout, type: duration, group: Connection, default: 10s, minimum: 100ms, doc: "Time to reach and authenticate with a server."}
   - {flag: wait-timeout, type: duration, group: Connection, default: 0s, minimum: 0s, doc: "Time to wait for the result of one request; 0s waits as long as the server works on it."}
   - {flag: domain, shorthand: d, type: string, group: Connection, doc: "Domain to select first, as USE does."}
@@ -21,3 +28,4 @@ settings:
   - {flag: quiet, shorthand: q, type: bool, group: Output, default: "false", doc: "Leaves out banners, progress and notices."}
 rules:
   - {exclusive: [password, password-file], doc: "must not be given together with --password-file"}
+  - {exclusive: [token, token-file], doc: "must not be given together with --token-file"}

@@ -21,6 +21,10 @@ settings:
   - {flag: node-id, type: string, group: Node, default: node-1, required: true, doc: "Name of the node in its cluster; it must not change during the life of a store."}
   - {flag: cluster-id, type: string, group: Node, default: nervix, required: true, doc: "Name of the cluster, shown by SHOW CLUSTER STATUS."}
   - {flag: grpc-listen, type: address, group: Listeners, default: "127.0.0.1:47391", required: true, doc: "Address of the session listener for clients."}
+  - {flag: grpc-tls-cert-file, type: path, group: Listeners, doc: "PEM certificate chain of the session listener; with its key it turns TLS on. Changed files count from the next connection on."}
+  - {flag: grpc-tls-key-file, type: path, group: Listeners, doc: "PEM private key of the session listener."}
+  - {flag: grpc-tls-client-ca-file, type: path, group: Listeners, doc: "PEM authorities; every session client must then present a certificate that one of them signed, besides its password or token."}
+  - {flag: grpc-allow-plaintext, type: bool, group: Listeners, default: "false", doc: "Serves sessions without TLS on an address that is not loopback; passwords then cross the network in plain text."}
   - {flag: http-listen, type: address, group: Listeners, default: "127.0.0.1:8080", doc: "Address of the HTTP endpoint listener; empty turns it off."}
   - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off."}
   - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off."}
@@ -28,6 +32,7 @@ settings:
   - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only."}
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
   - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Sessions one node holds at a time."}
+  - {flag: session-login-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most."}
   - {flag: session-request-queue, type: int, group: Sessions, default: "64", minimum: "1", maximum: "4096", doc: "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol."}
   - {flag: session-notice-queue, type: int, group: Sessions, default: "1024", minimum: "16", maximum: "65536", doc: "Notices that may wait for a slow client; further ones are discarded and counted."}
   - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards."}
@@ -36,7 +41,7 @@ settings:
   - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Size of one record: a request body, or one line, document or array element of it; a larger one is refused."}
   - {flag: http-max-stream-size, type: bytes, group: HTTP intake, default: 4GiB, minimum: 1MiB, doc: "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken."}
   - {flag: http-max-connections, type: int, group: HTTP intake, default: "4096", minimum: "1", maximum: "1000000", doc: "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy."}
-  - {flag: http-read-timeout, type: duration, group: HTTP intake, default: 30s, minimum: 100ms, doc: "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body."}
+  - {flag: http-read-timeout, type: duration, group: HTTP intake, default: 30s, minimum: 100ms, doc: "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body or answer. The least rate of a body is taken over this time."}
   - {flag: http-idle-timeout, type: duration, group: HTTP intake, default: 2m, minimum: 1s, doc: "Time a kept connection may stay without a request."}
   - {flag: proposal-queue, type: int, group: Consensus and storage, default: "256", minimum: "1", maximum: "65536", doc: "Changes that may wait for consensus on one node; further ones are refused as busy."}
   - {flag: proposal-size-limit, type: bytes, group: Consensus and storage, default: 4MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one change in the log."}
@@ -75,5 +80,6 @@ rules:
   - {less: transaction-max-open-per-owner, than: transaction-max-open, or_equal: true, doc: "must not be above --transaction-max-open", basis: [CP-186]}
   - {exclusive: [superuser-password, superuser-password-file], doc: "must not be given together with --superuser-password-file"}
   - {loopback: grpc-listen, unless: [superuser-password, superuser-password-file], method: ValidateWithoutStoredPassword, doc: "must be a loopback address while the superuser has no password"}
+  - {loopback: grpc-listen, unless: [grpc-tls-cert-file], method: ValidatePlaintext, doc: "must be a loopback address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext"}
   - {less: memory-low-watermark, than: memory-high-watermark, unless_zero: [memory-low-watermark, memory-high-watermark], doc: "must be below --memory-high-watermark"}
   - {less: memory-high-watermark, than: memory-limit, or_equal: true, unless_zero: [memory-limit], doc: "must not be above --memory-limit"}

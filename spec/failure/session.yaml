@@ -2,7 +2,7 @@ area: session
 doc: Failures between a client and the node it talks to.
 failures:
   - {name: AuthenticationFailed, code: authentication_failed, class: Authentication, message: "authentication failed", doc: "Unknown user or wrong password; the text never tells which.", fields: [{name: User, type: string, sensitive: true, doc: "The name that was tried."}]}
-  - {name: AuthenticationThrottled, code: authentication_throttled, class: Authentication, message: "authentication failed; too many attempts", doc: "Attempts come faster than the bound for one user."}
+  - {name: AuthenticationThrottled, code: authentication_throttled, class: Authentication, message: "authentication failed; too many attempts", doc: "So many attempts wait that this one was not checked in time."}
   - {name: NotAuthenticated, code: not_authenticated, class: Authentication, message: "the session is not authenticated", doc: "A request arrived before the session was opened.", basis: ["CC-007"]}
   - {name: MalformedFrame, code: malformed_frame, class: Protocol, message: "malformed frame: {Reason}", doc: "A frame does not pass verification.", fields: [{name: Reason, type: string}]}
   - {name: UnexpectedFrame, code: unexpected_frame, class: Protocol, message: "frame {Frame} is not expected now", doc: "A frame does not fit the state of the session.", fields: [{name: Frame, type: string}]}
@@ -13,6 +13,9 @@ failures:
   - {name: SessionClosed, code: session_closed, class: Unavailable, message: "the session is closed", doc: "The session ended before the request."}
   - {name: ShuttingDown, code: shutting_down, class: Unavailable, message: "the node is shutting down", doc: "The node takes no new work.", basis: ["CP-366"]}
   - {name: ConnectFailed, code: connect_failed, class: Unavailable, message: "cannot connect to {Address}", doc: "No connection to the server.", fields: [{name: Address, type: string}]}
+  - {name: LoginDisplaced, code: login_displaced, class: Unavailable, message: "too many clients are logging in", hint: "connect again", doc: "A newer stream took the place of one that had not authenticated."}
+  - {name: TLSHandshakeFailed, code: tls_handshake_failed, class: Unavailable, message: "cannot connect to {Address}: {Reason}", hint: "{Advice}", doc: "Only one side speaks TLS, or one does not trust the certificate of the other.", fields: [{name: Address, type: string}, {name: Reason, type: string}, {name: Advice, type: string}]}
+  - {name: TLSFilesUnusable, code: tls_files_unusable, class: Configuration, message: "the TLS files of sessions are not usable: {Reason}", doc: "A certificate, key or authority is missing, cannot be read or does not fit.", fields: [{name: Reason, type: string}]}
   - {name: ConnectionLost, code: connection_lost, class: Unavailable, message: "the connection to {Address} was lost", doc: "The connection ended while nothing was applied.", fields: [{name: Address, type: string}]}
   - {name: DuplicateSubscription, code: duplicate_subscription, class: Exists, placed: true, message: "session subscription '{Subscription}' already exists", doc: "CREATE SUBSCRIPTION names an existing one of the session.", fields: [{name: Subscription, type: string}]}
   - {name: UnknownSubscription, code: unknown_subscription, class: NotFound, placed: true, message: "unknown session subscription '{Subscription}'", doc: "DELETE SUBSCRIPTION names none of the session.", fields: [{name: Subscription, type: string}]}

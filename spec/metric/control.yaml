@@ -4,6 +4,8 @@ families:
   - {name: sessions, type: watched, doc: "Open sessions"}
   - {name: session_requests_total, type: counter, label_set: Class, doc: "Finished requests by failure class"}
   - {name: session_request_seconds, type: histogram, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30, 60], doc: "Time from the arrival of a request to its result"}
+  - {name: connections_refused_total, type: counter, label_set: Door, doc: "Connections that a listener ended to keep its bounds"}
+  - {name: streams_refused_total, type: counter, label_set: Door, doc: "Streams that did not become sessions, and request bodies that were ended for their rate or compression"}
   - {name: session_events_dropped_total, type: counter, doc: "Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost"}
   - {name: authentication_failures_total, type: counter, doc: "Refused authentications"}
   - {name: commands_total, type: counter, label_set: Disposition, doc: "Executions of ordered commands by how they ended on this node", basis: [CC-157]}

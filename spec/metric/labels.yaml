@@ -14,14 +14,16 @@ labels:
   - {name: policy, values: [ignore, log, send], doc: "Message error policy that applied."}
   - {name: stage, values: [source, decode, timestamp], doc: "What failed at an ingestor: the connection of its source, a payload, or an event timestamp."}
   - {name: hold, values: [entity_pause, domain_pause, memory_pressure], doc: "What holds an ingestor."}
-  - {name: holding, values: [intake, relays, routes, state, sessions, clients], doc: "What memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, rows on their way to subscribers, or records in the client libraries of sources and sinks."}
+  - {name: holding, values: [intake, relays, routes, state, sessions, clients], doc: "What memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks."}
   - {name: loss, values: [stopped, evicted], doc: "Why rows were given up: their node ended before they had left it, or their branch did."}
+  - {name: listener, values: [sessions, http, https, observability], doc: "The listener that a client came to."}
+  - {name: cause, values: [displaced, slow, too_large, handshake, malformed, credentials, throttled, full], doc: "Why a client was turned away: a newcomer took its place, it sent or read too slowly, it sent too much, TLS failed, it broke the protocol, its credentials were wrong, they were not checked in time, or all sessions are taken."}
   - {name: outcome, values: [success, failure, refused, unknown], doc: "How a piece of work ended; a refused one had no effect, the fate of an unknown one is open."}
   - {name: code, doc: "HTTP status code."}
   - {name: class, doc: "Failure class, or OK."}
   - {name: disposition, values: [completed, failed, interrupted], doc: "How an execution ended; an interrupted one goes on later under its reference."}
   - {name: level, values: [DYNAMIC, ENTITY_PAUSE, DOMAIN_PAUSE], doc: "Quiesce level."}
-  - {name: queue, values: [session_requests, session_notices, session_rows, executions, raft_proposals, raft_reads, raft_messages, raft_apply_bytes, http_connections, endpoint_requests, decoded_rows, relay_batches, node_requests], doc: "Kind of the bounded queue. Those of sessions are summed over the open sessions; relay_batches is one consumer's queue, whose bound holds for each concrete branch."}
+  - {name: queue, values: [session_logins, session_requests, session_notices, session_rows, executions, raft_proposals, raft_reads, raft_messages, raft_apply_bytes, http_connections, endpoint_requests, decoded_rows, relay_batches, node_requests], doc: "Kind of the bounded queue. Those of sessions are summed over the open sessions; relay_batches is one consumer's queue, whose bound holds for each concrete branch."}
   - {name: owner, doc: "What the queue belongs to, such as an ingestor; - when there is one per process."}
 label_sets:
   - {name: Node, labels: [domain, target_kind, target, physical_node_id, direction, relay, peer_kind, peer], doc: "One edge of one node."}
@@ -34,6 +36,7 @@ label_sets:
   - {name: IngestError, labels: [domain, target_kind, target, stage], doc: "General failures of one ingestor."}
   - {name: Hold, labels: [domain, target_kind, target, hold], doc: "One ingestor and what holds it."}
   - {name: Loss, labels: [loss], doc: "Lost rows by reason."}
+  - {name: Door, labels: [listener, cause], doc: "Clients that one listener turned away."}
   - {name: Outcome, labels: [outcome], doc: "How work of one kind ended."}
   - {name: DomainOutcome, labels: [domain, outcome], doc: "How work of one domain ended."}
   - {name: Domain, labels: [domain], doc: "One domain."}

@@ -64,18 +64,29 @@ func (a *application) dial(ctx context.Context) (*client.Client, error) {
 	return c, nil
 }
 
-func (a *application) authenticate(ctx context.Context, password string) (*client.Client, error) {
-	return client.Dial(ctx, client.Config{
-		Address: a.settings.Address, User: a.settings.User, Password: password, Name: "nervix-cli " + a.Version,
-		ConnectTimeout: a.settings.ConnectTimeout, OnNotice: a.printer.Notice, OneRun: a.oneRun,
-	})
+func (a *application) authenticate(ctx context.Context, password string) (_ *client.Client, err error) {
+	s := a.settings
+	config := client.Config{
+		Address: s.Address, User: s.User, Password: password, Name: "nervix-cli " + a.Version,
+		ConnectTimeout: s.ConnectTimeout, OnNotice: a.printer.Notice, OneRun: a.oneRun,
+	}
+	files := client.TLSFiles{CA: s.TLSCaFile, Certificate: s.TLSCertFile, Key: s.TLSKeyFile, ServerName: s.TLSServerName}
+	if s.TLS || files != (client.TLSFiles{}) {
+		if config.TLS, err = files.Load(); err != nil {
+			return nil, err
+		}
+	}
+	return client.Dial(ctx, config)
 }
 
-// password is that of the settings, or the first line of the password file.
+// password returns the token or else the password, from the settings or from the first line of its file.
 func (a *application) password() (string, error) {
-	path := a.settings.PasswordFile
+	given, path := a.settings.Token, a.settings.TokenFile
+	if given == "" && path == "" {
+		given, path = a.settings.Password, a.settings.PasswordFile
+	}
 	if path == "" {
-		return a.settings.Password, nil
+		return given, nil
 	}
 	file, err := os.Open(path)
 	if err != nil {

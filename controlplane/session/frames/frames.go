@@ -19,6 +19,8 @@ const (
 	Replaces = "nervix-replaces"
 	// OneRun is the metadata key that is "true" when the subscriptions of a session shall end at STOP and rebuilds.
 	OneRun = "nervix-one-run"
+	// TLSAlert is the fatal alert "unexpected message", with which a server that expects TLS answers plain text.
+	TLSAlert = "\x15\x03\x01\x00\x02\x02\x0a"
 )
 
 // StreamDesc describes the stream of Path. A server sets the Handler of its copy.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/generated/metric"
 	"nervix/runtime/codec"
 	"nervix/runtime/connector"
 )
@@ -118,6 +119,10 @@ func (r *request) answer(w http.ResponseWriter, err error) {
 		t.Reason = err.Error()
 		t.write(w, http.StatusRequestEntityTooLarge)
 	case errors.Is(err, os.ErrDeadlineExceeded):
+		r.countEnd(metric.CauseSlow)
+		if r.from.ProtoMajor == 1 {
+			w.Header().Set("Connection", "close")
+		}
 		t.unavailable(w, time.Second, errStalled)
 	case errors.Is(err, errUnreadable):
 		t.refuseRest(err)

@@ -70,6 +70,9 @@ func (r *request) read() error {
 	// Not every response writer has deadlines; a connection has.
 	// It is moved once a sixteenth has passed: most bodies take several reads within microseconds.
 	if timeout := r.server.options.BodyTimeout; time.Until(r.deadline) < timeout {
+		if r.pace == nil && !r.deadline.IsZero() {
+			r.pace = &pace{}
+		}
 		r.deadline = time.Now().Add(timeout).Add(timeout / 16)
 		_ = r.writer.SetReadDeadline(r.deadline)
 	}
@@ -77,7 +80,11 @@ func (r *request) read() error {
 	if err := r.ctx.Err(); err != nil {
 		return err
 	}
-	n, err := r.body.Read(r.text[len(r.text):cap(r.text)])
+	from := r.body
+	if r.pace != nil {
+		from = paced{r}
+	}
+	n, err := from.Read(r.text[len(r.text):cap(r.text)])
 	r.text = r.text[:len(r.text)+n]
 	switch r.total += int64(n); {
 	case r.total > r.limit:
@@ -88,7 +95,7 @@ func (r *request) read() error {
 		r.ended = true
 	case err != nil && slices.ContainsFunc(r.sources, func(s slot) bool { return s.aborted.Err() != nil }):
 		return errStopped
-	case errors.Is(err, errNoMemory):
+	case errors.Is(err, errNoMemory), errors.Is(err, failure.CodePayloadTooLarge):
 		return err
 	case err != nil:
 		return fmt.Errorf("%w: %w", errUnreadable, err)
@@ -153,10 +160,12 @@ const (
 // skipRest discards the rest of a large body for a short time. Many clients read the answer only after their
 // last byte, and would see a reset instead. Those that send Expect read it at once, and a stream may never end.
 func skipRest(w http.ResponseWriter, r *http.Request) {
-	if r.ProtoMajor != 1 || r.ContentLength < skippedByServer || r.Header.Get("Expect") != "" {
+	large := r.ContentLength >= skippedByServer && r.Header.Get("Expect") == ""
+	if r.ProtoMajor != 1 || r.ContentLength == 0 {
 		return
 	}
-	if http.NewResponseController(w).SetReadDeadline(time.Now().Add(skipTimeout)) == nil {
+	// net/http reads the rest of the other bodies, and has no deadline of its own for that.
+	if http.NewResponseController(w).SetReadDeadline(time.Now().Add(skipTimeout)) == nil && large {
 		_, _ = io.Copy(io.Discard, r.Body) // the server closes the connection if a part is left
 	}
 }

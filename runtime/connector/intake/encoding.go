@@ -6,10 +6,13 @@ import (
 	"compress/gzip"
 	"compress/zlib"
 	"encoding/binary"
+	"fmt"
 	"io"
 	"strings"
 
 	"github.com/klauspost/compress/zstd"
+
+	"nervix/generated/metric"
 )
 
 // isLines reports whether a media type is one of the usual names of JSON lines.
@@ -29,6 +32,8 @@ const (
 	zstdWindow = 8 << 20
 	// inflaterBytes is about the memory that gzip and deflate need.
 	inflaterBytes = 64 << 10
+	// largestRatio bounds the decoded bytes for each received one, once more than freeBytes are decoded.
+	largestRatio, freeBytes = 100, 1 << 20
 )
 
 // A coding opens a compressed body, with so many bytes of memory.
@@ -67,28 +72,57 @@ func (r *request) unpack(header []string) bool {
 		if !known || packed {
 			return false
 		}
-		r.body, packed = &unopened{r, found}, true
+		r.body, packed = &compressed{request: r, coding: found, received: counted{Reader: r.body}}, true
 	}
 	return true
 }
 
-// unopened is a compressed body before its first read. Opening it reads from the connection, which must
-// happen under the deadline of a read.
-type unopened struct {
-	request *request
-	coding  coding
+// compressed is a body behind its coding.
+type compressed struct {
+	request  *request
+	coding   coding
+	received counted
+	decoded  counted // has no reader before the first read
 }
 
-func (u *unopened) Read(to []byte) (n int, err error) {
-	r, packed := u.request, bufio.NewReader(u.request.from.Body)
+// open reads from the connection, which must happen under the deadline of a read.
+func (c *compressed) open() error {
+	packed := bufio.NewReader(&c.received)
 	if _, err := packed.Peek(1); err != nil {
-		return 0, err
+		return err
 	}
-	if err := r.charge(u.coding.bytes); err != nil {
-		return 0, err
+	if err := c.request.charge(c.coding.bytes); err != nil {
+		return err
 	}
-	if r.body, err = u.coding.open(packed); err != nil {
-		return 0, err
+	decoder, err := c.coding.open(packed)
+	if err == nil {
+		c.decoded.Reader = decoder
 	}
-	return r.body.Read(to)
+	return err
+}
+
+func (c *compressed) Read(to []byte) (int, error) {
+	if c.decoded.Reader == nil {
+		if err := c.open(); err != nil {
+			return 0, err
+		}
+	}
+	n, err := c.decoded.Read(to)
+	if limit := max(freeBytes, largestRatio*c.received.bytes); c.decoded.bytes > limit {
+		c.request.countEnd(metric.CauseTooLarge)
+		return 0, fmt.Errorf("the body is compressed more than %d to 1: %w", largestRatio, tooLarge(limit))
+	}
+	return n, err
+}
+
+// counted counts the bytes that were read.
+type counted struct {
+	io.Reader
+	bytes int64
+}
+
+func (c *counted) Read(to []byte) (int, error) {
+	n, err := c.Reader.Read(to)
+	c.bytes += int64(n)
+	return n, err
 }

@@ -46,6 +46,7 @@ type request struct {
 	flights []flight
 
 	deadline    time.Time // of reads
+	pace        *pace     // nil while the request is young
 	tally       tally
 	unconfirmed bool // an ingestor without ACK mode took records
 }
@@ -54,6 +55,9 @@ type request struct {
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	measured := s.begin(w)
 	defer s.end(measured)
+	if r.ProtoMajor != 1 {
+		measured.ResponseWriter = multiplexed{w, s.options.BodyTimeout}
+	}
 	s.route(measured, r)
 	if measured.status >= http.StatusBadRequest {
 		skipRest(w, r)

@@ -24,7 +24,8 @@ type Options struct {
 	Piece int
 	// HeaderTimeout bounds a TLS handshake and the reading of a request header. Default 10 s.
 	HeaderTimeout time.Duration
-	// BodyTimeout bounds the time without progress while a body is read. Default 30 s.
+	// BodyTimeout bounds the time without progress while a body is read or an answer is written, and is
+	// the period of the least rate. Default 30 s.
 	BodyTimeout time.Duration
 	// IdleTimeout ends connections without requests. Default 2 min.
 	IdleTimeout time.Duration
@@ -91,29 +92,26 @@ func NewServer(table *Table, options Options) *Server {
 // Serve accepts connections until the context ends, then lets requests in flight finish within
 // DrainTimeout. It takes the listener over. The error is nil after an orderly stop.
 func (s *Server) Serve(ctx context.Context, listener net.Listener) error {
-	return s.serve(ctx, listener, (*http.Server).Serve)
+	return s.serve(ctx, s.bound(listener, metric.ListenerHTTP), (*http.Server).Serve)
 }
 
 // ServeTLS is Serve for the HTTPS listener, which speaks HTTP/1.1 and HTTP/2 behind the certificates.
 func (s *Server) ServeTLS(ctx context.Context, listener net.Listener, certificates *Certificates) error {
-	return s.serve(ctx, listener, func(server *http.Server, listener net.Listener) error {
+	return s.serve(ctx, s.bound(listener, metric.ListenerHTTPS), func(server *http.Server, listener net.Listener) error {
 		server.TLSConfig = certificates.config()
 		return server.ServeTLS(listener, "", "")
 	})
 }
 
 func (s *Server) serve(ctx context.Context, listener net.Listener, accept func(*http.Server, net.Listener) error) error {
-	bounded := newBoundedListener(listener, s.options.Connections)
-	track := func(conn net.Conn, state http.ConnState) {
-		bounded.track(conn, state)
-		s.track(state)
-	}
 	server := &http.Server{
-		Handler: s, ConnState: track, ConnContext: cancellable, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
+		Handler: s, ConnState: s.follow, ConnContext: cancellable, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
 		MaxHeaderBytes: s.options.MaximumHeader, ErrorLog: slog.NewLogLogger(s.options.Logger.Handler(), slog.LevelDebug),
+		// The handler of "OPTIONS *" would read a body without a deadline, and HTTP/2 would buffer frames of 1 MiB.
+		DisableGeneralOptionsHandler: true, HTTP2: &http.HTTP2Config{MaxReadFrameSize: 64 << 10},
 	}
 	served := make(chan error, 1)
-	go func() { served <- accept(server, bounded) }()
+	go func() { served <- accept(server, listener) }()
 	select {
 	case err := <-served:
 		return err
