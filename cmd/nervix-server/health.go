@@ -22,6 +22,8 @@ const (
 // health answers /livez, /readyz and /metrics.
 type health struct {
 	ready atomic.Bool
+	// starting is set while sessions are served and domains are not up yet.
+	starting atomic.Bool
 	// unfit is why the store takes no changes; nil while it does.
 	unfit atomic.Pointer[failure.StoreUnfit]
 }
@@ -36,6 +38,10 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 		}
 		if h.ready.Load() {
 			answer(w, http.StatusOK, "ready")
+			return
+		}
+		if h.starting.Load() {
+			answer(w, http.StatusServiceUnavailable, "domains are coming up")
 			return
 		}
 		answer(w, http.StatusServiceUnavailable, "leader unknown")

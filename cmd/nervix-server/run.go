@@ -67,6 +67,7 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 		return nil
 	})
 	n.log.Info("sessions are served; domains are coming up", "sessions", address(n.listeners.session))
+	n.health.starting.Store(true)
 	early, cancel := context.WithTimeout(serving, intakeDelay)
 	_ = n.commands.AwaitDomains(early)
 	n.intake.Starting.Store(early.Err() != nil)
@@ -91,6 +92,7 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 		n.health.ready.Store(true)
 		n.greet(out)
 	}
+	n.health.starting.Store(false)
 	<-serving.Done()
 	n.attempts.Close()
 	n.health.ready.Store(false)

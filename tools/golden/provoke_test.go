@@ -16,6 +16,7 @@ import (
 var provocations = map[failure.Code]func() error{
 	failure.CodeTextTooLarge:      parse(strings.Repeat("x", grammar.MaximumText+1)),
 	failure.CodeStatementTooLong:  parse(strings.Repeat("x ", grammar.MaximumTokens+1)),
+	failure.CodeRequestTooComplex: parse("CREATE SUBSCRIPTION s TO r WHERE " + strings.Repeat("f(", 450) + strings.Repeat("1,", 30_000) + "1" + strings.Repeat(")", 450)),
 	failure.CodeTooManyStatements: parse(strings.Repeat("STOP;", grammar.MaximumStatements+1)),
 	failure.CodeClientStatement: func() error {
 		return &failure.ClientStatement{Form: (&statement.UseDomain{Name: "shop"}).Form()}
