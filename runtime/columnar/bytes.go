@@ -28,6 +28,26 @@ func RangeBytes(column arrow.Array, first, rows int) int {
 	return int(valueBytes(column.Data(), first, rows))
 }
 
+// Widest returns an upper bound of the bytes that one row has in texts and collections.
+func Widest(columns []arrow.Array) (bytes int) {
+	for _, column := range columns {
+		widest := 0
+		switch column.DataType().ID() {
+		case arrow.STRING:
+			offsets := stringOffsets(column.Data())
+			for i := 1; i < len(offsets); i++ {
+				widest = max(widest, int(offsets[i]-offsets[i-1]))
+			}
+		case arrow.LIST, arrow.FIXED_SIZE_LIST:
+			for row := range column.Len() {
+				widest = max(widest, RangeBytes(column, row, 1))
+			}
+		}
+		bytes += widest
+	}
+	return bytes
+}
+
 // NullBytes returns the bytes of the elements below a null; only an ARRAY has any.
 func NullBytes(t *datatype.Type) int {
 	if t.Kind != datatype.KindArray {

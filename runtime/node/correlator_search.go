@@ -22,6 +22,7 @@ func (c *correlator) hash(r *rows) error {
 		return result.Errors[0].Failure // keys fail only by their size, in a frame of one row
 	}
 	c.arriving = make([]uint64, r.frame.Rows)
+	c.search.widest = columnar.Widest(*sideOf(&r.frame.Columns, c.side))
 	c.encoded.Read(result.Columns)
 	for i := range r.count() {
 		row := i
@@ -44,6 +45,8 @@ type search struct {
 	// arriving and partners are the pairs to judge.
 	arriving, partners []int32
 	candidates         []int32
+	// widest bounds the bytes of an arriving row.
+	widest int
 }
 
 // mostPairs bounds the pairs that are judged at once.
@@ -75,6 +78,9 @@ func (c *correlator) judge(r *rows, other *waiting, selected []int32) error {
 		if len(s.partners) > mostPairs {
 			return nil // they are judged row by row
 		}
+	}
+	if tooMany(len(s.partners), s.widest+other.widest()) {
+		return nil // each pair would copy its rows
 	}
 	if len(s.partners) > 0 {
 		columns, err := other.take(s.partners)

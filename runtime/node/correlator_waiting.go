@@ -42,10 +42,11 @@ type waitingPart struct {
 	first, rows int
 	columns     []arrow.Array
 	bytes       int64
+	widest      int // see columnar.Widest
 }
 
 func newPart(first, rows int, columns []arrow.Array) waitingPart {
-	return waitingPart{first: first, rows: rows, columns: columns, bytes: columnar.Bytes(columns)}
+	return waitingPart{first: first, rows: rows, columns: columns, bytes: columnar.Bytes(columns), widest: columnar.Widest(columns)}
 }
 
 // add lets rows of a frame wait; their serials follow the given one.
@@ -141,6 +142,14 @@ func (w *waiting) take(rows []int32) ([]arrow.Array, error) {
 		columns[column] = columnar.Take(whole, order)
 	}
 	return columns, nil
+}
+
+// widest returns an upper bound of the bytes of a row.
+func (w *waiting) widest() (bytes int) {
+	for i := range w.parts {
+		bytes = max(bytes, w.parts[i].widest)
+	}
+	return bytes
 }
 
 // end marks a row as one that does not wait any more.

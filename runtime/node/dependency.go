@@ -244,12 +244,27 @@ func (d *dependencies) pass(ctx context.Context, input int, b *batch.Batch, boun
 	if b.Rows == 0 {
 		return
 	}
+	if keys.Row != nil && tooMany(b.Rows, d.widest(bound)) {
+		halves := (&program.Frame{Rows: b.Rows, Selection: selected}).Halves()
+		first, rest := b.Cut(len(halves[0]))
+		d.pass(ctx, input, first, bound, keys, halves[0])
+		d.pass(ctx, input, rest, bound, keys, halves[1])
+		return
+	}
 	state, err := d.state(bound, keys, selected)
 	if err != nil {
 		d.fail(b, err)
 		return
 	}
 	d.task.work.consume(ctx, input, b, state)
+}
+
+// widest returns an upper bound of the bytes that the states add to a row.
+func (d *dependencies) widest(bound *binding) (bytes int) {
+	for i := range d.list {
+		bytes += max(columnar.Widest(bound.columns[i]), columnar.Widest(d.list[i].constant))
+	}
+	return bytes
 }
 
 func (d *dependencies) fail(b *batch.Batch, err error) {

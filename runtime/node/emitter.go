@@ -86,7 +86,7 @@ func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []ar
 
 // build constructs the records of the selected rows.
 func (e *emitter) build(ctx context.Context, input int, r *rows) {
-	result, err := e.construct.Run(&e.task.machine, &r.frame)
+	result, err := e.run(&r.frame)
 	if err != nil {
 		for _, part := range e.task.halves(r, err) {
 			e.build(ctx, input, part)
@@ -113,6 +113,14 @@ func (e *emitter) build(ctx context.Context, input int, r *rows) {
 	}
 	columns = e.origin.carry(columns, input, &r.frame, result.Selected)
 	e.buffer.Add(r.gather(e.schema, columns, result.Selected), e.task.clock.Now())
+}
+
+// run runs the construction. Rows that keep their input also keep a copy of their state each.
+func (e *emitter) run(frame *program.Frame) (program.Result, error) {
+	if e.keepsInput && tooMany(frame.Rows, columnar.Widest(frame.State)) {
+		return program.Result{}, program.ErrSplit
+	}
+	return e.construct.Run(&e.task.machine, frame)
 }
 
 func (e *emitter) publishDue(ctx context.Context) {

@@ -117,6 +117,12 @@ func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, stat
 }
 
 func (p *processor) run(ctx context.Context, input int, r *rows) {
+	if p.keySchema != nil && r.keys.Row != nil && tooMany(r.frame.Rows, widestKey(r.keys)) {
+		for _, part := range p.task.halves(r, program.ErrSplit) {
+			p.run(ctx, input, part)
+		}
+		return
+	}
 	p.place(input, &r.frame)
 	if p.keySchema != nil {
 		r.frame.Branch = branchColumns(p.keySchema, r.keys, r.frame.Rows)

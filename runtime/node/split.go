@@ -35,6 +35,22 @@ func (r *rows) part(selected []int32, before int) *rows {
 	return part
 }
 
+// tooMany reports whether rows must be split before each gets its own copy of so many bytes.
+func tooMany(rows, bytes int) bool { return rows > 1 && rows*bytes > program.MaximumBatch }
+
+// widestKey returns the text of the largest branch key in bytes.
+func widestKey(keys batch.Keys) (widest int) {
+	for _, key := range keys.Table {
+		bytes := 0
+		for _, value := range key.Values {
+			text, _ := value.(string)
+			bytes += len(text)
+		}
+		widest = max(widest, bytes)
+	}
+	return widest
+}
+
 // failAll settles rows for which a program gave no result, because the task ends or by a defect.
 func (t *Task) failAll(r *rows, err error) {
 	if errors.Is(err, failure.CodeExecutionStopped) {

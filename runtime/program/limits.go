@@ -13,8 +13,8 @@ import (
 // Bounds of one execution. Text and collections count twice, each time against the whole bound: when an instruction
 // computes them, and when they become a column of the result.
 const (
-	// maximumBatch bounds those bytes for several rows, which are split beyond it.
-	maximumBatch = 64 << 20
+	// MaximumBatch bounds those bytes for several rows, which are split beyond it.
+	MaximumBatch = 64 << 20
 	// maximumRow bounds them for a single row, which fails beyond it.
 	maximumRow = 256 << 20
 	// maximumCells bounds registers times rows, and with them the values of fixed width.
@@ -57,7 +57,7 @@ func (m *Machine) read(operand *vector, rows int) {
 // room returns the bound of computed bytes, and of those of the result.
 func (m *Machine) room() int {
 	if m.rows > 1 {
-		return maximumBatch
+		return MaximumBatch
 	}
 	return maximumRow
 }

@@ -54,7 +54,7 @@ type Machine struct {
 	defect error
 	// abandoned is why the execution is being left.
 	abandoned error
-	// computed and resulting are the bytes that count against maximumBatch.
+	// computed and resulting are the bytes that count against MaximumBatch.
 	computed, resulting int
 }
 
@@ -136,7 +136,7 @@ func (m *Machine) end(err *error) {
 	kept := 0
 	for _, v := range m.scratch {
 		v.idle()
-		if kept += cap(v.scratch.text); kept > maximumBatch {
+		if kept += cap(v.scratch.text); kept > MaximumBatch {
 			v.scratch.text = nil
 		}
 	}

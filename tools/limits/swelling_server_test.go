@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,6 +90,13 @@ func rowsStayWithinMemory(t *testing.T, binary string) {
 	for name, nodes := range map[string]string{
 		"repeat":            posted("plain", "short INHERIT ALL") + `CREATE JUNCTION n FROM short` + repeated,
 		"repeat with state": posted("plain", "short INHERIT ALL") + `CREATE DEDUPLICATOR n FROM short DEDUPLICATE ON input.id MAX TIME 1h` + repeated,
+		"materialized state": posted("plain", "short INHERIT ALL") + `CREATE BRANCH half SCHEMA key TTL 1h;
+			CREATE RELAY keyed SCHEMA row BRANCHED BY half; CREATE RELAY joined SCHEMA row BRANCHED BY half;
+			CREATE RELAY kept SCHEMA row BRANCHED BY half WITH MATERIALIZED STATE LAST BY TIMESTAMP;
+			CREATE REINGESTOR apart FROM short TO keyed INHERIT ALL BRANCHED BY half SET id = input.id / 40` + atOnce + `;
+			CREATE JUNCTION n FROM keyed BRANCHED BY half USING MATERIALIZED STATE kept DEFAULT { id = 0, t = repeat('x', 16000000) }
+			TO joined SET id = input.id, t = (length(relay_state.kept.t) AS STRING)` + atOnce + `;
+			CREATE REINGESTOR back FROM joined TO results INHERIT ALL UNBRANCHED` + atOnce + `;`,
 		"jaq": `CREATE CODEC wide FROM JSON TO SCHEMA row WITH JAQ TRANSFORMATIONS ON INGESTION '.w = (.t | length) * 16e6 | {id, t: ("0" * .w)}';` +
 			posted("wide", "long INHERIT ALL"),
 		"absent array": `CREATE SCHEMA wide (id I64, t STRING, a ARRAY<F64, 2000000> OPTIONAL);
@@ -98,8 +106,15 @@ func rowsStayWithinMemory(t *testing.T, binary string) {
 		t.Run(name, func(t *testing.T) {
 			s := startRowServer(t, binary, nodes)
 			s.post(shortRows(80, "x"))
-			for want := range bytes.Lines(shortRows(80, "16000000")) {
-				require.Equal(t, string(want), s.next())
+			var got []string
+			for range 80 {
+				got = append(got, s.next())
+			}
+			want := slices.Collect(strings.Lines(string(shortRows(80, "16000000"))))
+			if strings.Contains(nodes, "BRANCHED BY") { // branches have no order among them
+				require.ElementsMatch(t, want, got)
+			} else {
+				require.Equal(t, want, got)
 			}
 			peak := s.PeakMemory()
 			t.Log(peak>>20, "MiB at the peak")
