@@ -40,7 +40,7 @@ func (m *Matcher) tryAll(p *Pattern, text []byte, at int) bool {
 			m.matched[0] = start
 			return true
 		}
-		if start >= len(text) {
+		if start >= len(text) || p.anchored {
 			return false
 		}
 		_, width := utf8.DecodeRune(text[start:])

@@ -47,17 +47,28 @@ func instructionsOf(tree *syntax.Regexp) (written, compiled int) {
 func (m *Matcher) Err() error { return m.err }
 
 // Steps returns those of the last call.
-func (m *Matcher) Steps() int { return m.steps }
+func (m *Matcher) Steps() int { return m.steps + m.unchecked }
 
-// begin starts to count for another text.
-func (m *Matcher) begin() { m.steps, m.err = 0, nil }
+// begin starts to count for another text. The Work still hears of what is unchecked.
+func (m *Matcher) begin() { m.steps, m.err = -m.unchecked, nil }
+
+// checkedSteps is the number of steps between two checks.
+const checkedSteps = 1 << 14
 
 // step counts steps and reports whether the search may go on.
 func (m *Matcher) step(steps int) bool {
-	if m.steps += steps; m.steps > maximumSteps {
+	m.unchecked += steps
+	return m.unchecked < checkedSteps || m.check()
+}
+
+func (m *Matcher) check() bool {
+	switch {
+	case m.Steps() > maximumSteps:
 		m.err = ErrSteps
-	} else if m.Work != nil && !m.Work.Step(steps) {
+	case m.Work != nil && !m.Work.Step(m.unchecked):
 		m.err = &failure.ExecutionStopped{}
+	default:
+		m.steps, m.unchecked = m.Steps(), 0
 	}
 	return m.err == nil
 }

@@ -16,9 +16,10 @@ import (
 // otherwise it follows all of them in step. One goroutine owns it; the zero Matcher is ready.
 type Matcher struct {
 	// Work ends long searches with their owner; it may be nil.
-	Work  *budget.Work
-	steps int
-	err   error
+	Work *budget.Work
+	// steps and unchecked add up to the steps for the current text.
+	steps, unchecked int
+	err              error
 
 	narrow  bool
 	program *syntax.Prog

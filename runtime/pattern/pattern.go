@@ -143,7 +143,7 @@ func (p *Pattern) Size() int { return p.size }
 
 // Match reports whether the pattern matches anywhere in the text.
 func (p *Pattern) Match(m *Matcher, text []byte) bool {
-	if m.begin(); p.standardIsBest(m, text) {
+	if m.begin(); !p.isTried(len(text)) && p.standardIsBest(m, text) {
 		return p.standard.Match(text)
 	}
 	return m.search(p, text, 0, 2)
@@ -151,7 +151,7 @@ func (p *Pattern) Match(m *Matcher, text []byte) bool {
 
 // Find returns the first match, which is part of the text and may be empty, and whether there is one.
 func (p *Pattern) Find(m *Matcher, text []byte) (match []byte, found bool) {
-	if m.begin(); p.standardIsBest(m, text) {
+	if m.begin(); !p.isTried(len(text)) && p.standardIsBest(m, text) {
 		match = p.standard.Find(text)
 		return match, match != nil
 	}
@@ -182,7 +182,7 @@ func (p *Pattern) Groups() []string { return p.standard.SubexpNames() }
 // as the dialect does and is sure to end soon. If so, it counts the steps of that search.
 func (p *Pattern) standardIsBest(m *Matcher, text []byte) bool {
 	steps := len(p.program.Inst) * len(text)
-	if len(text) == 0 || p.isTried(len(text)) || steps > maximumStandard {
+	if len(text) == 0 || steps > maximumStandard {
 		return false
 	}
 	return (!p.boundary || bytes.IndexFunc(text, func(r rune) bool { return r >= utf8.RuneSelf }) < 0) && m.step(steps)
@@ -192,7 +192,7 @@ func (p *Pattern) standardIsBest(m *Matcher, text []byte) bool {
 // when that would be longer than the limit.
 func (p *Pattern) Replace(m *Matcher, to, text []byte, r *Replacement, limit int) ([]byte, bool) {
 	// The standard library is quicker to see that a long text has no match.
-	if m.begin(); p.standardIsBest(m, text) && !p.standard.Match(text) {
+	if m.begin(); !p.isTried(len(text)) && p.standardIsBest(m, text) && !p.standard.Match(text) {
 		return append(to, text...), len(text) <= limit
 	}
 	end := len(to) + limit
