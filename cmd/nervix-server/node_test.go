@@ -5,6 +5,7 @@ import (
 	"io"
 	"log/slog"
 	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -87,12 +88,12 @@ func TestProcessMetrics(t *testing.T) {
 		`nervix_commands_total{disposition="completed"} 0`, `nervix_changes_total{level="DYNAMIC"} 0`,
 		`nervix_intake_requests_total{code="202"} 0`, "nervix_intake_in_flight 0", "nervix_authentication_failures_total 0",
 		`nervix_queue_capacity{domain="-",owner="-",queue="raft_proposals"} 256`,
-		`nervix_queue_capacity{domain="-",owner="-",queue="http_connections"} 8192`,
+		`nervix_queue_capacity{domain="-",owner="-",queue="http_connections"} ` + strconv.Itoa(2*n.config.intake.Connections),
 		`nervix_queue_length{domain="-",owner="-",queue="executions"} 0`,
 		"go_goroutines ",
 	} {
 		require.Contains(t, text, "\n"+series)
 	}
 	require.NotContains(t, text, "nervix_store_size_bytes 0\n")
-	require.Equal(t, 9, strings.Count(text, "\nnervix_queue_length{"))
+	require.Equal(t, 10, strings.Count(text, "\nnervix_queue_length{"))
 }

@@ -62,12 +62,14 @@ type Attempt struct {
 }
 
 // Throttle says how wrong passwords are slowed. The first Free refusals of a user at an address are
-// delayed by Base, each further one twice as long, up to Cap. Up to half of a delay is left out at random.
+// delayed by Base, each further one by Step more, up to Cap. Up to half of a delay is left out at random.
 type Throttle struct {
-	Free      int
-	Base, Cap time.Duration
+	Free            int
+	Base, Step, Cap time.Duration
 	// Pace is the least time from the check of a wrong password to the next check.
 	Pace time.Duration
+	// Burst wrong passwords go without Pace after a quiet time, so that a crowd which arrives at once leaves no backlog.
+	Burst int
 	// Memory is the time without a failure after which the earlier ones do not count.
 	Memory time.Duration
 	// Users bounds the remembered users and addresses; the one that failed longest ago is forgotten first.
@@ -90,7 +92,10 @@ func DefaultConfig() Config {
 		KeepaliveTimeout:  10 * time.Second,
 		ConnectionIdle:    time.Minute,
 		Farewell:          time.Second,
-		Throttle:          Throttle{Free: 3, Base: 250 * time.Millisecond, Cap: 8 * time.Second, Pace: 4 * time.Millisecond, Memory: time.Minute, Users: 4096},
+		Throttle: Throttle{
+			Free: 3, Base: 250 * time.Millisecond, Step: 100 * time.Millisecond, Cap: 8 * time.Second,
+			Pace: 4 * time.Millisecond, Burst: 2000, Memory: time.Minute, Users: 4096,
+		},
 	}
 }
 

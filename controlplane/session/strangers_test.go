@@ -116,11 +116,11 @@ func TestRightPasswordPassesWrongOnes(t *testing.T) {
 			synctest.Wait()
 			began := time.Now()
 			openRaw(t, server)
-			require.LessOrEqual(t, time.Since(began), 2*config.Throttle.Pace)
+			require.Zero(t, time.Since(began))
 			for _, r := range guessers {
 				require.Equal(t, string(failure.CodeAuthenticationFailed), r.next().Report.(*wire.Refused).Failure.Code)
 			}
-			require.GreaterOrEqual(t, time.Since(began), config.Throttle.Cap/2)
+			require.GreaterOrEqual(t, time.Since(began), time.Second)
 		}
 		require.Len(t, attempts, 50)
 	})

@@ -14,8 +14,8 @@ import (
 // throttle lets checks of passwords begin in turns, and delays refusals. It never delays a check because
 // of earlier failures: nothing but the check tells a user from a guesser at the same address.
 //
-// A turn lasts for Pace, or until its password proves right. A check that needs a hash outlasts its turn,
-// and holds up only its own claimant.
+// A turn lasts for Pace, unless its password is right or within the burst. A check that needs a hash
+// outlasts its turn, and holds up only its own claimant.
 type throttle struct {
 	config Throttle
 
@@ -24,6 +24,7 @@ type throttle struct {
 	checking map[claimant]bool
 	waiting  []*waiter // in the order of arrival
 	turns    uint64
+	spent    time.Time // up to when wrong passwords have used their turns
 	known    map[claimant]*list.Element
 	// recent holds *history, the latest failure in front.
 	recent list.List
@@ -66,15 +67,26 @@ func (t *throttle) check(ctx context.Context, who claimant, right func() bool) (
 	began := time.Now()
 	turn := time.AfterFunc(t.config.Pace, t.pass)
 	defer t.checked(who)
-	if right() {
-		if turn.Stop() {
-			t.pass()
-		}
+	accepted := right()
+	if (accepted || t.withinBurst()) && turn.Stop() {
+		t.pass()
+	}
+	if accepted {
 		return time.Time{}, nil
 	}
 	delay := t.delay(max(t.failed(who), t.failed(who.all())/usersPerOrigin))
 	// Clients that began together must not come back together.
 	return began.Add(delay - rand.N(delay/2+1)), nil
+}
+
+// withinBurst counts a wrong password, and reports whether earlier quiet time makes up for its turn.
+func (t *throttle) withinBurst() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	now := time.Now()
+	saved := min(now.Sub(t.spent), time.Duration(t.config.Burst)*t.config.Pace)
+	t.spent = now.Add(t.config.Pace - max(saved, 0))
+	return saved >= t.config.Pace
 }
 
 // await waits for the turn.
@@ -164,7 +176,7 @@ func (t *throttle) failed(who claimant) int {
 	}
 	t.recent.MoveToFront(t.known[who])
 	h := t.known[who].Value.(*history)
-	if time.Since(h.last) > t.config.Memory {
+	if time.Since(h.last) >= t.config.Memory {
 		h.failures = 0
 	}
 	h.failures, h.last = h.failures+1, time.Now()
@@ -176,9 +188,5 @@ func (t *throttle) failed(who claimant) int {
 
 // delay returns the longest delay of a refusal after a number of failures.
 func (t *throttle) delay(failures int) time.Duration {
-	delay := t.config.Base
-	for ; failures > t.config.Free && delay < t.config.Cap; failures-- {
-		delay *= 2
-	}
-	return min(delay, t.config.Cap)
+	return min(t.config.Base+time.Duration(max(failures-t.config.Free, 0))*t.config.Step, t.config.Cap)
 }

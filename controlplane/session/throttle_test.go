@@ -26,7 +26,7 @@ func delayed(t *testing.T, th *throttle, who claimant, delay time.Duration) {
 func TestRepeatedFailuresAreDelayedProgressively(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		th, alice := newThrottle(DefaultConfig().Throttle), claimant{origin: here, user: "alice"}
-		for _, millis := range []int{250, 250, 250, 500, 1000, 2000, 4000, 8000, 8000} {
+		for _, millis := range []int{250, 250, 250, 350, 450, 550, 650, 750, 850} {
 			delayed(t, th, alice, time.Duration(millis)*time.Millisecond)
 		}
 		delayed(t, th, claimant{origin: here, user: "bob"}, th.config.Base)
@@ -40,7 +40,7 @@ func TestChangingNamesEscapesNoDelay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		th := newThrottle(DefaultConfig().Throttle)
 		th.config.Users = 10
-		for i := range 64 {
+		for i := range 1000 {
 			_, err := th.check(t.Context(), claimant{origin: here, user: strconv.Itoa(i)}, func() bool { return false })
 			require.NoError(t, err)
 		}
@@ -76,7 +76,7 @@ func TestGuessesAreBoundedAndUsersPass(t *testing.T) {
 		require.LessOrEqual(t, login(claimant{origin: here, user: "bob"}), 2*th.config.Pace)
 		login(alice)
 		guessers.Wait()
-		require.InDelta(t, 2500, guesses.Load(), 1)
+		require.InDelta(t, 2000+2500, guesses.Load(), 2)
 		require.Empty(t, th.waiting)
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -162,7 +163,7 @@ func (s *site) work() {
 		growth = max(growth, s.metric("process_resident_memory_bytes")-s.resident)
 		return true
 	})
-	s.t.Logf("%d rounds, slowest login %s, memory grew by %.0f MB", id, slowest, growth/1e6)
+	s.t.Logf("%d rounds, slowest login %s, memory grew by %.0f MB, %.1f s of CPU", id, slowest, growth/1e6, s.metric("process_cpu_seconds_total"))
 	require.Less(s.t, slowest, s.within)
 	require.Less(s.t, growth, 100e6)
 }
@@ -172,9 +173,12 @@ func (s *site) pass(id int64) {
 	s.request(http.MethodPost, s.HTTP+"/items", fmt.Sprintf(`{"id":%d}`, id))
 	ctx, cancel := context.WithTimeout(s.t.Context(), patience)
 	defer cancel()
-	rows, err := s.rows.Next(ctx)
-	require.NoError(s.t, err)
-	require.Equal(s.t, []int64{id}, rows.Record.Column(0).(*array.Int64).Int64Values())
+	// A request that was tried again may have brought an earlier record twice.
+	for seen := false; !seen; {
+		rows, err := s.rows.Next(ctx)
+		require.NoError(s.t, err)
+		seen = slices.Contains(rows.Record.Column(0).(*array.Int64).Int64Values(), id)
+	}
 }
 
 // request returns the text of a successful answer over a new connection.

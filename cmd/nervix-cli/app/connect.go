@@ -65,13 +65,14 @@ func (a *application) dial(ctx context.Context) (*client.Client, error) {
 }
 
 func (a *application) authenticate(ctx context.Context, password string) (_ *client.Client, err error) {
-	s := a.settings
 	config := client.Config{
-		Address: s.Address, User: s.User, Password: password, Name: "nervix-cli " + a.Version,
-		ConnectTimeout: s.ConnectTimeout, OnNotice: a.printer.Notice, OneRun: a.oneRun,
+		Address: a.settings.Address, User: a.settings.User, Password: password, Name: "nervix-cli " + a.Version,
+		ConnectTimeout: a.settings.ConnectTimeout, OnNotice: a.printer.Notice, OneRun: a.oneRun,
 	}
-	files := client.TLSFiles{CA: s.TLSCaFile, Certificate: s.TLSCertFile, Key: s.TLSKeyFile, ServerName: s.TLSServerName}
-	if s.TLS || files != (client.TLSFiles{}) {
+	files := client.TLSFiles{
+		CA: a.settings.TLSCaFile, Certificate: a.settings.TLSCertFile, Key: a.settings.TLSKeyFile, ServerName: a.settings.TLSServerName,
+	}
+	if a.settings.TLS || files != (client.TLSFiles{}) {
 		if config.TLS, err = files.Load(); err != nil {
 			return nil, err
 		}
