@@ -370,6 +370,9 @@ func (b *builder) endpoint(tree nspl.ICreateEndpointContext) model.Model {
 	if signaling := tree.WithSignaling(); signaling != nil {
 		result.Signaling = b.folded("signaling", signaling.SignalingRef())
 	}
+	if required := tree.Requirement(); required != nil {
+		result.Requires, result.Users = b.requirement(required)
+	}
 	return result
 }
 

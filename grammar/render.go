@@ -162,7 +162,8 @@ func (renderer) VisitVhost(m *model.Vhost) string {
 // VisitEndpoint renders CREATE ENDPOINT.
 func (renderer) VisitEndpoint(m *model.Endpoint) string {
 	return "CREATE ENDPOINT " + m.Name + " ON " + m.Vhost + " PATH " + quote(m.Path) + " TYPE " + m.Type.String() +
-		prefixed(" WITH SIGNALING PROTOCOL ", m.Signaling)
+		prefixed(" WITH SIGNALING PROTOCOL ", m.Signaling) +
+		when(m.Requires != model.CredentialNone, " REQUIRE "+m.Requires.Text()) + prefixed(" FROM ", strings.Join(m.Users, ", "))
 }
 
 // VisitSignalingProtocol renders CREATE SIGNALING PROTOCOL.

@@ -13,7 +13,7 @@ import (
 const hiddenPassword = "'<masked>'"
 
 // RenderStatement writes a statement in canonical form, ending with a semicolon. Parsing it gives
-// an equal statement, with two exceptions: the password of CREATE USER is hidden, and the entity
+// an equal statement, with two exceptions: the password of a user is hidden, and the entity
 // prefix of an ingestor, which says nothing that the ingestor does not, is left out. A created
 // client shows its configuration.
 func RenderStatement(s statement.Statement) string {

@@ -185,8 +185,14 @@ var (
 // rendering leaves incomplete on purpose and those that another test draws.
 func expressStatement(t *rapid.T, s statement.Statement) bool {
 	switch s := s.(type) {
-	case *statement.CreateUser, *statement.AlterModel:
+	case *statement.CreateUser, *statement.AlterUser, *statement.AlterModel:
 		return false
+	case *statement.GrantRight:
+		return s.Grant.Right != statement.RightNone
+	case *statement.RevokeRight:
+		return s.Grant.Right != statement.RightNone
+	case *statement.CreateToken:
+		return s.Lifetime.Nanoseconds > 0
 	case *statement.CreateModel:
 		s.Entity, s.Model = statement.EntityNone, express(s.Model)
 	case *statement.DropModel:

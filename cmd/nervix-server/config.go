@@ -13,6 +13,7 @@ import (
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector/intake"
+	"nervix/runtime/content"
 	"nervix/runtime/execution"
 )
 
@@ -30,6 +31,7 @@ type configuration struct {
 	commands  command.Config
 	sessions  session.Config
 	folders   contentcheck.Folders
+	audit     string // the file of the audit log; empty for none
 	// cluster is the name of the cluster; shutdown and drain are the deadlines of a stop.
 	cluster         string
 	shutdown, drain time.Duration
@@ -80,13 +82,15 @@ func configure(s *setting.Server) configuration {
 		memory: budget.Config{Limit: int64(s.MemoryLimit), High: int64(s.MemoryHighWatermark), Low: int64(s.MemoryLowWatermark)},
 		host: execution.Config{
 			Node: s.NodeID, DrainTimeout: s.AlterationDrainTimeout, GateTimeout: s.EntityGateTimeout, BranchScan: s.BranchScanInterval,
-			SaveInterval: s.StateSnapshotInterval,
+			SaveInterval: s.StateSnapshotInterval, Secrets: content.Secrets(s.SecretsDir),
 		},
 		commands: command.Config{
 			Settings: command.SettingsOf(s), DeriveQuiesce: s.DeriveQuiesce, PlainOnly: s.HTTPSListen == "", Superuser: s.SuperuserName,
+			NewAdmins: s.NewUsersAreAdmins,
 		},
 		sessions: sessions(s),
 		folders:  s.ClientFiles,
+		audit:    s.AuditLog,
 		cluster:  s.ClusterID,
 		shutdown: s.ShutdownTimeout, drain: s.DrainTimeout,
 	}

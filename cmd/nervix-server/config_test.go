@@ -32,6 +32,7 @@ var others = map[string]string{
 	"command-retry-validity": "1m", "command-history-capacity": "20",
 	"shutdown-timeout": "40s", "drain-timeout": "1s", "entity-gate-timeout": "1s", "alteration-drain-timeout": "1s",
 	"resource-max-files": "2", "resource-max-size": "1MiB", "resource-max-uploads": "2", "client-files": "testdata",
+	"new-users-are-admins": "true", "secrets-dir": "testdata", "audit-log": "audit",
 	"log-level": "debug", "log-format": "json",
 }
 

@@ -3,6 +3,7 @@ package main
 import (
 	"crypto/tls"
 	"log/slog"
+	"slices"
 	"time"
 
 	"nervix/generated/failure"
@@ -17,6 +18,7 @@ import (
 type endpoints struct {
 	table        *intake.Table
 	certificates *intake.Certificates // nil when the node has no HTTPS listener
+	senders      *intake.Senders
 	content      content.Library
 	log          *slog.Logger
 }
@@ -28,8 +30,13 @@ func (e endpoints) Prepare(desired *revision.ExecutionRevision) (install func(),
 	if err != nil {
 		return nil, err
 	}
+	trusted, err := e.loadAuthorities(desired)
+	if err != nil {
+		return nil, err
+	}
 	return func() {
 		present()
+		e.senders.Trust(desired.Domain, trusted)
 		e.table.Define(desired.Domain, routesOf(desired))
 	}, nil
 }
@@ -47,6 +54,23 @@ func (e endpoints) loadCertificates(desired *revision.ExecutionRevision) (presen
 		}
 		return loaded, err
 	})
+}
+
+// loadAuthorities returns the client authorities of the virtual hosts whose endpoints ask for certificates.
+func (e endpoints) loadAuthorities(desired *revision.ExecutionRevision) (trusted []intake.Trusted, _ error) {
+	for _, bundle := range desired.Certificates {
+		if !slices.ContainsFunc(desired.Endpoints, func(p revision.Endpoint) bool {
+			return p.Vhost == bundle.Vhost && p.Senders != nil && p.Senders.Certificate
+		}) {
+			continue
+		}
+		clients, err := certificate.LoadClients(content.Files{Library: e.content, Domain: desired.Domain}, bundle.Content)
+		if err != nil {
+			return nil, err
+		}
+		trusted = append(trusted, intake.Trusted{Vhost: bundle.Vhost, Hosts: bundle.Hosts, Clients: clients})
+	}
+	return trusted, nil
 }
 
 // needless fails for a running revision with an ingestor that needs the HTTPS listener.

@@ -57,6 +57,7 @@ type node struct {
 	certificates *intake.Certificates
 	host         *execution.Host
 	commands     *command.Service
+	frontend     *frontend.Server
 	sessions     *session.Server
 	listeners    *listeners
 	health       health
@@ -90,6 +91,9 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 		return nil, err
 	}
 	if n.lock, err = lockStore(n.config.store.root); err != nil {
+		return nil, err
+	}
+	if n.config.commands.Audit, err = n.openAudit(); err != nil {
 		return nil, err
 	}
 	if n.listeners, err = listen(n.config.listen); err != nil {
@@ -143,12 +147,13 @@ func (n *node) assemble(password string) {
 	c.memory.Metrics, c.memory.Logger = n.metrics, n.log
 	n.budget = budget.New(c.memory)
 	c.intake.Metrics, c.intake.Logger, c.intake.Budget = n.metrics, n.log, n.budget
+	c.intake.Senders = &intake.Senders{Token: n.mayPost}
 	n.intake = intake.NewServer(table, c.intake)
 	if n.listeners.secure != nil {
 		n.certificates = intake.NewCertificates()
 	}
 	content := &contentcheck.Content{View: n.state.View, Store: n.resources}
-	c.host.Endpoints = endpoints{table, n.certificates, content, n.log}
+	c.host.Endpoints = endpoints{table, n.certificates, c.intake.Senders, content, n.log}
 	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, n.metrics, n.budget
 	c.host.Connectors = connector.NewRegistry(connectors{table})
 	c.host.Gather = true
@@ -162,9 +167,11 @@ func (n *node) assemble(password string) {
 	c.commands.Attempts = n.attempts
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
-	n.sessions = session.New(c.sessions, &frontend.Server{
-		Commands: n.commands, Application: applied, Notices: notices, Resources: n.resources, Cluster: n.cluster,
-	})
+	n.frontend = &frontend.Server{
+		Commands: n.commands, Application: applied, Notices: notices, Resources: n.resources, Cluster: n.cluster, Audit: c.commands.Audit,
+	}
+	c.sessions.Token, c.sessions.Attempted = n.frontend.Token, n.frontend.Attempted
+	n.sessions = session.New(c.sessions, n.frontend)
 	n.watch()
 }
 
@@ -212,6 +219,7 @@ func (n *node) recoverState(ctx context.Context) error {
 	}
 	n.sweepResources()
 	n.warnOfClientFiles()
+	n.warnOfOpenUsers()
 	return n.commands.Recover(ctx)
 }
 

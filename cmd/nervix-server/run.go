@@ -42,6 +42,10 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 		n.budget.Run(serving)
 		return nil
 	})
+	group.Go(func() error {
+		n.frontend.Run(serving)
+		return nil
+	})
 	n.checkDisk()
 	group.Go(func() error {
 		n.watchDisk(serving)

@@ -72,10 +72,25 @@ func (e effects) VisitRevert(*statement.Revert) error {
 func (e effects) VisitCreateDomain(s *statement.CreateDomain) error { return e.createDomain(s) }
 
 func (e effects) VisitCreateUser(s *statement.CreateUser) error {
+	if s.Password == "" {
+		return &failure.EmptyPassword{}
+	}
 	if e.users[s.Name] && !s.IfNotExists {
 		return &failure.DuplicateUser{User: s.Name, Place: failure.AtPath("name")}
 	}
 	e.users[s.Name] = true
+	return nil
+}
+
+func (effects) VisitAlterUser(s *statement.AlterUser) error {
+	if s.Password == "" {
+		return &failure.EmptyPassword{}
+	}
+	return nil
+}
+
+func (e effects) VisitDropUser(s *statement.DropUser) error {
+	delete(e.users, s.Name)
 	return nil
 }
 
@@ -172,3 +187,10 @@ func (effects) VisitListDomains(*statement.ListDomains) error             { retu
 func (effects) VisitBackup(*statement.Backup) error                       { return nil }
 func (effects) VisitRestore(*statement.Restore) error                     { return nil }
 func (effects) VisitDescribeBackup(*statement.DescribeBackup) error       { return nil }
+func (effects) VisitGrantRight(*statement.GrantRight) error               { return nil }
+func (effects) VisitRevokeRight(*statement.RevokeRight) error             { return nil }
+func (effects) VisitCreateToken(*statement.CreateToken) error             { return nil }
+func (effects) VisitDropToken(*statement.DropToken) error                 { return nil }
+func (effects) VisitShowUsers(*statement.ShowUsers) error                 { return nil }
+func (effects) VisitShowGrants(*statement.ShowGrants) error               { return nil }
+func (effects) VisitShowTokens(*statement.ShowTokens) error               { return nil }

@@ -32,7 +32,7 @@ func TestStatementsAnswerWithTheirTexts(t *testing.T) {
 	require.Equal(t, "starting domain 'd'", n.must("1", "d", `START;`))
 	require.Equal(t, []string{"prepare d", "activate d"}, n.runtime.take())
 	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, n.service.Locks().DomainLines(n.service.View()))
-	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, lifecycle.ScheduleLines(n.service.View()))
+	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, lifecycle.ScheduleLines(n.service.View().Domains()))
 	view, err := n.service.Read(t.Context())
 	require.NoError(t, err)
 	require.Same(t, n.service.View(), view)
@@ -349,7 +349,7 @@ func TestTransactionScenario(t *testing.T) {
 	d, err := n.service.View().Domain("d")
 	require.NoError(t, err)
 	require.Empty(t, d.Schedule.Models, "queueing changes nothing")
-	require.Len(t, transaction.Lines(n.service.View(), n.clock.Now()), 1)
+	require.Len(t, transaction.Lines(transaction.List(n.service.View(), n.clock.Now())), 1)
 	n.runtime.take()
 
 	commit := n.request("1", "d", `COMMIT;`)

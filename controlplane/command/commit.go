@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"nervix/controlplane/access"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -39,6 +40,11 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 		}
 		if t.Commit != "" {
 			return c.refuse(ctx, e, nil, &failure.TransactionCommitting{Transaction: t.ID})
+		}
+		for _, queued := range in.View.Statements(t.ID) {
+			if err := access.Check(in.View, senderOf(e), domain, queued); err != nil {
+				return c.refuse(ctx, e, nil, err)
+			}
 		}
 		plan, err := transaction.Compute(in, domain, in.View.Statements(e.Transaction))
 		if err != nil {

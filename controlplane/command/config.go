@@ -5,6 +5,7 @@ import (
 	"log/slog"
 	"time"
 
+	"nervix/controlplane/audit"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/quiesce"
@@ -68,6 +69,10 @@ type Config struct {
 	ContentCheck registry.ContentCheck
 	// Superuser and Password are the user that always exists. An empty password keeps the stored one.
 	Superuser, Password string
+	// NewAdmins makes every new user an ADMIN of the cluster.
+	NewAdmins bool
+	// Audit gets a line for every command; it may be nil.
+	Audit *audit.Log
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error

@@ -17,6 +17,15 @@ type decision func(context.Context, *record.Execution) (record.Effect, record.Ou
 
 // decide stores an effect and its result in one write. Nothing is left to pause, install or recover.
 func (s *Service) decide(ctx context.Context, e *record.Execution, d decision) error {
+	if e.Statement.Class() == statement.ClassAdmin {
+		// Changes of users would make each other stale.
+		select {
+		case s.administering <- struct{}{}:
+			defer func() { <-s.administering }()
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
 	for range attempts {
 		effect, outcome, err := d(ctx, e)
 		if err != nil {
@@ -33,28 +42,15 @@ func (s *Service) decide(ctx context.Context, e *record.Execution, d decision) e
 	return &failure.InputsChanging{Attempts: attempts}
 }
 
-// creation decides about CREATE DOMAIN and CREATE USER.
-func creation(kind, name string, effect record.Effect, exists, accept bool, duplicate error) (record.Effect, record.Outcome, error) {
-	switch {
-	case !exists:
-		return effect, record.Outcome{Lines: []string{fmt.Sprintf("created %s '%s'", kind, name)}}, nil
-	case accept:
-		return nil, record.Outcome{Lines: []string{fmt.Sprintf("%s '%s' already exists", kind, name)}, AlreadyExisted: true}, nil
-	}
-	return nil, record.Outcome{}, duplicate
-}
-
 func createDomain(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
 	c := e.Statement.(*statement.CreateDomain)
-	_, missing := v.Domain(c.Name)
-	effect := &record.DomainCreation{Name: c.Name, Pace: c.Pace, Placement: c.Placement}
-	return creation("domain", c.Name, effect, missing == nil, c.IfNotExists, &failure.DuplicateDomain{Domain: c.Name})
-}
-
-func (s *Service) createUser(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
-	c := e.Statement.(*statement.CreateUser)
-	_, exists := s.View().User(c.Name)
-	return creation("user", c.Name, &record.UserCreation{Name: c.Name, Secret: e.Secret}, exists, c.IfNotExists, &failure.DuplicateUser{User: c.Name})
+	switch _, missing := v.Domain(c.Name); {
+	case missing != nil:
+		return &record.DomainCreation{Name: c.Name, Pace: c.Pace, Placement: c.Placement}, record.Outcome{Lines: []string{"created domain '" + c.Name + "'"}}, nil
+	case c.IfNotExists:
+		return nil, record.Outcome{Lines: []string{"domain '" + c.Name + "' already exists"}, AlreadyExisted: true}, nil
+	}
+	return nil, record.Outcome{}, &failure.DuplicateDomain{Domain: c.Name}
 }
 
 func begin(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {

@@ -226,7 +226,7 @@ func TestFinishedTransactionsKeepTheirOutcome(t *testing.T) {
 	require.Equal(t, model.LevelDomainPause, *failed.Level)
 
 	n.must("4", "d", `BEGIN;`)
-	lines := transaction.Lines(n.service.View(), n.clock.Now())
+	lines := transaction.Lines(transaction.List(n.service.View(), n.clock.Now()))
 	require.Len(t, lines, 3)
 	require.Contains(t, lines[0], " owner=admin domain=d state=COMMITTED pending=0 progress=2/2 age=0s idle=0s")
 	require.Contains(t, lines[1], " state=FAILED pending=0 progress=0/2 ")
@@ -270,7 +270,7 @@ func TestIdleDeadlineRenewals(t *testing.T) {
 	kept := n.transaction("1")
 	n.clock.advance(time.Minute)
 	require.NoError(t, n.service.Guard("1", &statement.ShowTransactions{}))
-	require.Len(t, transaction.Lines(n.service.View(), n.clock.Now()), 1)
+	require.Len(t, transaction.Lines(transaction.List(n.service.View(), n.clock.Now())), 1)
 	require.NoError(t, n.service.Maintain(t.Context()))
 	require.Equal(t, kept, n.transaction("1"))
 	renewed("admitted COMMIT", func() { n.must("1", "d", `COMMIT;`) })

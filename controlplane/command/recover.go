@@ -4,7 +4,9 @@ import (
 	"context"
 	"time"
 
+	"nervix/controlplane/access"
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 // sweepLimit bounds the records that one sweep changes.
@@ -49,19 +51,16 @@ func (s *Service) configure(ctx context.Context) error {
 	return s.settle(ctx, &record.Configure{Settings: s.config.Settings})
 }
 
-// enrol stores the superuser when it is new or is given another password.
+// enrol stores the superuser when it is new, is given another password, or is no ADMIN of the cluster.
 func (s *Service) enrol(ctx context.Context) error {
 	if s.config.Superuser == "" {
 		return nil
 	}
-	if u, ok := s.View().User(s.config.Superuser); ok {
-		if s.config.Password == "" {
+	if u, ok := s.View().User(s.config.Superuser); ok && (s.config.Password == "" || s.hasher.Check(ctx, u, u.Name, s.config.Password) == nil) {
+		if access.Holds(s.View(), u.Name, statement.RightAdmin, access.Cluster) {
 			return nil
 		}
-		err := s.hasher.Check(ctx, u, u.Name, s.config.Password)
-		if err == nil || ctx.Err() != nil {
-			return err
-		}
+		return s.settle(ctx, &record.Enrol{User: record.UserCreation{Name: u.Name, Secret: u.Secret}})
 	}
 	secret, err := s.hasher.Hash(ctx, s.config.Password)
 	if err != nil {

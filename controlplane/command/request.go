@@ -19,6 +19,8 @@ type Caller struct {
 	Session, User string
 	// Credentials is the revision of the user's credentials, as Authenticate gave it.
 	Credentials uint64
+	// Address is that of the client, Token the hash of the token that opened the session, if one did.
+	Address, Token string
 }
 
 // Item is one statement of a request.
@@ -48,6 +50,9 @@ type Request struct {
 	// within is the transaction of the statement before it.
 	batched bool
 	within  string
+	// admitted tells that the request has an execution, and token is the one that it has made.
+	admitted bool
+	token    string
 }
 
 // Result is what a statement led to. With an error next to it only Transaction, Expected and
@@ -105,18 +110,13 @@ func (s *Service) execution(ctx context.Context, r *Request) (*record.Execution,
 		return nil, err
 	}
 	r.Reference = reference
+	bare, password, _ := withoutPassword(r.Statement)
 	e := &record.Execution{
 		Reference: reference, Owner: r.User, Credentials: r.Credentials, Domain: r.Domain,
-		Statement: r.Statement, Expected: r.ExpectedPreview, Upload: r.Upload,
+		Statement: bare, Expected: r.ExpectedPreview, Upload: r.Upload,
+		Client: &record.Client{Session: r.Session, Address: r.Address, Token: r.Token},
 	}
-	if u, ok := r.Statement.(*statement.CreateUser); ok {
-		bare := u.Clone()
-		bare.Password = ""
-		e.Statement = bare
-		e.Content, err = s.content(ctx, e, u.Password)
-		return e, err
-	}
-	e.Content, err = s.content(ctx, e, "")
+	e.Content, err = s.content(ctx, e, password)
 	return e, err
 }
 

@@ -3,6 +3,7 @@ package command
 import (
 	"slices"
 
+	"nervix/controlplane/access"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -58,7 +59,33 @@ func (r router) VisitAttachTransaction(*statement.AttachTransaction) route { ret
 
 func (r router) VisitCreateDomain(*statement.CreateDomain) route { return route{origin: ordinary{r.s}} }
 
-func (r router) VisitCreateUser(*statement.CreateUser) route { return route{decision: r.s.createUser} }
+func (r router) VisitCreateUser(m *statement.CreateUser) route {
+	return administer(r.s, m, (*access.Administration).CreateUser)
+}
+
+func (r router) VisitAlterUser(m *statement.AlterUser) route {
+	return administer(r.s, m, (*access.Administration).AlterUser)
+}
+
+func (r router) VisitDropUser(m *statement.DropUser) route {
+	return administer(r.s, m, (*access.Administration).DropUser)
+}
+
+func (r router) VisitGrantRight(m *statement.GrantRight) route {
+	return administer(r.s, m, (*access.Administration).Grant)
+}
+
+func (r router) VisitRevokeRight(m *statement.RevokeRight) route {
+	return administer(r.s, m, (*access.Administration).Revoke)
+}
+
+func (r router) VisitCreateToken(m *statement.CreateToken) route {
+	return administer(r.s, m, (*access.Administration).CreateToken)
+}
+
+func (r router) VisitDropToken(m *statement.DropToken) route {
+	return administer(r.s, m, (*access.Administration).DropToken)
+}
 
 func (r router) VisitCordonNode(m *statement.CordonNode) route {
 	return route{refusal: r.s.nodeUnserved(m, m.Node)}

@@ -28,6 +28,8 @@ type Service struct {
 	drafts   sync.Map      // of *transaction.Draft, by transaction
 	startups sync.Map      // of *lifecycle.Startup, by domain
 
+	administering chan struct{} // holds a value while a user is changed
+
 	measures measures
 
 	ctx    context.Context // of everything the service runs
@@ -51,7 +53,10 @@ type run struct {
 func New(config Config) *Service {
 	config.prepare()
 	ctx, cancel := context.WithCancel(context.Background())
-	return &Service{config: config, measures: newMeasures(config.Metrics), hasher: user.NewHasher(), ctx: ctx, cancel: cancel, running: map[string]*run{}}
+	return &Service{
+		config: config, measures: newMeasures(config.Metrics), hasher: user.NewHasher(), ctx: ctx, cancel: cancel, running: map[string]*run{},
+		administering: make(chan struct{}, 1),
+	}
 }
 
 // Close ends the goroutines of the service and waits for them. Executions stay applying.
@@ -95,6 +100,9 @@ func (s *Service) Execute(ctx context.Context, r Request) (*Result, error) {
 	if result == nil {
 		result = &Result{Reference: r.Reference}
 	}
+	if err == nil {
+		err = r.showToken(result)
+	}
 	result.Transaction = s.Attachment(r.Session)
 	return result, err
 }
@@ -114,6 +122,15 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if behind != nil {
 		return nil, behind
 	}
+	result, err := s.fresh(ctx, r, e)
+	if !r.admitted {
+		s.audit(e, err == nil, err)
+	}
+	return result, err
+}
+
+// fresh takes a request that is no repeat.
+func (s *Service) fresh(ctx context.Context, r *Request, e *record.Execution) (*Result, error) {
 	if err := s.View().Timely(e.Reference, s.now()); err != nil {
 		return nil, err
 	}
@@ -126,6 +143,13 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	}
 	if err := r.fits(bound); err != nil {
 		return nil, err
+	}
+	e.Transaction = bound
+	// COMMIT without a transaction has no domain to ask a right for; dispatch refuses it.
+	if _, commits := r.Statement.(*statement.Commit); !commits || bound != "" {
+		if err := permitted(s.View(), e); err != nil {
+			return nil, err
+		}
 	}
 	return s.dispatch(ctx, r, e, bound)
 }
@@ -169,7 +193,6 @@ func (s *Service) dispatch(ctx context.Context, r *Request, e *record.Execution,
 		if bound == "" {
 			return nil, &failure.NoTransaction{}
 		}
-		e.Transaction = bound
 		return s.admit(ctx, r, e)
 	}
 	if bound != "" {
@@ -189,12 +212,9 @@ func (s *Service) admit(ctx context.Context, r *Request, e *record.Execution) (*
 	if err := s.View().Admissible(e.Reference, s.now()); err != nil {
 		return nil, err
 	}
-	if u, ok := r.Statement.(*statement.CreateUser); ok {
-		secret, err := s.hasher.Hash(ctx, u.Password)
-		if err != nil {
-			return nil, err
-		}
-		e.Secret = secret
+	token, err := s.hashCredentials(ctx, r, e)
+	if err != nil {
+		return nil, err
 	}
 	answer, err := s.propose(ctx, &record.Admit{Execution: *e})
 	if err != nil {
@@ -202,6 +222,9 @@ func (s *Service) admit(ctx context.Context, r *Request, e *record.Execution) (*
 	}
 	if answer.Refusal != nil {
 		return nil, answer.Refusal
+	}
+	if r.admitted = true; answer.Admitted {
+		r.token = token
 	}
 	return s.await(ctx, r, answer.Execution, !answer.Admitted)
 }
@@ -250,8 +273,9 @@ func (s *Service) start(reference string, resumed bool) (*run, error) {
 	r := &run{done: make(chan struct{})}
 	s.running[reference] = r
 	s.group.Go(func() {
-		began := time.Now()
+		began, before := time.Now(), s.unfinished(reference)
 		err := s.perform(s.ctx, reference, resumed)
+		s.auditEnd(before)
 		s.measures.ended(s.View(), reference, time.Since(began))
 		if err != nil && !errors.Is(err, context.Canceled) {
 			s.config.Logger.Warn("an execution was interrupted", "reference", reference, "error", err)

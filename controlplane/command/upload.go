@@ -24,6 +24,10 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 	if repeated, err := s.repeated(ctx, &r, e); repeated != nil || err != nil {
 		return repeated, err
 	}
+	if err := permitted(s.View(), e); err != nil {
+		s.audit(e, false, err)
+		return nil, err
+	}
 	if err := s.Guard(r.Session, r.Statement); err != nil {
 		return nil, err
 	}

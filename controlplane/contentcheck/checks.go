@@ -52,6 +52,9 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 		for _, outside := range c.Folders.Outside(m, before) {
 			report.Add(outside.Where().Path, outside)
 		}
+		if report.Count() == 0 {
+			secrets(m, report)
+		}
 	case *model.HashMap:
 		// Loading compiles the codec without limits. One that is refused has its own violation.
 		ofCodec := &violation.Report{Key: model.Key{Kind: model.KindCodec, Name: m.Codec}}
@@ -68,6 +71,10 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 	case *model.Vhost:
 		if m.TLS != nil {
 			c.bundle(graph, m, report)
+		}
+	case *model.Endpoint:
+		if m.Requires == model.CredentialCertificate {
+			c.clients(graph, m, report)
 		}
 	default:
 	}
@@ -136,6 +143,17 @@ func (c *Checks) bundle(graph *registry.Graph, m *model.Vhost, report *violation
 	version := revision.ResourceVersion{Resource: m.TLS.Resource, Version: m.TLS.Version}
 	if _, err := certificate.Load(content.Files{Library: c.Library, Domain: graph.Domain()}, version); err != nil {
 		report.Add("tls", placed(report.Key, err))
+	}
+}
+
+// clients reads the authorities that an endpoint trusts.
+func (c *Checks) clients(graph *registry.Graph, m *model.Endpoint, report *violation.Report) {
+	found, _ := graph.Find(model.Key{Kind: model.KindVhost, Name: m.Vhost})
+	if vhost, is := found.(*model.Vhost); is && vhost.TLS != nil {
+		version := revision.ResourceVersion{Resource: vhost.TLS.Resource, Version: vhost.TLS.Version}
+		if _, err := certificate.LoadClients(content.Files{Library: c.Library, Domain: graph.Domain()}, version); err != nil {
+			report.Add("requires", placed(report.Key, err))
+		}
 	}
 }
 

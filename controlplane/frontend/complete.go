@@ -4,21 +4,28 @@ import (
 	"context"
 	"slices"
 
+	"nervix/controlplane/access"
 	"nervix/controlplane/registry/listing"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/machine"
 	"nervix/generated/nspl"
 	wire "nervix/generated/session"
+	"nervix/generated/statement"
 	"nervix/grammar/completion"
 )
 
 // Complete implements session.Conversation. It reads the view of this node and never waits.
-func (c *conversation) Complete(_ context.Context, text string, cursor int, domain string) (wire.Completions, error) {
+func (c *conversation) Complete(ctx context.Context, text string, cursor int, domain string) (wire.Completions, error) {
 	catalogue, err := c.listing(domain)
 	if err != nil {
 		return wire.Completions{}, err
 	}
+	leave, err := c.server.parsers.enter(ctx, text)
+	if err != nil {
+		return wire.Completions{}, err
+	}
+	defer leave()
 	answer := wire.Completions{ReplaceStart: uint32(cursor), ReplaceEnd: uint32(cursor)}
 	for _, offer := range completion.Complete(text, cursor, catalogue) {
 		if offer.Kind != completion.Hint {
@@ -39,10 +46,13 @@ var completionKinds = map[completion.Kind]wire.CompletionKind{
 // listing returns what the session sees: the models of its domain with the result of what its
 // transaction has queued, and what lies outside of the domain.
 func (c *conversation) listing(domain string) (*listing.Listing, error) {
+	if err := c.valid(); err != nil {
+		return nil, err
+	}
 	view := c.server.Commands.View()
 	list := &listing.Listing{Others: c.others(view)}
 	found, err := view.Domain(domain)
-	if err != nil {
+	if err != nil || !c.mayRead(domain) {
 		return list, nil
 	}
 	if list.Graph, err = found.Graph(); err != nil {
@@ -69,6 +79,11 @@ func (c *conversation) others(view *state.View) map[nspl.SlotKind][]completion.E
 	}
 	for _, member := range c.server.Cluster().Members {
 		add(nspl.SlotNode, member.Name, "node at "+member.Address)
+	}
+	if access.Holds(view, c.peer.User, statement.RightAdmin, access.Cluster) {
+		for _, u := range view.Users() {
+			add(nspl.SlotUser, u.Name, "user")
+		}
 	}
 	for _, t := range transaction.List(view, c.server.now()) {
 		if t.Owner == c.peer.User && t.State == machine.TransactionStateOpen {

@@ -1,6 +1,7 @@
 package frontend
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -39,8 +40,11 @@ const closing = 10 * time.Second
 
 // Execute implements session.Conversation.
 func (c *conversation) Execute(ctx context.Context, request session.Request) (wire.Result, error) {
+	if err := c.valid(); err != nil {
+		return wire.Result{Transaction: c.binding()}, err
+	}
 	c.enter(request.Domain)
-	parsed, err := grammar.Parse(request.Text)
+	parsed, err := c.server.parsers.parse(ctx, request.Text)
 	if err == nil {
 		err = withinBounds(parsed.Statements)
 	}
@@ -101,7 +105,7 @@ func (c *conversation) mixed(statements []grammar.Parsed) error {
 }
 
 func (c *conversation) caller() command.Caller {
-	return command.Caller{Session: c.peer.Session, User: c.peer.User, Credentials: c.peer.Revision}
+	return command.Caller{Session: c.peer.Session, User: c.peer.User, Credentials: c.peer.Revision, Address: c.peer.Address, Token: c.peer.Token}
 }
 
 // command runs ordered statements.
@@ -192,6 +196,9 @@ func (c *conversation) single(ctx context.Context, request session.Request, pars
 	if parsed.Statement.NeedsDomain() && request.Domain == "" {
 		return wire.Result{}, &failure.NoSelectedDomain{}
 	}
+	if err := c.permit(request.Domain, parsed.Statement); err != nil {
+		return wire.Result{}, err
+	}
 	a := statement.VisitClass(parsed.Statement, immediate{ctx, c, request.Domain})
 	return a.result, a.err
 }
@@ -223,6 +230,9 @@ func (c *conversation) SelectDomain(ctx context.Context, domain string) (wire.Re
 	if _, err := view.Domain(domain); err != nil {
 		return result, err
 	}
+	if err := c.permit(domain, &statement.UseDomain{Name: domain}); err != nil {
+		return result, err
+	}
 	c.enter(domain)
 	result.Lines = []string{"using domain '" + domain + "'"}
 	result.Selection = &wire.DomainSelection{Domain: domain}
@@ -231,7 +241,7 @@ func (c *conversation) SelectDomain(ctx context.Context, domain string) (wire.Re
 
 // ListDomains implements session.Conversation.
 func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
-	if err := c.server.Commands.Guard(c.peer.Session, &statement.ListDomains{}); err != nil {
+	if err := cmp.Or(c.valid(), c.server.Commands.Guard(c.peer.Session, &statement.ListDomains{})); err != nil {
 		return nil, err
 	}
 	view, err := c.server.read(ctx)

@@ -9,7 +9,7 @@ import (
 	"nervix/runtime/report"
 )
 
-// Notices passes runtime events to the log and to the sessions of their domain. It implements
+// Notices passes runtime events to the log and to the sessions that use and may read their domain. It implements
 // report.Reporter and never blocks: sessions that cannot take a notice discard and count it.
 type Notices struct {
 	node string
@@ -50,7 +50,9 @@ func (n *Notices) Report(event report.Event) {
 		Domain: event.Domain, Node: n.node,
 	}
 	for _, c := range n.audience(event.Domain, event.Last) {
-		c.sink.Notify(notice)
+		if c.mayRead(event.Domain) {
+			c.sink.Notify(notice)
+		}
 	}
 }
 

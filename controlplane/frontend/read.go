@@ -2,9 +2,12 @@ package frontend
 
 import (
 	"context"
+	"slices"
 
+	"nervix/controlplane/access"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/planner"
+	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -92,15 +95,15 @@ func (i immediate) VisitDescribeRelocation(s *statement.DescribeRelocation) answ
 
 func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 	// The local view is enough, so that any node can answer without a leader (CP-173).
-	return linesOf(transaction.Lines(i.server.Commands.View(), i.server.now()), nil)
+	list := transaction.List(i.server.Commands.View(), i.server.now())
+	list = slices.DeleteFunc(list, func(t transaction.Summary) bool { return t.Owner != i.peer.User && !i.mayRead(t.Domain) })
+	return linesOf(transaction.Lines(list), nil)
 }
 
 func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
-	view, err := i.server.read(i.ctx)
-	if err != nil {
-		return answer{err: err}
-	}
-	return linesOf(inspect.Status(i.server.Cluster(), view, i.server.Commands.Locks()), nil)
+	return i.inCluster(func(v *state.View) ([]string, error) {
+		return inspect.Status(i.server.Cluster(), v, i.server.Commands.Locks(), i.mayRead), nil
+	})
 }
 
 func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {
@@ -109,7 +112,7 @@ func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {
 		if err != nil {
 			return nil, err
 		}
-		return []string{grammar.Render(found)}, nil
+		return []string{grammar.Render(access.Visible(i.server.Commands.View(), i.peer.User, i.domain, found))}, nil
 	})
 }
 
@@ -165,6 +168,9 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 	inspection, err := c.server.Commands.Inspect(ctx, c.caller(), s.Transaction, s.Operation)
 	if err != nil {
 		return wire.Result{}, err
+	}
+	if err := access.Require(c.server.Commands.View(), c.peer.User, s.Form(), statement.RightRead, inspection.Domain); err != nil {
+		return wire.Result{}, c.denied(inspection.Domain, s, err)
 	}
 	_ = c.server.Commands.AwaitDomain(ctx, inspection.Domain) // A repair can be described without the counts.
 	if local := c.server.Application.Host().Domain(inspection.Domain); local != nil {

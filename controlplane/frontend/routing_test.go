@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"sync"
 	"testing"
 	"time"
 
@@ -93,10 +94,17 @@ func startWith(t *testing.T, change func(*command.Config)) *sessiontest.Server {
 	require.NoError(t, commands.Recover(t.Context()))
 	store, err := resource.Open(filepath.Join(t.TempDir(), "resources"), fileset.Limits{Files: 16, Bytes: 1 << 22}, resource.Uploads{Places: 2, Idle: time.Hour})
 	require.NoError(t, err)
-	return sessiontest.StartInMemory(t, session.DefaultConfig(), &frontend.Server{
+	server := &frontend.Server{
+		Clock:    config.Clock,
 		Commands: commands, Application: applied, Notices: notices, Resources: store,
 		Cluster: func() *inspect.Cluster { return &inspect.Cluster{ID: "c", Self: "n1"} },
-	})
+	}
+	var running sync.WaitGroup
+	running.Go(func() { server.Run(t.Context()) })
+	t.Cleanup(running.Wait)
+	sessions := session.DefaultConfig()
+	sessions.Token = server.Token
+	return sessiontest.StartInMemory(t, sessions, server)
 }
 
 // connect opens a session with the domain d selected.
@@ -158,6 +166,15 @@ var routes = []struct {
 	{"RESET WASM PROCESSOR x STATE FOR UNBRANCHED;", statement.ClassEffect, failure.CodeUnknownModel, failure.CodeInvalidStatement},
 	{"CREATE DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},
 	{"CREATE USER u WITH PASSWORD 'p';", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"ALTER USER u SET PASSWORD 'q';", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"GRANT READ ON DOMAIN d TO u;", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"REVOKE READ ON DOMAIN d FROM u;", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"CREATE TOKEN t FOR u EXPIRES IN 1h;", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"DROP TOKEN t FOR u;", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"DROP USER u;", statement.ClassAdmin, "", failure.CodeNotQueueable},
+	{"SHOW USERS;", statement.ClassRead, "", failure.CodeNotQueueable},
+	{"SHOW GRANTS;", statement.ClassRead, "", failure.CodeNotQueueable},
+	{"SHOW TOKENS;", statement.ClassRead, "", failure.CodeNotQueueable},
 	{"CORDON NODE n1;", statement.ClassAdmin, failure.CodeMachineryMissing, failure.CodeNotQueueable},
 	{"UNCORDON NODE n2;", statement.ClassAdmin, failure.CodeUnknownNode, failure.CodeNotQueueable},
 	{"DRAIN NODE n1;", statement.ClassAdmin, failure.CodeMachineryMissing, failure.CodeNotQueueable},

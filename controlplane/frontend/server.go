@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nervix/controlplane/application"
+	"nervix/controlplane/audit"
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource"
@@ -17,12 +18,16 @@ type Server struct {
 	Commands    *command.Service
 	Application *application.Application
 	Notices     *Notices
+	// Audit gets logins and denied reads; it may be nil.
+	Audit *audit.Log
 	// Resources keeps the content of uploads.
 	Resources *resource.Store
 	// Cluster gives what SHOW CLUSTER STATUS needs of consensus.
 	Cluster func() *inspect.Cluster
 	// Clock is the wall clock; nil means time.Now.
 	Clock func() time.Time
+
+	parsers parsers
 }
 
 // Authenticate implements session.Handler.
@@ -36,6 +41,9 @@ func (s *Server) Authenticate(ctx context.Context, user, password string) (sessi
 
 // Open implements session.Handler.
 func (s *Server) Open(_ context.Context, peer session.Peer, sink *session.Sink) (session.Conversation, error) {
+	if err := s.login(peer); err != nil {
+		return nil, err
+	}
 	c := &conversation{server: s, peer: peer, sink: sink, subscriptions: map[string]*subscription{}}
 	s.Notices.add(c)
 	return c, nil

@@ -10,7 +10,6 @@ import (
 	"nervix/controlplane/planner"
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
-	"nervix/generated/model"
 	"nervix/generated/revision"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
@@ -23,7 +22,7 @@ import (
 type subscription struct {
 	conversation        *conversation
 	name, domain, relay string
-	where               model.Expression
+	request             *statement.CreateSubscription
 	dropping            bool
 	lost                uint64 // rows that the relay has dropped so far
 	to                  *session.Subscription
@@ -44,7 +43,7 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 		return nil, (&failure.SubscriptionInvalid{Subscription: s.Name, Place: failure.AtPath("where")}).WithCause(err)
 	}
 	made := &subscription{
-		conversation: c, name: s.Name, domain: domain, relay: s.Relay, where: s.Where,
+		conversation: c, name: s.Name, domain: domain, relay: s.Relay, request: s,
 		dropping: s.Delivery == statement.DeliveryDropping, opened: make(chan struct{}),
 	}
 	made.delivery, err = c.server.Application.Host().Subscribe(execution.Request{
@@ -69,7 +68,7 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 // predicate returns the WHERE clause for a schema of the relay. A revision is committed before it is
 // installed, so the committed graph has that schema or a later one.
 func (s *subscription) predicate(shape *revision.Schema) (*revision.Filter, error) {
-	if s.where == nil {
+	if s.request.Where == nil {
 		return nil, nil
 	}
 	domain, err := s.conversation.server.Commands.View().Domain(s.domain)
@@ -83,7 +82,7 @@ func (s *subscription) predicate(shape *revision.Schema) (*revision.Filter, erro
 	if committed := planner.RelaySchema(graph, s.relay); committed == nil || !committed.Equal(shape) {
 		return nil, execution.ErrOtherSchema
 	}
-	where, err := planner.Subscription(graph, s.relay, s.where)
+	where, err := planner.Subscription(graph, s.relay, s.request.Where)
 	if err != nil {
 		return nil, (&failure.SubscriptionInvalid{Subscription: s.name}).WithCause(err)
 	}
@@ -167,6 +166,9 @@ func (s *subscription) Deliver(ctx context.Context, rows execution.Rows) error {
 	if s.to == nil {
 		return &failure.SessionClosed{}
 	}
+	if err := s.permitted(); err != nil {
+		return err
+	}
 	out := session.Rows{Record: rows.Record, Branches: runs(rows.Keys, int(rows.Record.NumRows()))}
 	if s.dropping {
 		s.reportLost()
@@ -192,6 +194,10 @@ func (s *subscription) Ended(reason error) {
 		return
 	}
 	s.reportLost()
+	if err := s.permitted(); err != nil {
+		s.to.Close(wire.SubscriptionEndFailed, err.Error(), err)
+		return
+	}
 	for _, known := range ends {
 		if errors.Is(reason, known.reason) {
 			s.to.Close(known.end, known.reason.Error(), nil)

@@ -28,6 +28,9 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 		manifest.Files = append(manifest.Files, record.ManifestFile{Path: file.Path, Size: file.Size, SHA256: file.Sha256})
 	}
 	result := wire.Result{Transaction: c.binding()}
+	if err := c.valid(); err != nil {
+		return result, err
+	}
 	store := c.server.Resources
 	if err := store.Limits().Check(manifest); err != nil {
 		return result, err
@@ -87,6 +90,9 @@ func (c *conversation) EndUpload(ctx context.Context) (wire.Result, error) {
 
 // importVersion makes durable content a version.
 func (c *conversation) importVersion(ctx context.Context, request command.Request, version record.ResourceVersion) (wire.Result, error) {
+	if err := c.valid(); err != nil {
+		return c.uploaded(nil, err)
+	}
 	version.Node, version.Created = c.server.Cluster().Self, c.server.now().UnixMilli()
 	request.Upload = &version
 	return c.uploaded(c.server.Commands.Execute(ctx, request))

@@ -76,6 +76,9 @@ func (d describer) VisitEndpoint(m *model.Endpoint) bool {
 	d.line("vhost", m.Vhost)
 	d.line("path", m.Path)
 	d.line("type", m.Type)
+	if m.Requires != model.CredentialNone {
+		d.line("requires", m.Requires.Text())
+	}
 	return true
 }
 

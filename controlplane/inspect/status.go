@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	"nervix/controlplane/lifecycle"
@@ -24,8 +25,8 @@ type Cluster struct {
 }
 
 // Status writes SHOW CLUSTER STATUS. The locks know which domains
-// are paused.
-func Status(c *Cluster, view *state.View, locks *lifecycle.Locks) []string {
+// are paused. It shows the schedules that the viewer may read.
+func Status(c *Cluster, view *state.View, locks *lifecycle.Locks, mayRead func(domain string) bool) []string {
 	lines := []string{
 		"[chitchat]", "cluster_id: " + c.ID, "seed_nodes: (none)", "self: " + c.Self, "live_nodes: " + c.Self,
 		"[raft]", "raft.id: " + c.Self, "raft.current_leader: " + orNone(c.Leader),
@@ -43,7 +44,8 @@ func Status(c *Cluster, view *state.View, locks *lifecycle.Locks) []string {
 	lines = append(lines, "[interconnect]", "- (none)", "[domains]")
 	lines = append(lines, locks.DomainLines(view)...)
 	lines = append(lines, "[schedule]")
-	lines = append(lines, lifecycle.ScheduleLines(view)...)
+	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
+	lines = append(lines, lifecycle.ScheduleLines(readable)...)
 	return append(lines, "[warnings]", "- none")
 }
 

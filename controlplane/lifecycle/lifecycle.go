@@ -73,9 +73,9 @@ func (l *Locks) DomainLines(v *state.View) []string {
 }
 
 // ScheduleLines returns the section [schedule] of SHOW CLUSTER STATUS.
-func ScheduleLines(v *state.View) []string {
+func ScheduleLines(domains []*state.Domain) []string {
 	var lines []string
-	for _, d := range v.Domains() {
+	for _, d := range domains {
 		if len(d.Record.Nodes) == 0 {
 			lines = append(lines, fmt.Sprintf("- domain=%s nodes=none", d.Record.Name))
 		}

@@ -267,7 +267,7 @@ func TestSubscription(t *testing.T) {
 	none, err := planner.Subscription(graph, "r", nil)
 	require.NoError(t, err)
 	require.Nil(t, none)
-	lowered, err := planner.Subscription(graph, "r", where("a > 1 AND message.a < 5 AND input.secret != ''"))
+	lowered, err := planner.Subscription(graph, "r", where("a > 1 AND message.a < 5 AND leak_sensitive(input.secret) != ''"))
 	require.NoError(t, err)
 	require.Equal(t, []string{"input.a", "input.secret"}, lowered.Predicate.Fields)
 	_, err = planner.Subscription(graph, "r", where("output.a = 1"))

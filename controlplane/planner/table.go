@@ -141,8 +141,12 @@ func (t *tables) endpoint(name string) uint32 {
 	return t.place(model.KindEndpoint, name, func() uint32 {
 		m := find[*model.Endpoint](t, model.KindEndpoint, name)
 		vhost := find[*model.Vhost](t, model.KindVhost, m.Vhost)
+		var senders *revision.Senders
+		if m.Requires != model.CredentialNone {
+			senders = &revision.Senders{Certificate: m.Requires == model.CredentialCertificate, Users: slices.Clone(m.Users)}
+		}
 		t.endpoints = append(t.endpoints, revision.Endpoint{
-			Name: m.Name, Vhost: vhost.Name, Hosts: slices.Clone(vhost.Hosts), Path: m.Path, Secure: vhost.TLS != nil,
+			Name: m.Name, Vhost: vhost.Name, Hosts: slices.Clone(vhost.Hosts), Path: m.Path, Secure: vhost.TLS != nil, Senders: senders,
 		})
 		return uint32(len(t.endpoints) - 1)
 	})

@@ -68,10 +68,13 @@ func (c commands) VisitConfigure(command *record.Configure) result {
 	return of(Answer{}, c.w.put(key(kindSettings, ""), &command.Settings))
 }
 
-// VisitEnrol stores the superuser, whatever it was before.
+// VisitEnrol stores the superuser as ADMIN of the cluster. Its tokens stay.
 func (c commands) VisitEnrol(command *record.Enrol) result {
-	u := command.User.Clone()
-	return of(Answer{}, c.w.putUser(&record.User{Name: u.Name, Secret: u.Secret, Revision: c.w.change()}))
+	u := &record.User{Name: command.User.Name, Secret: command.User.Secret, Revision: c.w.change()}
+	if before, exists := c.w.User(u.Name); exists {
+		u.Tokens = before.Tokens
+	}
+	return of(Answer{}, c.w.putUser(u))
 }
 
 // VisitAdmit admits an execution.

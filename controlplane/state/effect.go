@@ -1,6 +1,7 @@
 package state
 
 import (
+	"cmp"
 	"time"
 
 	"nervix/generated/failure"
@@ -179,6 +180,22 @@ func (e *effects) VisitUserCreation(c *record.UserCreation) error {
 		return &failure.DuplicateUser{User: c.Name}
 	}
 	return e.putUser(&record.User{Name: c.Name, Secret: c.Secret, Revision: e.change()})
+}
+
+// VisitUserChange stores or removes a user.
+func (e *effects) VisitUserChange(c *record.UserChange) error {
+	if c.Base != e.UserRevision {
+		return errStale
+	}
+	e.UserRevision = e.change()
+	if c.User == nil {
+		e.users.Delete(c.Name)
+		e.remove(key(kindUser, c.Name))
+		return nil
+	}
+	u := c.User.Clone()
+	u.Revision = cmp.Or(u.Revision, e.Revision)
+	return e.putUser(u)
 }
 
 // VisitTransactionOpening opens a transaction.

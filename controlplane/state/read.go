@@ -208,7 +208,7 @@ func (l *loader) progress(value []byte) error {
 	}
 	v := l.view
 	v.Position = consensus.Position{Index: p.Index, Term: p.Term}
-	v.Revision, v.IntakeRevision, v.Fence = p.Revision, p.IntakeRevision, p.Fence
+	v.Revision, v.IntakeRevision, v.Fence, v.UserRevision = p.Revision, p.IntakeRevision, p.Fence, p.UserRevision
 	return v.Membership.UnmarshalBinary(p.Membership)
 }
 

@@ -26,6 +26,8 @@ type View struct {
 	Revision uint64
 	// IntakeRevision is the revision that last changed a virtual host or an endpoint.
 	IntakeRevision uint64
+	// UserRevision is the revision that last changed a user.
+	UserRevision uint64
 	// Fence is the retry fence in Unix milliseconds (CC-011).
 	Fence int64
 	// Settings are the limits that admission goes by. They are zero in a new store.
@@ -72,6 +74,9 @@ func (v *View) fork() *View {
 
 // User finds a user.
 func (v *View) User(name string) (*record.User, bool) { return v.users.Get(name) }
+
+// Users lists the users in name order.
+func (v *View) Users() []*record.User { return v.users.Values() }
 
 // Domain finds a domain. It fails with failure.UnknownDomain.
 func (v *View) Domain(name string) (*Domain, error) {

@@ -43,6 +43,7 @@ func (w *work) put(key []byte, r encoder) error {
 func (w *work) remove(key []byte) { w.writes = append(w.writes, write{key: key}) }
 
 func (w *work) putUser(u *record.User) error {
+	w.UserRevision = w.Revision
 	w.users.Set(u.Name, u)
 	return w.put(key(kindUser, u.Name), u)
 }

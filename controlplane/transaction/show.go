@@ -46,9 +46,9 @@ func (s Summary) String() string {
 }
 
 // Lines returns the output of SHOW TRANSACTIONS.
-func Lines(v *state.View, now time.Time) []string {
+func Lines(list []Summary) []string {
 	lines := []string{}
-	for _, s := range List(v, now) {
+	for _, s := range list {
 		lines = append(lines, s.String())
 	}
 	if len(lines) == 0 {

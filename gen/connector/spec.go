@@ -41,7 +41,10 @@ type Setting struct {
 	Default  string `yaml:"default"`
 	Most     uint64 `yaml:"most"` // 0 unless the value is a number
 	File     bool   `yaml:"file"` // the value names a local file or directory
-	Doc      string `yaml:"doc"`
+	// Credential and URL allow a secret: anywhere in the value, or as the login of a URL.
+	Credential bool   `yaml:"credential"`
+	URL        bool   `yaml:"url"`
+	Doc        string `yaml:"doc"`
 }
 
 // Form is one form of ON QUIESCE.

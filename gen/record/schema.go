@@ -57,6 +57,8 @@ type structSpec struct {
 	// Class makes the struct a statement of that class.
 	Class       string `yaml:"class"`
 	NeedsDomain bool   `yaml:"needs_domain"`
+	// Right is what a user needs for the statement. It has no default, so that the author of a statement decides.
+	Right string `yaml:"right"`
 	// Form names the statement by its keywords.
 	Form string `yaml:"form"`
 	// Leaves is one of legacies. It has no default, so that the author of a statement decides.

@@ -23,6 +23,7 @@ var statementMethods = []struct {
 }{
 	{"Class", "Class", "tells how this statement is admitted and routed.", func(s *structDef) jen.Code { return jen.Id("Class" + emit.Camel(s.Class)) }},
 	{"NeedsDomain", "bool", "tells whether the session must have selected a domain.", func(s *structDef) jen.Code { return jen.Lit(s.NeedsDomain) }},
+	{"NeedsRight", "Right", "returns the right that it needs: on the selected domain if it needs one, else on the cluster.", func(s *structDef) jen.Code { return jen.Id("Right" + emit.Camel(s.Right)) }},
 	{"Form", "string", "names this statement by its keywords, without anything that it holds.", func(s *structDef) jen.Code { return jen.Lit(s.Form) }},
 	{"Leaves", "Legacy", "tells what later statements may depend on.", func(s *structDef) jen.Code { return jen.Id("Leaves" + emit.Camel(s.Leaves)) }},
 	{"BesideTransaction", "bool", "tells whether it is answered while a transaction is open.", func(s *structDef) jen.Code { return jen.Lit(s.BesideTransaction) }},
@@ -44,6 +45,7 @@ func subject(s *structDef) jen.Code {
 
 func (p *pkg) checkStatement(def *structDef) []error {
 	faults := p.member("Class", def.Class, def.at.Errorf)
+	faults = append(faults, p.member("Right", def.Right, def.at.Errorf)...)
 	if def.Form == "" {
 		faults = append(faults, def.at.Errorf("statement %s has no form", def.Name))
 	}

@@ -127,6 +127,8 @@ func VisitStatement(v statement.Statement, path string, visit func(Number)) {
 		statementCreateSubscription(v, path, visit)
 	case *statement.Backup:
 		statementBackup(v, path, visit)
+	case *statement.CreateToken:
+		statementCreateToken(v, path, visit)
 	}
 }
 
@@ -297,6 +299,11 @@ func statementBackup(v *statement.Backup, path string, visit func(Number)) {
 	if v.Timeout != nil {
 		modelDuration(v.Timeout, path+"timeout.", visit)
 	}
+}
+
+// statementCreateToken visits the numbers in field order; their paths begin with path.
+func statementCreateToken(v *statement.CreateToken, path string, visit func(Number)) {
+	modelDuration(&v.Lifetime, path+"lifetime.", visit)
 }
 
 // modelSchemaField visits the numbers in field order; their paths begin with path.

@@ -752,3 +752,49 @@ var Files = map[Setting]bool{
 	{model.ClientTypeWebsockets, "tls_cert_file"}:                       true,
 	{model.ClientTypeWebsockets, "tls_key_file"}:                        true,
 }
+
+// Credentials has the settings that may hold secrets.
+var Credentials = map[Setting]bool{
+	{model.ClientTypeKafka, "ssl.ca.pem"}:                           true,
+	{model.ClientTypeKafka, "ssl.certificate.pem"}:                  true,
+	{model.ClientTypeKafka, "ssl.key.pem"}:                          true,
+	{model.ClientTypeKafka, "ssl.key.password"}:                     true,
+	{model.ClientTypeKafka, "sasl.username"}:                        true,
+	{model.ClientTypeKafka, "sasl.password"}:                        true,
+	{model.ClientTypeKafka, "schema.registry.basic.auth.user.info"}: true,
+	{model.ClientTypeKafka, "basic.auth.user.info"}:                 true,
+	{model.ClientTypeKafka, "schema.registry.bearer.auth.token"}:    true,
+	{model.ClientTypeSentry, "dsn"}:                                 true,
+	{model.ClientTypeSqs, "access_key_id"}:                          true,
+	{model.ClientTypeSqs, "secret_access_key"}:                      true,
+	{model.ClientTypeS3, "access_key_id"}:                           true,
+	{model.ClientTypeS3, "secret_access_key"}:                       true,
+	{model.ClientTypeS3, "session_token"}:                           true,
+	{model.ClientTypeGcs, "token"}:                                  true,
+	{model.ClientTypeGcs, "credentials_json"}:                       true,
+	{model.ClientTypeAzureBlob, "account_key"}:                      true,
+	{model.ClientTypeAzureBlob, "sas_token"}:                        true,
+	{model.ClientTypeClickhouse, "user"}:                            true,
+	{model.ClientTypeClickhouse, "password"}:                        true,
+}
+
+// URLs has the settings whose URLs may have secrets as their login.
+var URLs = map[Setting]bool{
+	{model.ClientTypeKafka, "schema.registry.url"}: true,
+	{model.ClientTypePulsar, "addr"}:               true,
+	{model.ClientTypeHTTP, "endpoint"}:             true,
+	{model.ClientTypePrometheus, "addr"}:           true,
+	{model.ClientTypeRabbitmq, "addr"}:             true,
+	{model.ClientTypeRedis, "addr"}:                true,
+	{model.ClientTypeMqtt, "addr"}:                 true,
+	{model.ClientTypeNats, "addr"}:                 true,
+	{model.ClientTypeZeromq, "addr"}:               true,
+	{model.ClientTypeSqs, "endpoint"}:              true,
+	{model.ClientTypeS3, "endpoint"}:               true,
+	{model.ClientTypeClickhouse, "addr"}:           true,
+	{model.ClientTypePostgres, "addr"}:             true,
+	{model.ClientTypeMysql, "addr"}:                true,
+	{model.ClientTypeMongodb, "addr"}:              true,
+	{model.ClientTypeSyslog, "addr"}:               true,
+	{model.ClientTypeWebsockets, "endpoint"}:       true,
+}

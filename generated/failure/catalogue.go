@@ -5,6 +5,19 @@ package failure
 // The stable codes of all failures, by area.
 const (
 
+	// Area access.
+	CodePermissionDenied  Code = "permission_denied"
+	CodeCredentialsEnded  Code = "credentials_ended"
+	CodeUnknownUser       Code = "unknown_user"
+	CodeProtectedUser     Code = "protected_user"
+	CodeEmptyPassword     Code = "empty_password"
+	CodeDuplicateToken    Code = "duplicate_token"
+	CodeUnknownToken      Code = "unknown_token"
+	CodeTokenLimit        Code = "token_limit"
+	CodeTokenNotShown     Code = "token_not_shown"
+	CodeMisplacedSecret   Code = "misplaced_secret"
+	CodeSecretUnavailable Code = "secret_unavailable"
+
 	// Area alteration.
 	CodeForeignOperation Code = "foreign_operation"
 	CodePartExists       Code = "part_exists"
@@ -345,6 +358,122 @@ const (
 // All describes every failure in the order of the areas. The result is the caller's own.
 func All() []Description {
 	return []Description{
+		{
+			Area:    "access",
+			Class:   ClassPermission,
+			Code:    CodePermissionDenied,
+			Hint:    "ask an administrator for GRANT {Right} ON {Scope} TO {User}",
+			Message: "{Action} needs the right {Right} ON {Scope}, which user '{User}' does not have",
+			Name:    "PermissionDenied",
+			New: func() Failure {
+				return &PermissionDenied{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassAuthentication,
+			Code:    CodeCredentialsEnded,
+			Message: "the credentials of this session are no longer valid",
+			Name:    "CredentialsEnded",
+			New: func() Failure {
+				return &CredentialsEnded{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassNotFound,
+			Code:    CodeUnknownUser,
+			Message: "unknown user '{User}'",
+			Name:    "UnknownUser",
+			New: func() Failure {
+				return &UnknownUser{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassState,
+			Code:    CodeProtectedUser,
+			Message: "user '{User}' {Reason}",
+			Name:    "ProtectedUser",
+			New: func() Failure {
+				return &ProtectedUser{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassValidation,
+			Code:    CodeEmptyPassword,
+			Message: "a password must not be empty",
+			Name:    "EmptyPassword",
+			New: func() Failure {
+				return &EmptyPassword{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassExists,
+			Code:    CodeDuplicateToken,
+			Message: "user '{User}' already has a token '{Token}'",
+			Name:    "DuplicateToken",
+			New: func() Failure {
+				return &DuplicateToken{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassNotFound,
+			Code:    CodeUnknownToken,
+			Hint:    "SHOW TOKENS lists the names",
+			Message: "user '{User}' has no token of that name",
+			Name:    "UnknownToken",
+			New: func() Failure {
+				return &UnknownToken{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassLimit,
+			Code:    CodeTokenLimit,
+			Hint:    "drop one first",
+			Message: "a user has at most {Limit} tokens",
+			Name:    "TokenLimit",
+			New: func() Failure {
+				return &TokenLimit{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassState,
+			Code:    CodeTokenNotShown,
+			Hint:    "drop it and create it again",
+			Message: "token '{Token}' was created by an earlier try of this request, and its text cannot be shown again",
+			Name:    "TokenNotShown",
+			New: func() Failure {
+				return &TokenNotShown{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassValidation,
+			Code:    CodeMisplacedSecret,
+			Hint:    "a secret is a user, password, token or key; in a URL it stands between :// and @",
+			Message: "setting '{Setting}' of client '{Client}' cannot hold a secret there, because errors may repeat it",
+			Name:    "MisplacedSecret",
+			New: func() Failure {
+				return &MisplacedSecret{}
+			},
+		},
+		{
+			Area:    "access",
+			Class:   ClassExternal,
+			Code:    CodeSecretUnavailable,
+			Hint:    "put it in the file {Domain}/{Secret} below --secrets-dir",
+			Message: "secret '{Secret}' is not available: {Reason}",
+			Name:    "SecretUnavailable",
+			New: func() Failure {
+				return &SecretUnavailable{}
+			},
+		},
 		{
 			Area:    "alteration",
 			Class:   ClassValidation,

@@ -97,7 +97,7 @@ const (
 	ClassExists
 	// ClassState: the subject is not in a state that allows the request.
 	ClassState
-	// ClassPermission: the subject belongs to another user.
+	// ClassPermission: the user lacks a right, or the subject belongs to another user.
 	ClassPermission
 	// ClassLimit: a configured limit is reached.
 	ClassLimit

@@ -22,6 +22,11 @@ type Families struct {
 	SessionEventsDroppedTotal prometheus.Counter
 	// AuthenticationFailuresTotal: refused authentications.
 	AuthenticationFailuresTotal prometheus.Counter
+	// PermissionDeniedTotal: requests of sessions that were refused for a missing right.
+	PermissionDeniedTotal prometheus.Counter
+	// AuditWriteFailuresTotal: audit lines that could not be written to their file and went to
+	// standard error.
+	AuditWriteFailuresTotal prometheus.Counter
 	// CommandsTotal: executions of ordered commands by how they ended on this node.
 	CommandsTotal DispositionCounter
 	// CommandSeconds: time from the start of an execution to its terminal result, waits for locks
@@ -165,6 +170,8 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		StreamsRefusedTotal:         DoorCounter{r.counters("nervix_streams_refused_total", "Streams that did not become sessions, and request bodies that were ended for their rate or compression.", "listener", "cause")},
 		SessionEventsDroppedTotal:   r.counter("nervix_session_events_dropped_total", "Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost."),
 		AuthenticationFailuresTotal: r.counter("nervix_authentication_failures_total", "Refused authentications."),
+		PermissionDeniedTotal:       r.counter("nervix_permission_denied_total", "Requests of sessions that were refused for a missing right."),
+		AuditWriteFailuresTotal:     r.counter("nervix_audit_write_failures_total", "Audit lines that could not be written to their file and went to standard error."),
 		CommandsTotal:               DispositionCounter{r.counters("nervix_commands_total", "Executions of ordered commands by how they ended on this node.", "disposition")},
 		CommandSeconds:              r.histogram("nervix_command_seconds", "Time from the start of an execution to its terminal result, waits for locks included.", []float64{0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 10.0, 30.0, 60.0}),
 		CommandHistory:              Watched{r.watched("nervix_command_history", "Executions in the command history.")},

@@ -257,6 +257,7 @@ func (v *Endpoint) Clone() *Endpoint {
 		return nil
 	}
 	c := *v
+	c.Users = slices.Clone(v.Users)
 	return &c
 }
 

@@ -435,9 +435,22 @@ func (v *TLSBinding) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Endpoint) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 4)
+	if v.Requires != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if len(v.Users) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Endpoint) Encode() ([]byte, error) {
-	return canonical.Encode("Endpoint", modelwire.NewRootEndpoint, v.ToWire)
+	return canonical.Encode("Endpoint", canonical.Root[modelwire.Endpoint](v.WireSize()), v.ToWire)
 }
 
 // DecodeEndpoint reads canonical bytes and refuses any others with a *canonical.Error.

@@ -318,6 +318,20 @@ func (a *Endpoint) diff(b *Endpoint, path string, changes []Change) []Change {
 			Path:   path + "signaling",
 		})
 	}
+	if a.Requires != b.Requires {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "requires",
+		})
+	}
+	if !slices.Equal(a.Users, b.Users) {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "users",
+		})
+	}
 	return changes
 }
 

@@ -1441,3 +1441,61 @@ func ParseTombstones(name string) (Tombstones, bool) {
 	}
 	return 0, false
 }
+
+// Credential: What an endpoint asks of its senders.
+type Credential uint8
+
+// Values of Credential.
+const (
+	// Nothing.
+	CredentialNone Credential = iota
+	// A token of a user.
+	CredentialToken
+	// A certificate from an authority in client-ca.crt of the vhost.
+	CredentialCertificate
+)
+
+// credentialTotal is the number of values of Credential.
+const credentialTotal = 3
+
+var credentialNames = [credentialTotal]string{
+	"NONE",
+	"TOKEN",
+	"CERTIFICATE",
+}
+var credentialTexts = [credentialTotal]string{
+	"NONE",
+	"TOKEN",
+	"CLIENT CERTIFICATE",
+}
+
+// Valid tells whether v is a declared value.
+func (v Credential) Valid() bool {
+	return int(v) < credentialTotal
+}
+
+// String gives the name in the spec.
+func (v Credential) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Credential(%d)", uint8(v))
+	}
+	return credentialNames[v]
+}
+
+// Text gives the form that people read.
+func (v Credential) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Credential(%d)", uint8(v))
+	}
+	return credentialTexts[v]
+}
+
+// ParseCredential finds a value by the name in the spec.
+func ParseCredential(name string) (Credential, bool) {
+	for i, candidate := range credentialNames {
+		if candidate == name {
+			return Credential(i), true
+		}
+	}
+	return 0, false
+}

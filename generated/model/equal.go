@@ -244,7 +244,9 @@ func (a *Endpoint) Equal(b *Endpoint) bool {
 		a.Vhost == b.Vhost &&
 		a.Path == b.Path &&
 		a.Type == b.Type &&
-		a.Signaling == b.Signaling
+		a.Signaling == b.Signaling &&
+		a.Requires == b.Requires &&
+		slices.Equal(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.

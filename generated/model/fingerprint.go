@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f6a6d05ce0e326c1ce7a58b8d9143acb3c0a7b6c113ae8bdf10a3e8e341683a0"
+const Fingerprint = "ed8e4469285e06b46e75290f5ba73363fabbae28f85e10ad977bbfde8b300267"

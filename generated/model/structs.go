@@ -352,6 +352,10 @@ type Endpoint struct {
 	Type EndpointType
 	// Signaling: Handshake of a WEBSOCKETS endpoint; empty for none.
 	Signaling string
+	// Requires: What a sender must present.
+	Requires Credential
+	// Users: Whose tokens count; empty for all who may change the domain.
+	Users []string
 }
 
 // ModelKind gives the kind of this Model.

@@ -347,6 +347,10 @@ func (v *Endpoint) ToWire(w modelwire.Endpoint, e *canonical.Encoder) {
 	e.Text("path", v.Path, w.SetPath)
 	canonical.PutEnum(e, "type", v.Type, w.SetType)
 	e.Text("signaling", v.Signaling, w.SetSignaling)
+	if v.Requires != 0 {
+		canonical.PutEnum(e, "requires", v.Requires, w.SetRequires)
+	}
+	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
 }
 
 // FromWire reads the wire form of the record.
@@ -356,6 +360,8 @@ func (v *Endpoint) FromWire(w modelwire.Endpoint, d *canonical.Decoder) {
 	v.Path = d.Text("path", w.Path)
 	v.Type = canonical.Enum[EndpointType](d, "type", w.Type())
 	v.Signaling = d.Text("signaling", w.Signaling)
+	v.Requires = canonical.Enum[Credential](d, "requires", w.Requires())
+	v.Users = canonical.Texts(d, "users", w.Users)
 }
 
 // ToWire fills the wire form of the record.
@@ -2656,7 +2662,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *Vhost:
 		canonical.PutVariant(e, w.NewVhost, v.ToWire)
 	case *Endpoint:
-		canonical.PutVariant(e, w.NewEndpoint, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetEndpoint), v.ToWire)
 	case *SignalingProtocol:
 		canonical.PutVariant(e, w.NewSignalingProtocol, v.ToWire)
 	case *Branch:

@@ -63,9 +63,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
-		"';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='",
-		"'<='", "'+'", "'*'", "'/'", "'%'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
+		"'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'",
+		"'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'",
+		"'/'", "'%'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -114,13 +115,14 @@ func nspllexerLexerInit() {
 		"REBIND", "REJECT", "REJECTED", "RELOCATE", "RELOCATION", "RESET", "RESOURCES",
 		"RESTORE", "RESUME", "RUN", "SOCKET", "SOURCE", "SUSPEND", "SYSLOG",
 		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
-		"KEEP", "TOMBSTONE", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT",
-		"METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16",
-		"INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64",
-		"UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT",
-		"LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
-		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
-		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"KEEP", "TOMBSTONE", "ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT",
+		"GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS", "USERS", "CASE", "WHEN",
+		"THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
+		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
+		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
+		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
+		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
@@ -132,7 +134,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 385, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 396, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -150,10 +152,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		357, 3, 358, 5, 359, 7, 360, 9, 361, 11, 362, 13, 363, 15, 364, 17, 365,
-		19, 366, 21, 367, 23, 368, 25, 369, 27, 370, 29, 371, 31, 372, 33, 373,
-		35, 374, 37, 375, 39, 376, 41, 377, 43, 378, 45, 379, 47, 380, 49, 381,
-		51, 382, 53, 383, 55, 384, 57, 385, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		368, 3, 369, 5, 370, 7, 371, 9, 372, 11, 373, 13, 374, 15, 375, 17, 376,
+		19, 377, 21, 378, 23, 379, 25, 380, 27, 381, 29, 382, 31, 383, 33, 384,
+		35, 385, 37, 386, 39, 387, 41, 388, 43, 389, 45, 390, 47, 391, 49, 392,
+		51, 393, 53, 394, 55, 395, 57, 396, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -590,55 +592,66 @@ const (
 	NsplLexerLATENESS          = 334
 	NsplLexerKEEP              = 335
 	NsplLexerTOMBSTONE         = 336
-	NsplLexerCASE              = 337
-	NsplLexerWHEN              = 338
-	NsplLexerTHEN              = 339
-	NsplLexerELSE              = 340
-	NsplLexerEND               = 341
-	NsplLexerINPUT             = 342
-	NsplLexerMETADATA          = 343
-	NsplLexerPARTIAL_OUTPUT    = 344
-	NsplLexerRELAY_STATE       = 345
-	NsplLexerUINT8             = 346
-	NsplLexerINT8              = 347
-	NsplLexerUINT16            = 348
-	NsplLexerINT16             = 349
-	NsplLexerUINT32            = 350
-	NsplLexerINT32             = 351
-	NsplLexerUINT64            = 352
-	NsplLexerINT64             = 353
-	NsplLexerFLOAT32           = 354
-	NsplLexerFLOAT64           = 355
-	NsplLexerUTF8              = 356
-	NsplLexerWORD              = 357
-	NsplLexerNUMERAL           = 358
-	NsplLexerQUOTED            = 359
-	NsplLexerDOLLAR_QUOTED     = 360
-	NsplLexerSPACE             = 361
-	NsplLexerCOMMENT           = 362
-	NsplLexerLEFT_BRACE        = 363
-	NsplLexerRIGHT_BRACE       = 364
-	NsplLexerLEFT_BRACKET      = 365
-	NsplLexerRIGHT_BRACKET     = 366
-	NsplLexerLEFT_PARENTHESIS  = 367
-	NsplLexerRIGHT_PARENTHESIS = 368
-	NsplLexerCOMMA             = 369
-	NsplLexerSEMICOLON         = 370
-	NsplLexerSCOPE_MARK        = 371
-	NsplLexerCOLON             = 372
-	NsplLexerDOT               = 373
-	NsplLexerMINUS             = 374
-	NsplLexerEQUAL             = 375
-	NsplLexerNOT_EQUAL         = 376
-	NsplLexerGREATER           = 377
-	NsplLexerLESS              = 378
-	NsplLexerGREATER_OR_EQUAL  = 379
-	NsplLexerLESS_OR_EQUAL     = 380
-	NsplLexerPLUS              = 381
-	NsplLexerSTAR              = 382
-	NsplLexerSLASH             = 383
-	NsplLexerPERCENT           = 384
-	NsplLexerUNKNOWN           = 385
+	NsplLexerADMIN             = 337
+	NsplLexerCERTIFICATE       = 338
+	NsplLexerCHANGE            = 339
+	NsplLexerEXPIRES           = 340
+	NsplLexerGRANT             = 341
+	NsplLexerGRANTS            = 342
+	NsplLexerREAD              = 343
+	NsplLexerREVOKE            = 344
+	NsplLexerTOKEN             = 345
+	NsplLexerTOKENS            = 346
+	NsplLexerUSERS             = 347
+	NsplLexerCASE              = 348
+	NsplLexerWHEN              = 349
+	NsplLexerTHEN              = 350
+	NsplLexerELSE              = 351
+	NsplLexerEND               = 352
+	NsplLexerINPUT             = 353
+	NsplLexerMETADATA          = 354
+	NsplLexerPARTIAL_OUTPUT    = 355
+	NsplLexerRELAY_STATE       = 356
+	NsplLexerUINT8             = 357
+	NsplLexerINT8              = 358
+	NsplLexerUINT16            = 359
+	NsplLexerINT16             = 360
+	NsplLexerUINT32            = 361
+	NsplLexerINT32             = 362
+	NsplLexerUINT64            = 363
+	NsplLexerINT64             = 364
+	NsplLexerFLOAT32           = 365
+	NsplLexerFLOAT64           = 366
+	NsplLexerUTF8              = 367
+	NsplLexerWORD              = 368
+	NsplLexerNUMERAL           = 369
+	NsplLexerQUOTED            = 370
+	NsplLexerDOLLAR_QUOTED     = 371
+	NsplLexerSPACE             = 372
+	NsplLexerCOMMENT           = 373
+	NsplLexerLEFT_BRACE        = 374
+	NsplLexerRIGHT_BRACE       = 375
+	NsplLexerLEFT_BRACKET      = 376
+	NsplLexerRIGHT_BRACKET     = 377
+	NsplLexerLEFT_PARENTHESIS  = 378
+	NsplLexerRIGHT_PARENTHESIS = 379
+	NsplLexerCOMMA             = 380
+	NsplLexerSEMICOLON         = 381
+	NsplLexerSCOPE_MARK        = 382
+	NsplLexerCOLON             = 383
+	NsplLexerDOT               = 384
+	NsplLexerMINUS             = 385
+	NsplLexerEQUAL             = 386
+	NsplLexerNOT_EQUAL         = 387
+	NsplLexerGREATER           = 388
+	NsplLexerLESS              = 389
+	NsplLexerGREATER_OR_EQUAL  = 390
+	NsplLexerLESS_OR_EQUAL     = 391
+	NsplLexerPLUS              = 392
+	NsplLexerSTAR              = 393
+	NsplLexerSLASH             = 394
+	NsplLexerPERCENT           = 395
+	NsplLexerUNKNOWN           = 396
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

@@ -50,6 +50,8 @@ type StatementVisitor[R any] interface {
 	VisitRelocate(IRelocateContext) R
 	VisitBackup(IBackupContext) R
 	VisitRestore(IRestoreContext) R
+	VisitGrant(IGrantContext) R
+	VisitRevoke(IRevokeContext) R
 }
 
 // VisitStatement calls the method of the tree's alternative. The tree must have parsed without
@@ -104,6 +106,10 @@ func VisitStatement[R any](tree IStatementContext, visitor StatementVisitor[R]) 
 		return visitor.VisitBackup(tree.Backup())
 	case hasRule(tree, NsplParserRULE_restore):
 		return visitor.VisitRestore(tree.Restore())
+	case hasRule(tree, NsplParserRULE_grant):
+		return visitor.VisitGrant(tree.Grant())
+	case hasRule(tree, NsplParserRULE_revoke):
+		return visitor.VisitRevoke(tree.Revoke())
 	}
 	panic("nspl: incomplete statement")
 }
@@ -112,6 +118,7 @@ func VisitStatement[R any](tree IStatementContext, visitor StatementVisitor[R]) 
 type CreateStatementVisitor[R any] interface {
 	VisitCreateNamed(ICreateStatementContext) R
 	VisitCreateSubscription(ICreateSubscriptionContext) R
+	VisitCreateToken(ICreateTokenContext) R
 }
 
 // VisitCreateStatement calls the method of the tree's alternative. The tree must have parsed
@@ -122,6 +129,8 @@ func VisitCreateStatement[R any](tree ICreateStatementContext, visitor CreateSta
 		return visitor.VisitCreateNamed(tree)
 	case hasRule(tree, NsplParserRULE_createSubscription):
 		return visitor.VisitCreateSubscription(tree.CreateSubscription())
+	case hasRule(tree, NsplParserRULE_createToken):
+		return visitor.VisitCreateToken(tree.CreateToken())
 	}
 	panic("nspl: incomplete createStatement")
 }
@@ -245,6 +254,7 @@ type AlterStatementVisitor[R any] interface {
 	VisitAlterGenerator(IAlterGeneratorContext) R
 	VisitAlterEmitter(IAlterEmitterContext) R
 	VisitAlterPlacement(IAlterPlacementContext) R
+	VisitAlterUser(IAlterUserContext) R
 }
 
 // VisitAlterStatement calls the method of the tree's alternative. The tree must have parsed
@@ -275,6 +285,8 @@ func VisitAlterStatement[R any](tree IAlterStatementContext, visitor AlterStatem
 		return visitor.VisitAlterEmitter(tree.AlterEmitter())
 	case hasRule(tree, NsplParserRULE_alterPlacement):
 		return visitor.VisitAlterPlacement(tree.AlterPlacement())
+	case hasRule(tree, NsplParserRULE_alterUser):
+		return visitor.VisitAlterUser(tree.AlterUser())
 	}
 	panic("nspl: incomplete alterStatement")
 }
@@ -283,6 +295,8 @@ func VisitAlterStatement[R any](tree IAlterStatementContext, visitor AlterStatem
 type DropStatementVisitor[R any] interface {
 	VisitDropNode(IDropNodeContext) R
 	VisitModelRef(IModelRefContext) R
+	VisitDropUser(IDropUserContext) R
+	VisitDropToken(IDropTokenContext) R
 }
 
 // VisitDropStatement calls the method of the tree's alternative. The tree must have parsed
@@ -293,6 +307,10 @@ func VisitDropStatement[R any](tree IDropStatementContext, visitor DropStatement
 		return visitor.VisitDropNode(tree.DropNode())
 	case hasRule(tree, NsplParserRULE_modelRef):
 		return visitor.VisitModelRef(tree.ModelRef())
+	case hasRule(tree, NsplParserRULE_dropUser):
+		return visitor.VisitDropUser(tree.DropUser())
+	case hasRule(tree, NsplParserRULE_dropToken):
+		return visitor.VisitDropToken(tree.DropToken())
 	}
 	panic("nspl: incomplete dropStatement")
 }
@@ -304,6 +322,9 @@ type ShowStatementVisitor[R any] interface {
 	VisitTransactions(IShowStatementContext) R
 	VisitPlacements(IShowStatementContext) R
 	VisitUdfs(IShowStatementContext) R
+	VisitUsers(IShowStatementContext) R
+	VisitTokens(IShowStatementContext) R
+	VisitShowGrants(IShowGrantsContext) R
 	VisitRelay(IShowStatementContext) R
 }
 
@@ -321,6 +342,12 @@ func VisitShowStatement[R any](tree IShowStatementContext, visitor ShowStatement
 		return visitor.VisitPlacements(tree)
 	case hasToken(tree, NsplParserUDFS):
 		return visitor.VisitUdfs(tree)
+	case hasToken(tree, NsplParserUSERS):
+		return visitor.VisitUsers(tree)
+	case hasToken(tree, NsplParserTOKENS):
+		return visitor.VisitTokens(tree)
+	case hasRule(tree, NsplParserRULE_showGrants):
+		return visitor.VisitShowGrants(tree.ShowGrants())
 	case hasToken(tree, NsplParserRELAY) && hasRule(tree, NsplParserRULE_relayRef) && hasToken(tree, NsplParserMATERIALIZED) && hasToken(tree, NsplParserSTATE):
 		return visitor.VisitRelay(tree)
 	}

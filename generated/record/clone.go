@@ -34,6 +34,32 @@ func (v *User) Clone() *User {
 	}
 	c := *v
 	c.Secret = v.Secret.Clone()
+	c.Grants = slices.Clone(v.Grants)
+	for i := range c.Grants {
+		c.Grants[i] = *v.Grants[i].Clone()
+	}
+	c.Tokens = slices.Clone(v.Tokens)
+	for i := range c.Tokens {
+		c.Tokens[i] = *v.Tokens[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Token) Clone() *Token {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Client) Clone() *Client {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -181,6 +207,7 @@ func (v *Execution) Clone() *Execution {
 	c.Planned = v.Planned.Clone()
 	c.Replaced = v.Replaced.Clone()
 	c.Outcome = v.Outcome.Clone()
+	c.Client = v.Client.Clone()
 	return &c
 }
 
@@ -689,6 +716,16 @@ func (v *StoreReport) Clone() *StoreReport {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *UserChange) Clone() *UserChange {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.User = v.User.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -760,6 +797,8 @@ func CloneEffect(value Effect) Effect {
 	case *TransactionOpening:
 		return v.Clone()
 	case *TransactionReversal:
+		return v.Clone()
+	case *UserChange:
 		return v.Clone()
 	}
 	return nil

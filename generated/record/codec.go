@@ -26,9 +26,19 @@ func (v *Settings) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Progress) WireSize() canonical.Size {
+	size := canonical.SizeOf(5, 1)
+	if v.UserRevision != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(6, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Progress) Encode() ([]byte, error) {
-	return canonical.Encode("Progress", recordwire.NewRootProgress, v.ToWire)
+	return canonical.Encode("Progress", canonical.Root[recordwire.Progress](v.WireSize()), v.ToWire)
 }
 
 // DecodeProgress reads canonical bytes and refuses any others with a *canonical.Error.
@@ -45,9 +55,28 @@ func (v *Progress) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *User) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Limited {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	if len(v.Grants) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if len(v.Tokens) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if v.SetBy != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *User) Encode() ([]byte, error) {
-	return canonical.Encode("User", recordwire.NewRootUser, v.ToWire)
+	return canonical.Encode("User", canonical.Root[recordwire.User](v.WireSize()), v.ToWire)
 }
 
 // DecodeUser reads canonical bytes and refuses any others with a *canonical.Error.
@@ -61,6 +90,44 @@ func DecodeUser(data []byte) (*User, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *User) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Token) Encode() ([]byte, error) {
+	return canonical.Encode("Token", recordwire.NewRootToken, v.ToWire)
+}
+
+// DecodeToken reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeToken(data []byte) (*Token, error) {
+	v := new(Token)
+	if err := canonical.Decode("Token", data, recordwire.ReadRootToken, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Token) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Client) Encode() ([]byte, error) {
+	return canonical.Encode("Client", recordwire.NewRootClient, v.ToWire)
+}
+
+// DecodeClient reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClient(data []byte) (*Client, error) {
+	v := new(Client)
+	if err := canonical.Decode("Client", data, recordwire.ReadRootClient, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Client) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -254,9 +321,22 @@ func (v *Outcome) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Execution) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 12)
+	if v.Client != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 13))
+	}
+	if v.Token != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 14))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Execution) Encode() ([]byte, error) {
-	return canonical.Encode("Execution", recordwire.NewRootExecution, v.ToWire)
+	return canonical.Encode("Execution", canonical.Root[recordwire.Execution](v.WireSize()), v.ToWire)
 }
 
 // DecodeExecution reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1023,6 +1103,25 @@ func DecodeStoreReport(data []byte) (*StoreReport, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *StoreReport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *UserChange) Encode() ([]byte, error) {
+	return canonical.Encode("UserChange", recordwire.NewRootUserChange, v.ToWire)
+}
+
+// DecodeUserChange reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeUserChange(data []byte) (*UserChange, error) {
+	v := new(UserChange)
+	if err := canonical.Decode("UserChange", data, recordwire.ReadRootUserChange, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *UserChange) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

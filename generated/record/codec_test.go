@@ -37,6 +37,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.User).Equal,
 		})
 	})
+	t.Run("Token", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Token]{
+			Clone:  (*record.Token).Clone,
+			Decode: record.DecodeToken,
+			Draw:   recordtest.Token(),
+			Encode: (*record.Token).Encode,
+			Equal:  (*record.Token).Equal,
+		})
+	})
+	t.Run("Client", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Client]{
+			Clone:  (*record.Client).Clone,
+			Decode: record.DecodeClient,
+			Draw:   recordtest.Client(),
+			Encode: (*record.Client).Encode,
+			Equal:  (*record.Client).Equal,
+		})
+	})
 	t.Run("Secret", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Secret]{
 			Clone:  (*record.Secret).Clone,
@@ -469,6 +487,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.StoreReport).Equal,
 		})
 	})
+	t.Run("UserChange", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.UserChange]{
+			Clone:  (*record.UserChange).Clone,
+			Decode: record.DecodeUserChange,
+			Draw:   recordtest.UserChange(),
+			Encode: (*record.UserChange).Encode,
+			Equal:  (*record.UserChange).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,
@@ -531,15 +558,6 @@ func FuzzDecodeProgress(f *testing.F) {
 		Draw:   recordtest.Progress(),
 		Encode: (*record.Progress).Encode,
 		Equal:  (*record.Progress).Equal,
-	})
-}
-func FuzzDecodeUser(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*record.User]{
-		Clone:  (*record.User).Clone,
-		Decode: record.DecodeUser,
-		Draw:   recordtest.User(),
-		Encode: (*record.User).Encode,
-		Equal:  (*record.User).Equal,
 	})
 }
 func FuzzDecodeDomain(f *testing.F) {

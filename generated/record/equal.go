@@ -35,7 +35,8 @@ func (a *Progress) Equal(b *Progress) bool {
 		bytes.Equal(a.Membership, b.Membership) &&
 		a.Revision == b.Revision &&
 		a.IntakeRevision == b.IntakeRevision &&
-		a.Fence == b.Fence
+		a.Fence == b.Fence &&
+		a.UserRevision == b.UserRevision
 }
 
 // Equal compares all fields deeply.
@@ -45,7 +46,35 @@ func (a *User) Equal(b *User) bool {
 	}
 	return a.Name == b.Name &&
 		a.Secret.Equal(b.Secret) &&
-		a.Revision == b.Revision
+		a.Revision == b.Revision &&
+		a.Limited == b.Limited &&
+		slices.EqualFunc(a.Grants, b.Grants, func(x, y statement.Grant) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Tokens, b.Tokens, func(x, y Token) bool {
+			return x.Equal(&y)
+		}) &&
+		a.SetBy == b.SetBy
+}
+
+// Equal compares all fields deeply.
+func (a *Token) Equal(b *Token) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Hash == b.Hash &&
+		a.Expires == b.Expires
+}
+
+// Equal compares all fields deeply.
+func (a *Client) Equal(b *Client) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Session == b.Session &&
+		a.Address == b.Address &&
+		a.Token == b.Token
 }
 
 // Equal compares all fields deeply.
@@ -200,7 +229,9 @@ func (a *Execution) Equal(b *Execution) bool {
 		a.Planned.Equal(b.Planned) &&
 		a.Replaced.Equal(b.Replaced) &&
 		a.Outcome.Equal(b.Outcome) &&
-		a.Finished == b.Finished
+		a.Finished == b.Finished &&
+		a.Client.Equal(b.Client) &&
+		a.Token == b.Token
 }
 
 // Equal compares all fields deeply.
@@ -691,6 +722,16 @@ func (a *StoreReport) Equal(b *StoreReport) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *UserChange) Equal(b *UserChange) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Base == b.Base &&
+		a.Name == b.Name &&
+		a.User.Equal(b.User)
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -769,6 +810,9 @@ func EqualEffect(a, b Effect) bool {
 		return same && x.Equal(y)
 	case *TransactionReversal:
 		y, same := b.(*TransactionReversal)
+		return same && x.Equal(y)
+	case *UserChange:
+		y, same := b.(*UserChange)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "4d01733873acf42f56fc75f728a30638fe2918332de11581fe6556956b9c5590"
+const Fingerprint = "e94c866427fc17005c3e67a669d27ffdb11b4323fcb3fb5f094bc10c6a4ee641"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

@@ -10,7 +10,7 @@ import (
 
 // String gives the record without its sensitive values.
 func (v User) String() string {
-	return fmt.Sprintf("User{Name:%+v Secret:%+v Revision:%+v}", v.Name, v.Secret, v.Revision)
+	return fmt.Sprintf("User{Name:%+v Secret:%+v Revision:%+v Limited:%+v Grants:%+v Tokens:%+v SetBy:%+v}", v.Name, v.Secret, v.Revision, v.Limited, v.Grants, v.Tokens, v.SetBy)
 }
 
 // GoString gives the same text as String.
@@ -26,6 +26,58 @@ func (v User) Format(state fmt.State, _ rune) {
 // LogValue logs the text of String.
 func (v User) LogValue() slog.Value {
 	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v Token) String() string {
+	return fmt.Sprintf("Token{Name:%+v Hash:[redacted] Expires:%+v}", v.Name, v.Expires)
+}
+
+// GoString gives the same text as String.
+func (v Token) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v Token) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v Token) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v Token) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
+}
+
+// String gives the record without its sensitive values.
+func (v Client) String() string {
+	return fmt.Sprintf("Client{Session:%+v Address:%+v Token:[redacted]}", v.Session, v.Address)
+}
+
+// GoString gives the same text as String.
+func (v Client) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v Client) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v Client) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v Client) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
 }
 
 // String gives the record without its sensitive values.
@@ -56,7 +108,7 @@ func (v Secret) MarshalText() ([]byte, error) {
 
 // String gives the record without its sensitive values.
 func (v Execution) String() string {
-	return fmt.Sprintf("Execution{Reference:%+v State:%+v Owner:%+v Credentials:%+v Domain:%+v Content:%+v Statement:%+v Secret:%+v Upload:%+v Transaction:%+v Expected:%+v Attempt:%+v Step:%+v Planned:%+v Replaced:%+v Outcome:%+v Finished:%+v}", v.Reference, v.State, v.Owner, v.Credentials, v.Domain, v.Content, v.Statement, v.Secret, v.Upload, v.Transaction, v.Expected, v.Attempt, v.Step, v.Planned, v.Replaced, v.Outcome, v.Finished)
+	return fmt.Sprintf("Execution{Reference:%+v State:%+v Owner:%+v Credentials:%+v Domain:%+v Content:%+v Statement:%+v Secret:%+v Upload:%+v Transaction:%+v Expected:%+v Attempt:%+v Step:%+v Planned:%+v Replaced:%+v Outcome:%+v Finished:%+v Client:%+v Token:[redacted]}", v.Reference, v.State, v.Owner, v.Credentials, v.Domain, v.Content, v.Statement, v.Secret, v.Upload, v.Transaction, v.Expected, v.Attempt, v.Step, v.Planned, v.Replaced, v.Outcome, v.Finished, v.Client)
 }
 
 // GoString gives the same text as String.
@@ -72,6 +124,12 @@ func (v Execution) Format(state fmt.State, _ rune) {
 // LogValue logs the text of String.
 func (v Execution) LogValue() slog.Value {
 	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v Execution) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
 }
 
 // String gives the record without its sensitive values.
@@ -337,6 +395,26 @@ func (v StoreReport) Format(state fmt.State, _ rune) {
 
 // LogValue logs the text of String.
 func (v StoreReport) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v UserChange) String() string {
+	return fmt.Sprintf("UserChange{Base:%+v Name:%+v User:%+v}", v.Base, v.Name, v.User)
+}
+
+// GoString gives the same text as String.
+func (v UserChange) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v UserChange) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v UserChange) LogValue() slog.Value {
 	return slog.StringValue(v.String())
 }
 

@@ -41,6 +41,8 @@ type Progress struct {
 	IntakeRevision uint64
 	// Fence: Retry fence; it never moves back (CC-011).
 	Fence int64
+	// UserRevision: Revision that last changed a user.
+	UserRevision uint64
 }
 
 // User: A user that may open sessions.
@@ -51,6 +53,35 @@ type User struct {
 	Secret *Secret
 	// Revision: Cluster revision that stored the credentials; execution references are bound to it.
 	Revision uint64
+	// Limited: Whether Grants count. Otherwise the user is ADMIN of the cluster, as all users of
+	// release 1 are.
+	Limited bool
+	// Grants: By domain and right.
+	Grants []statement.Grant
+	// Tokens: Oldest first.
+	Tokens []Token
+	// SetBy: Session that set the password; it alone outlives the change.
+	SetBy string
+}
+
+// Token: What is stored of a token.
+type Token struct {
+	// Name: Folded name.
+	Name string
+	// Hash: SHA-256 of its text, in hex.
+	Hash string
+	// Expires: Instant of its end.
+	Expires int64
+}
+
+// Client: Where a command came from.
+type Client struct {
+	// Session: The session.
+	Session string
+	// Address: Its network address.
+	Address string
+	// Token: Hash of the token that opened it; empty for a password.
+	Token string
 }
 
 // Secret: An Argon2id hash with what is needed to repeat it (RFC 9106).
@@ -207,7 +238,7 @@ type Execution struct {
 	Content []byte
 	// Statement: The semantic effect, without any password; absent once terminal.
 	Statement statement.Statement
-	// Secret: The hashed password of CREATE USER.
+	// Secret: The hashed password of CREATE USER or ALTER USER.
 	Secret *Secret
 	// Upload: The durable content of UPLOAD RESOURCE.
 	Upload *ResourceVersion
@@ -229,6 +260,10 @@ type Execution struct {
 	Outcome *Outcome
 	// Finished: Instant of the terminal result.
 	Finished int64
+	// Client: Who sent it; absent once terminal.
+	Client *Client
+	// Token: The hash of the token that CREATE TOKEN makes; empty once terminal.
+	Token string
 }
 
 // Transaction: A replicated transaction or its tombstone.
@@ -547,7 +582,8 @@ type DomainCreation struct {
 	Placement model.PlacementPolicy
 }
 
-// UserCreation: The effect of CREATE USER.
+// UserCreation: A user that is ADMIN of the cluster. Logs of release 1 hold it as the effect of
+// CREATE USER.
 type UserCreation struct {
 	// Name: The user.
 	Name string
@@ -733,6 +769,16 @@ type StoreReport struct {
 	Steps []Step
 	// Topologies: Those of the steps that are not stored yet.
 	Topologies []Topology
+}
+
+// UserChange: The effect of a statement about users, rights or tokens.
+type UserChange struct {
+	// Base: User revision that it was decided against, the right of its sender included.
+	Base uint64
+	// Name: The user.
+	Name string
+	// User: What the user becomes; absent to drop it. Revision 0 stands for that of this change.
+	User *User
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

@@ -18,6 +18,7 @@ func (*DomainCreation) isEffect()      {}
 func (*UserCreation) isEffect()        {}
 func (*TransactionOpening) isEffect()  {}
 func (*TransactionReversal) isEffect() {}
+func (*UserChange) isEffect()          {}
 
 // EffectVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -31,6 +32,7 @@ type EffectVisitor[R any] interface {
 	VisitUserCreation(*UserCreation) R
 	VisitTransactionOpening(*TransactionOpening) R
 	VisitTransactionReversal(*TransactionReversal) R
+	VisitUserChange(*UserChange) R
 }
 
 // VisitEffect calls the method of the value's variant; value must not be nil.
@@ -54,6 +56,8 @@ func VisitEffect[R any](value Effect, visitor EffectVisitor[R]) R {
 		return visitor.VisitTransactionOpening(v)
 	case *TransactionReversal:
 		return visitor.VisitTransactionReversal(v)
+	case *UserChange:
+		return visitor.VisitUserChange(v)
 	}
 	panic("record: nil Effect")
 }

@@ -41,6 +41,9 @@ func (v *Progress) ToWire(w recordwire.Progress, e *canonical.Encoder) {
 	w.SetRevision(v.Revision)
 	w.SetIntakeRevision(v.IntakeRevision)
 	w.SetFence(v.Fence)
+	if v.UserRevision != 0 {
+		w.SetUserRevision(v.UserRevision)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -51,6 +54,7 @@ func (v *Progress) FromWire(w recordwire.Progress, d *canonical.Decoder) {
 	v.Revision = w.Revision()
 	v.IntakeRevision = w.IntakeRevision()
 	v.Fence = w.Fence()
+	v.UserRevision = w.UserRevision()
 }
 
 // ToWire fills the wire form of the record.
@@ -60,6 +64,14 @@ func (v *User) ToWire(w recordwire.User, e *canonical.Encoder) {
 		canonical.PutStruct(e, "secret", w.NewSecret, v.Secret.ToWire)
 	}
 	w.SetRevision(v.Revision)
+	if v.Limited {
+		w.SetLimited(v.Limited)
+	}
+	canonical.PutStructs(e, "grants", v.Grants, w.NewGrants, (*statement.Grant).ToWire)
+	canonical.PutStructs(e, "tokens", v.Tokens, w.NewTokens, (*Token).ToWire)
+	if v.SetBy != "" {
+		e.Text("set_by", v.SetBy, w.SetSetBy)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -70,6 +82,38 @@ func (v *User) FromWire(w recordwire.User, d *canonical.Decoder) {
 		canonical.Struct(d, "secret", w.Secret, v.Secret.FromWire)
 	}
 	v.Revision = w.Revision()
+	v.Limited = w.Limited()
+	v.Grants = canonical.Structs(d, "grants", w.Grants, (*statement.Grant).FromWire)
+	v.Tokens = canonical.Structs(d, "tokens", w.Tokens, (*Token).FromWire)
+	v.SetBy = d.Text("set_by", w.SetBy)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Token) ToWire(w recordwire.Token, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	e.Text("hash", v.Hash, w.SetHash)
+	w.SetExpires(v.Expires)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Token) FromWire(w recordwire.Token, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Hash = d.Text("hash", w.Hash)
+	v.Expires = w.Expires()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Client) ToWire(w recordwire.Client, e *canonical.Encoder) {
+	e.Text("session", v.Session, w.SetSession)
+	e.Text("address", v.Address, w.SetAddress)
+	e.Text("token", v.Token, w.SetToken)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Client) FromWire(w recordwire.Client, d *canonical.Decoder) {
+	v.Session = d.Text("session", w.Session)
+	v.Address = d.Text("address", w.Address)
+	v.Token = d.Text("token", w.Token)
 }
 
 // ToWire fills the wire form of the record.
@@ -314,6 +358,12 @@ func (v *Execution) ToWire(w recordwire.Execution, e *canonical.Encoder) {
 		canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
 	}
 	w.SetFinished(v.Finished)
+	if v.Client != nil {
+		canonical.PutStruct(e, "client", w.NewClient, v.Client.ToWire)
+	}
+	if v.Token != "" {
+		e.Text("token", v.Token, w.SetToken)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -355,6 +405,11 @@ func (v *Execution) FromWire(w recordwire.Execution, d *canonical.Decoder) {
 		canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
 	}
 	v.Finished = w.Finished()
+	if w.HasClient() {
+		v.Client = new(Client)
+		canonical.Struct(d, "client", w.Client, v.Client.FromWire)
+	}
+	v.Token = d.Text("token", w.Token)
 }
 
 // ToWire fills the wire form of the record.
@@ -858,7 +913,7 @@ func (v *Enrol) FromWire(w recordwire.Enrol, d *canonical.Decoder) {
 
 // ToWire fills the wire form of the record.
 func (v *Admit) ToWire(w recordwire.Admit, e *canonical.Encoder) {
-	canonical.PutStruct(e, "execution", w.NewExecution, v.Execution.ToWire)
+	canonical.PutStruct(e, "execution", canonical.Sized(w.Segment(), v.Execution.WireSize(), w.SetExecution), v.Execution.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1057,6 +1112,25 @@ func (v *StoreReport) FromWire(w recordwire.StoreReport, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *UserChange) ToWire(w recordwire.UserChange, e *canonical.Encoder) {
+	w.SetBase(v.Base)
+	e.Text("name", v.Name, w.SetName)
+	if v.User != nil {
+		canonical.PutStruct(e, "user", canonical.Sized(w.Segment(), v.User.WireSize(), w.SetUser), v.User.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *UserChange) FromWire(w recordwire.UserChange, d *canonical.Decoder) {
+	v.Base = w.Base()
+	v.Name = d.Text("name", w.Name)
+	if w.HasUser() {
+		v.User = new(User)
+		canonical.Struct(d, "user", w.User, v.User.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1161,6 +1235,8 @@ func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewTransactionOpening, v.ToWire)
 	case *TransactionReversal:
 		canonical.PutVariant(e, w.NewTransactionReversal, v.ToWire)
+	case *UserChange:
+		canonical.PutVariant(e, w.NewUserChange, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1204,6 +1280,10 @@ func EffectFromWire(w recordwire.Effect, d *canonical.Decoder) Effect {
 	case recordwire.Effect_Which_transactionReversal:
 		v := new(TransactionReversal)
 		canonical.Variant(d, w.TransactionReversal, v.FromWire)
+		return v
+	case recordwire.Effect_Which_userChange:
+		v := new(UserChange)
+		canonical.Variant(d, w.UserChange, v.FromWire)
 		return v
 	}
 	d.Missing()

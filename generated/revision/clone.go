@@ -587,6 +587,17 @@ func (v *Endpoint) Clone() *Endpoint {
 	}
 	c := *v
 	c.Hosts = slices.Clone(v.Hosts)
+	c.Senders = v.Senders.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Senders) Clone() *Senders {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Users = slices.Clone(v.Users)
 	return &c
 }
 

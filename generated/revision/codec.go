@@ -1016,9 +1016,19 @@ func (v *Client) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Endpoint) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 4)
+	if v.Senders != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Endpoint) Encode() ([]byte, error) {
-	return canonical.Encode("Endpoint", revisionwire.NewRootEndpoint, v.ToWire)
+	return canonical.Encode("Endpoint", canonical.Root[revisionwire.Endpoint](v.WireSize()), v.ToWire)
 }
 
 // DecodeEndpoint reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1032,6 +1042,25 @@ func DecodeEndpoint(data []byte) (*Endpoint, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Endpoint) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Senders) Encode() ([]byte, error) {
+	return canonical.Encode("Senders", revisionwire.NewRootSenders, v.ToWire)
+}
+
+// DecodeSenders reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSenders(data []byte) (*Senders, error) {
+	v := new(Senders)
+	if err := canonical.Decode("Senders", data, revisionwire.ReadRootSenders, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Senders) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -478,6 +478,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Endpoint).Equal,
 		})
 	})
+	t.Run("Senders", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Senders]{
+			Clone:  (*revision.Senders).Clone,
+			Decode: revision.DecodeSenders,
+			Draw:   revisiontest.Senders(),
+			Encode: (*revision.Senders).Encode,
+			Equal:  (*revision.Senders).Equal,
+		})
+	})
 	t.Run("Certificate", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Certificate]{
 			Clone:  (*revision.Certificate).Clone,

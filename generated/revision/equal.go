@@ -540,7 +540,17 @@ func (a *Endpoint) Equal(b *Endpoint) bool {
 		a.Vhost == b.Vhost &&
 		slices.Equal(a.Hosts, b.Hosts) &&
 		a.Path == b.Path &&
-		a.Secure == b.Secure
+		a.Secure == b.Secure &&
+		a.Senders.Equal(b.Senders)
+}
+
+// Equal compares all fields deeply.
+func (a *Senders) Equal(b *Senders) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Certificate == b.Certificate &&
+		slices.Equal(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d49cbdf7b9b002398a4854c0addb0b2d059092fb6214a3082e8b8942459cbdae"
+const Fingerprint = "d49fa4b31cc5100b042516383ace4a108e1168afa9471486f93fe3c40849d033"

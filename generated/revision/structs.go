@@ -482,6 +482,16 @@ type Endpoint struct {
 	Path string
 	// Secure: Requests arrive on the HTTPS listener.
 	Secure bool
+	// Senders: Absent when anybody may post.
+	Senders *Senders
+}
+
+// Senders: Who may post to an endpoint.
+type Senders struct {
+	// Certificate: They present a client certificate instead of a token.
+	Certificate bool
+	// Users: Whose tokens count; empty for all who may change the domain.
+	Users []string
 }
 
 // Certificate: What the HTTPS listener presents for a virtual host. It is no part of any node, so

@@ -723,6 +723,9 @@ func (v *Endpoint) ToWire(w revisionwire.Endpoint, e *canonical.Encoder) {
 	canonical.PutTexts(e, "hosts", v.Hosts, w.NewHosts)
 	e.Text("path", v.Path, w.SetPath)
 	w.SetSecure(v.Secure)
+	if v.Senders != nil {
+		canonical.PutStruct(e, "senders", w.NewSenders, v.Senders.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -732,6 +735,22 @@ func (v *Endpoint) FromWire(w revisionwire.Endpoint, d *canonical.Decoder) {
 	v.Hosts = canonical.Texts(d, "hosts", w.Hosts)
 	v.Path = d.Text("path", w.Path)
 	v.Secure = w.Secure()
+	if w.HasSenders() {
+		v.Senders = new(Senders)
+		canonical.Struct(d, "senders", w.Senders, v.Senders.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Senders) ToWire(w revisionwire.Senders, e *canonical.Encoder) {
+	w.SetCertificate(v.Certificate)
+	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Senders) FromWire(w revisionwire.Senders, d *canonical.Decoder) {
+	v.Certificate = w.Certificate()
+	v.Users = canonical.Texts(d, "users", w.Users)
 }
 
 // ToWire fills the wire form of the record.
@@ -1382,7 +1401,7 @@ func (v *ExecutionRevision) ToWire(w revisionwire.ExecutionRevision, e *canonica
 	canonical.PutStructs(e, "codecs", v.Codecs, w.NewCodecs, (*Codec).ToWire)
 	canonical.PutStructs(e, "hash_maps", v.HashMaps, w.NewHashMaps, (*HashMap).ToWire)
 	canonical.PutStructs(e, "clients", v.Clients, w.NewClients, (*Client).ToWire)
-	canonical.PutStructs(e, "endpoints", v.Endpoints, w.NewEndpoints, (*Endpoint).ToWire)
+	canonical.PutStructs(e, "endpoints", v.Endpoints, canonical.SizedList(w.Segment(), v.Endpoints, (*Endpoint).WireSize, w.SetEndpoints), (*Endpoint).ToWire)
 	canonical.PutStructs(e, "certificates", v.Certificates, w.NewCertificates, (*Certificate).ToWire)
 	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*Node).WireSize, w.SetNodes), (*Node).ToWire)
 }

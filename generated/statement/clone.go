@@ -1051,6 +1051,99 @@ func (v *DescribeBackup) Clone() *DescribeBackup {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *AlterUser) Clone() *AlterUser {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DropUser) Clone() *DropUser {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Grant) Clone() *Grant {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GrantRight) Clone() *GrantRight {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Grant = *v.Grant.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RevokeRight) Clone() *RevokeRight {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Grant = *v.Grant.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *CreateToken) Clone() *CreateToken {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Lifetime = *v.Lifetime.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DropToken) Clone() *DropToken {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowUsers) Clone() *ShowUsers {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowGrants) Clone() *ShowGrants {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowTokens) Clone() *ShowTokens {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1274,6 +1367,24 @@ func CloneStatement(value Statement) Statement {
 	case *Restore:
 		return v.Clone()
 	case *DescribeBackup:
+		return v.Clone()
+	case *AlterUser:
+		return v.Clone()
+	case *DropUser:
+		return v.Clone()
+	case *GrantRight:
+		return v.Clone()
+	case *RevokeRight:
+		return v.Clone()
+	case *CreateToken:
+		return v.Clone()
+	case *DropToken:
+		return v.Clone()
+	case *ShowUsers:
+		return v.Clone()
+	case *ShowGrants:
+		return v.Clone()
+	case *ShowTokens:
 		return v.Clone()
 	}
 	return nil

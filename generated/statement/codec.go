@@ -2022,6 +2022,196 @@ func (v *DescribeBackup) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *AlterUser) Encode() ([]byte, error) {
+	return canonical.Encode("AlterUser", statementwire.NewRootAlterUser, v.ToWire)
+}
+
+// DecodeAlterUser reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAlterUser(data []byte) (*AlterUser, error) {
+	v := new(AlterUser)
+	if err := canonical.Decode("AlterUser", data, statementwire.ReadRootAlterUser, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *AlterUser) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DropUser) Encode() ([]byte, error) {
+	return canonical.Encode("DropUser", statementwire.NewRootDropUser, v.ToWire)
+}
+
+// DecodeDropUser reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDropUser(data []byte) (*DropUser, error) {
+	v := new(DropUser)
+	if err := canonical.Decode("DropUser", data, statementwire.ReadRootDropUser, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DropUser) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Grant) Encode() ([]byte, error) {
+	return canonical.Encode("Grant", statementwire.NewRootGrant, v.ToWire)
+}
+
+// DecodeGrant reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGrant(data []byte) (*Grant, error) {
+	v := new(Grant)
+	if err := canonical.Decode("Grant", data, statementwire.ReadRootGrant, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Grant) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *GrantRight) Encode() ([]byte, error) {
+	return canonical.Encode("GrantRight", statementwire.NewRootGrantRight, v.ToWire)
+}
+
+// DecodeGrantRight reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGrantRight(data []byte) (*GrantRight, error) {
+	v := new(GrantRight)
+	if err := canonical.Decode("GrantRight", data, statementwire.ReadRootGrantRight, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *GrantRight) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RevokeRight) Encode() ([]byte, error) {
+	return canonical.Encode("RevokeRight", statementwire.NewRootRevokeRight, v.ToWire)
+}
+
+// DecodeRevokeRight reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRevokeRight(data []byte) (*RevokeRight, error) {
+	v := new(RevokeRight)
+	if err := canonical.Decode("RevokeRight", data, statementwire.ReadRootRevokeRight, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RevokeRight) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *CreateToken) Encode() ([]byte, error) {
+	return canonical.Encode("CreateToken", statementwire.NewRootCreateToken, v.ToWire)
+}
+
+// DecodeCreateToken reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCreateToken(data []byte) (*CreateToken, error) {
+	v := new(CreateToken)
+	if err := canonical.Decode("CreateToken", data, statementwire.ReadRootCreateToken, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *CreateToken) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DropToken) Encode() ([]byte, error) {
+	return canonical.Encode("DropToken", statementwire.NewRootDropToken, v.ToWire)
+}
+
+// DecodeDropToken reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDropToken(data []byte) (*DropToken, error) {
+	v := new(DropToken)
+	if err := canonical.Decode("DropToken", data, statementwire.ReadRootDropToken, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DropToken) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowUsers) Encode() ([]byte, error) {
+	return canonical.Encode("ShowUsers", statementwire.NewRootShowUsers, v.ToWire)
+}
+
+// DecodeShowUsers reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowUsers(data []byte) (*ShowUsers, error) {
+	v := new(ShowUsers)
+	if err := canonical.Decode("ShowUsers", data, statementwire.ReadRootShowUsers, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowUsers) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowGrants) Encode() ([]byte, error) {
+	return canonical.Encode("ShowGrants", statementwire.NewRootShowGrants, v.ToWire)
+}
+
+// DecodeShowGrants reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowGrants(data []byte) (*ShowGrants, error) {
+	v := new(ShowGrants)
+	if err := canonical.Decode("ShowGrants", data, statementwire.ReadRootShowGrants, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowGrants) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowTokens) Encode() ([]byte, error) {
+	return canonical.Encode("ShowTokens", statementwire.NewRootShowTokens, v.ToWire)
+}
+
+// DecodeShowTokens reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowTokens(data []byte) (*ShowTokens, error) {
+	v := new(ShowTokens)
+	if err := canonical.Decode("ShowTokens", data, statementwire.ReadRootShowTokens, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowTokens) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
 // EncodeWrittenMode gives the canonical bytes; it fails for values that the spec does not admit.
 func EncodeWrittenMode(value WrittenMode) ([]byte, error) {
 	return canonical.Encode("WrittenMode", statementwire.NewRootWrittenMode, func(w statementwire.WrittenMode, e *canonical.Encoder) {

@@ -955,6 +955,96 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*statement.DescribeBackup).Equal,
 		})
 	})
+	t.Run("AlterUser", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AlterUser]{
+			Clone:  (*statement.AlterUser).Clone,
+			Decode: statement.DecodeAlterUser,
+			Draw:   statementtest.AlterUser(),
+			Encode: (*statement.AlterUser).Encode,
+			Equal:  (*statement.AlterUser).Equal,
+		})
+	})
+	t.Run("DropUser", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropUser]{
+			Clone:  (*statement.DropUser).Clone,
+			Decode: statement.DecodeDropUser,
+			Draw:   statementtest.DropUser(),
+			Encode: (*statement.DropUser).Encode,
+			Equal:  (*statement.DropUser).Equal,
+		})
+	})
+	t.Run("Grant", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Grant]{
+			Clone:  (*statement.Grant).Clone,
+			Decode: statement.DecodeGrant,
+			Draw:   statementtest.Grant(),
+			Encode: (*statement.Grant).Encode,
+			Equal:  (*statement.Grant).Equal,
+		})
+	})
+	t.Run("GrantRight", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.GrantRight]{
+			Clone:  (*statement.GrantRight).Clone,
+			Decode: statement.DecodeGrantRight,
+			Draw:   statementtest.GrantRight(),
+			Encode: (*statement.GrantRight).Encode,
+			Equal:  (*statement.GrantRight).Equal,
+		})
+	})
+	t.Run("RevokeRight", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.RevokeRight]{
+			Clone:  (*statement.RevokeRight).Clone,
+			Decode: statement.DecodeRevokeRight,
+			Draw:   statementtest.RevokeRight(),
+			Encode: (*statement.RevokeRight).Encode,
+			Equal:  (*statement.RevokeRight).Equal,
+		})
+	})
+	t.Run("CreateToken", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateToken]{
+			Clone:  (*statement.CreateToken).Clone,
+			Decode: statement.DecodeCreateToken,
+			Draw:   statementtest.CreateToken(),
+			Encode: (*statement.CreateToken).Encode,
+			Equal:  (*statement.CreateToken).Equal,
+		})
+	})
+	t.Run("DropToken", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropToken]{
+			Clone:  (*statement.DropToken).Clone,
+			Decode: statement.DecodeDropToken,
+			Draw:   statementtest.DropToken(),
+			Encode: (*statement.DropToken).Encode,
+			Equal:  (*statement.DropToken).Equal,
+		})
+	})
+	t.Run("ShowUsers", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowUsers]{
+			Clone:  (*statement.ShowUsers).Clone,
+			Decode: statement.DecodeShowUsers,
+			Draw:   statementtest.ShowUsers(),
+			Encode: (*statement.ShowUsers).Encode,
+			Equal:  (*statement.ShowUsers).Equal,
+		})
+	})
+	t.Run("ShowGrants", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowGrants]{
+			Clone:  (*statement.ShowGrants).Clone,
+			Decode: statement.DecodeShowGrants,
+			Draw:   statementtest.ShowGrants(),
+			Encode: (*statement.ShowGrants).Encode,
+			Equal:  (*statement.ShowGrants).Equal,
+		})
+	})
+	t.Run("ShowTokens", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowTokens]{
+			Clone:  (*statement.ShowTokens).Clone,
+			Decode: statement.DecodeShowTokens,
+			Draw:   statementtest.ShowTokens(),
+			Encode: (*statement.ShowTokens).Encode,
+			Equal:  (*statement.ShowTokens).Equal,
+		})
+	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.WrittenMode]{
 			Clone:  statement.CloneWrittenMode,

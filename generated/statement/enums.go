@@ -496,3 +496,65 @@ func ParseExistingUser(name string) (ExistingUser, bool) {
 	}
 	return 0, false
 }
+
+// Right: What a user may do in a domain or in the cluster. A higher right holds the lower ones.
+type Right uint8
+
+// Values of Right.
+const (
+	// What every user may do.
+	RightNone Right = iota
+	// SHOW, DESCRIBE, LOOKUP and subscriptions.
+	RightRead
+	// Definitions, transactions, uploads, START and STOP; CONFIG values and sensitive fields.
+	RightChange
+	// GRANT and REVOKE; on the cluster also users, domains, nodes and backups.
+	RightAdmin
+)
+
+// rightTotal is the number of values of Right.
+const rightTotal = 4
+
+var rightNames = [rightTotal]string{
+	"NONE",
+	"READ",
+	"CHANGE",
+	"ADMIN",
+}
+var rightTexts = [rightTotal]string{
+	"NONE",
+	"READ",
+	"CHANGE",
+	"ADMIN",
+}
+
+// Valid tells whether v is a declared value.
+func (v Right) Valid() bool {
+	return int(v) < rightTotal
+}
+
+// String gives the name in the spec.
+func (v Right) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Right(%d)", uint8(v))
+	}
+	return rightNames[v]
+}
+
+// Text gives the form that people read.
+func (v Right) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Right(%d)", uint8(v))
+	}
+	return rightTexts[v]
+}
+
+// ParseRight finds a value by the name in the spec.
+func ParseRight(name string) (Right, bool) {
+	for i, candidate := range rightNames {
+		if candidate == name {
+			return Right(i), true
+		}
+	}
+	return 0, false
+}

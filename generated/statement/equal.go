@@ -934,6 +934,93 @@ func (a *DescribeBackup) Equal(b *DescribeBackup) bool {
 		a.Format == b.Format
 }
 
+// Equal compares all fields deeply.
+func (a *AlterUser) Equal(b *AlterUser) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Password == b.Password
+}
+
+// Equal compares all fields deeply.
+func (a *DropUser) Equal(b *DropUser) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name
+}
+
+// Equal compares all fields deeply.
+func (a *Grant) Equal(b *Grant) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Right == b.Right &&
+		a.Domain == b.Domain
+}
+
+// Equal compares all fields deeply.
+func (a *GrantRight) Equal(b *GrantRight) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Grant.Equal(&b.Grant) &&
+		a.User == b.User
+}
+
+// Equal compares all fields deeply.
+func (a *RevokeRight) Equal(b *RevokeRight) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Grant.Equal(&b.Grant) &&
+		a.User == b.User
+}
+
+// Equal compares all fields deeply.
+func (a *CreateToken) Equal(b *CreateToken) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.User == b.User &&
+		a.Lifetime.Equal(&b.Lifetime)
+}
+
+// Equal compares all fields deeply.
+func (a *DropToken) Equal(b *DropToken) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.User == b.User
+}
+
+// Equal compares all fields deeply.
+func (a *ShowUsers) Equal(b *ShowUsers) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return true
+}
+
+// Equal compares all fields deeply.
+func (a *ShowGrants) Equal(b *ShowGrants) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.User == b.User
+}
+
+// Equal compares all fields deeply.
+func (a *ShowTokens) Equal(b *ShowTokens) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return true
+}
+
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
 func EqualWrittenMode(a, b WrittenMode) bool {
 	switch x := a.(type) {
@@ -1257,6 +1344,33 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	case *DescribeBackup:
 		y, same := b.(*DescribeBackup)
+		return same && x.Equal(y)
+	case *AlterUser:
+		y, same := b.(*AlterUser)
+		return same && x.Equal(y)
+	case *DropUser:
+		y, same := b.(*DropUser)
+		return same && x.Equal(y)
+	case *GrantRight:
+		y, same := b.(*GrantRight)
+		return same && x.Equal(y)
+	case *RevokeRight:
+		y, same := b.(*RevokeRight)
+		return same && x.Equal(y)
+	case *CreateToken:
+		y, same := b.(*CreateToken)
+		return same && x.Equal(y)
+	case *DropToken:
+		y, same := b.(*DropToken)
+		return same && x.Equal(y)
+	case *ShowUsers:
+		y, same := b.(*ShowUsers)
+		return same && x.Equal(y)
+	case *ShowGrants:
+		y, same := b.(*ShowGrants)
+		return same && x.Equal(y)
+	case *ShowTokens:
+		y, same := b.(*ShowTokens)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "b0e7a359c1cdb0be1633911c0e42748bc2ed52d4131fd633ff052a20a4ba4b61"
+const Fingerprint = "92e7e3e5dc8ec8a6e76585e8e7f6b5a95acaa8809d6b548b08291ebf9f0c470e"

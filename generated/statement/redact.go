@@ -53,3 +53,29 @@ func (v CreateUser) LogValue() slog.Value {
 func (v CreateUser) MarshalText() ([]byte, error) {
 	return []byte(v.String()), nil
 }
+
+// String gives the record without its sensitive values.
+func (v AlterUser) String() string {
+	return fmt.Sprintf("AlterUser{Name:%+v Password:[redacted]}", v.Name)
+}
+
+// GoString gives the same text as String.
+func (v AlterUser) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v AlterUser) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v AlterUser) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// MarshalText gives the text of String, so that text encodings of records around it stay clean
+// too.
+func (v AlterUser) MarshalText() ([]byte, error) {
+	return []byte(v.String()), nil
+}

@@ -395,6 +395,12 @@ func (s *CreateModel) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CreateModel) NeedsRight() Right {
+	return RightChange
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *CreateModel) Form() string {
 	return "CREATE"
@@ -437,6 +443,12 @@ func (s *AlterModel) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *AlterModel) NeedsRight() Right {
+	return RightChange
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *AlterModel) Form() string {
 	return "ALTER"
@@ -473,6 +485,12 @@ func (s *DropModel) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *DropModel) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DropModel) NeedsRight() Right {
+	return RightChange
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -513,6 +531,12 @@ func (s *RebindResource) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *RebindResource) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *RebindResource) NeedsRight() Right {
+	return RightChange
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -565,6 +589,12 @@ func (s *CreateDomain) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CreateDomain) NeedsRight() Right {
+	return RightAdmin
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *CreateDomain) Form() string {
 	return "CREATE DOMAIN"
@@ -599,6 +629,12 @@ func (s *AlterDomain) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *AlterDomain) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *AlterDomain) NeedsRight() Right {
+	return RightChange
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -639,6 +675,12 @@ func (s *CreateUser) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *CreateUser) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CreateUser) NeedsRight() Right {
+	return RightAdmin
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -689,6 +731,12 @@ func (s *StartDomain) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *StartDomain) NeedsRight() Right {
+	return RightChange
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *StartDomain) Form() string {
 	return "START"
@@ -720,6 +768,12 @@ func (s *StopDomain) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *StopDomain) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *StopDomain) NeedsRight() Right {
+	return RightChange
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -760,6 +814,12 @@ func (s *CreateResource) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CreateResource) NeedsRight() Right {
+	return RightChange
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *CreateResource) Form() string {
 	return "CREATE RESOURCE"
@@ -796,6 +856,12 @@ func (s *UploadResource) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *UploadResource) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *UploadResource) NeedsRight() Right {
+	return RightChange
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -850,6 +916,12 @@ func (s *ResetState) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ResetState) NeedsRight() Right {
+	return RightChange
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ResetState) Form() string {
 	return "RESET WASM PROCESSOR"
@@ -888,6 +960,12 @@ func (s *ShowCreate) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowCreate) NeedsRight() Right {
+	return RightRead
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ShowCreate) Form() string {
 	return "SHOW CREATE"
@@ -924,6 +1002,12 @@ func (s *ShowState) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowState) NeedsRight() Right {
+	return RightRead
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ShowState) Form() string {
 	return "SHOW RELAY"
@@ -944,7 +1028,7 @@ func (s *ShowState) Subject() (kind, name string) {
 	return "", ""
 }
 
-// ShowClusterStatus: Shows the cluster.
+// ShowClusterStatus: Shows the cluster with the schedules that the user may read.
 type ShowClusterStatus struct{}
 
 // Class tells how this statement is admitted and routed.
@@ -955,6 +1039,12 @@ func (s *ShowClusterStatus) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *ShowClusterStatus) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowClusterStatus) NeedsRight() Right {
+	return RightNone
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -990,6 +1080,12 @@ func (s *ShowPlacements) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowPlacements) NeedsRight() Right {
+	return RightRead
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ShowPlacements) Form() string {
 	return "SHOW PLACEMENTS"
@@ -1021,6 +1117,12 @@ func (s *ShowUDFs) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *ShowUDFs) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowUDFs) NeedsRight() Right {
+	return RightRead
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1056,6 +1158,12 @@ func (s *ShowTransactions) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowTransactions) NeedsRight() Right {
+	return RightNone
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *ShowTransactions) Form() string {
 	return "SHOW TRANSACTIONS"
@@ -1087,6 +1195,12 @@ func (s *DescribeDomain) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *DescribeDomain) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeDomain) NeedsRight() Right {
+	return RightRead
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1131,6 +1245,12 @@ func (s *DescribeModel) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeModel) NeedsRight() Right {
+	return RightRead
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeModel) Form() string {
 	return "DESCRIBE"
@@ -1167,6 +1287,12 @@ func (s *DescribeResource) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *DescribeResource) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeResource) NeedsRight() Right {
+	return RightRead
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1209,6 +1335,12 @@ func (s *DescribeTransaction) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeTransaction) NeedsRight() Right {
+	return RightNone
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeTransaction) Form() string {
 	return "DESCRIBE TRANSACTION"
@@ -1243,6 +1375,12 @@ func (s *DescribeRelocation) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *DescribeRelocation) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeRelocation) NeedsRight() Right {
+	return RightRead
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1281,6 +1419,12 @@ func (s *Lookup) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *Lookup) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Lookup) NeedsRight() Right {
+	return RightRead
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1327,6 +1471,12 @@ func (s *CordonNode) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CordonNode) NeedsRight() Right {
+	return RightAdmin
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *CordonNode) Form() string {
 	return "CORDON NODE"
@@ -1361,6 +1511,12 @@ func (s *UncordonNode) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *UncordonNode) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *UncordonNode) NeedsRight() Right {
+	return RightAdmin
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1399,6 +1555,12 @@ func (s *DrainNode) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DrainNode) NeedsRight() Right {
+	return RightAdmin
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DrainNode) Form() string {
 	return "DRAIN NODE"
@@ -1433,6 +1595,12 @@ func (s *DropNode) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *DropNode) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DropNode) NeedsRight() Right {
+	return RightAdmin
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1495,6 +1663,12 @@ func (s *Relocate) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Relocate) NeedsRight() Right {
+	return RightAdmin
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Relocate) Form() string {
 	return "RELOCATE"
@@ -1526,6 +1700,12 @@ func (s *Begin) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *Begin) NeedsDomain() bool {
 	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Begin) NeedsRight() Right {
+	return RightChange
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1561,6 +1741,12 @@ func (s *Commit) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Commit) NeedsRight() Right {
+	return RightChange
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Commit) Form() string {
 	return "COMMIT"
@@ -1592,6 +1778,12 @@ func (s *Revert) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *Revert) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Revert) NeedsRight() Right {
+	return RightNone
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1628,6 +1820,12 @@ func (s *AttachTransaction) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *AttachTransaction) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *AttachTransaction) NeedsRight() Right {
+	return RightNone
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1674,6 +1872,12 @@ func (s *CreateSubscription) NeedsDomain() bool {
 	return true
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CreateSubscription) NeedsRight() Right {
+	return RightRead
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *CreateSubscription) Form() string {
 	return "CREATE SUBSCRIPTION"
@@ -1708,6 +1912,12 @@ func (s *DeleteSubscription) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *DeleteSubscription) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DeleteSubscription) NeedsRight() Right {
+	return RightNone
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1746,6 +1956,12 @@ func (s *UseDomain) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *UseDomain) NeedsRight() Right {
+	return RightRead
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *UseDomain) Form() string {
 	return "USE"
@@ -1777,6 +1993,12 @@ func (s *ListDomains) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *ListDomains) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ListDomains) NeedsRight() Right {
+	return RightNone
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1823,6 +2045,12 @@ func (s *Backup) Class() Class {
 // NeedsDomain tells whether the session must have selected a domain.
 func (s *Backup) NeedsDomain() bool {
 	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Backup) NeedsRight() Right {
+	return RightAdmin
 }
 
 // Form names this statement by its keywords, without anything that it holds.
@@ -1875,6 +2103,12 @@ func (s *Restore) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Restore) NeedsRight() Right {
+	return RightAdmin
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *Restore) Form() string {
 	return "RESTORE"
@@ -1913,6 +2147,12 @@ func (s *DescribeBackup) NeedsDomain() bool {
 	return false
 }
 
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeBackup) NeedsRight() Right {
+	return RightNone
+}
+
 // Form names this statement by its keywords, without anything that it holds.
 func (s *DescribeBackup) Form() string {
 	return "DESCRIBE BACKUP"
@@ -1930,5 +2170,397 @@ func (s *DescribeBackup) BesideTransaction() bool {
 
 // Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
 func (s *DescribeBackup) Subject() (kind, name string) {
+	return "", ""
+}
+
+// AlterUser: Sets the password of a user.
+type AlterUser struct {
+	// Name: The user.
+	Name string
+	// Password: Never stored or logged; hashed before replication.
+	Password string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *AlterUser) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *AlterUser) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *AlterUser) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *AlterUser) Form() string {
+	return "ALTER USER"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *AlterUser) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *AlterUser) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *AlterUser) Subject() (kind, name string) {
+	return "USER", s.Name
+}
+
+// DropUser: Removes a user with its rights and tokens.
+type DropUser struct {
+	// Name: The user.
+	Name string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *DropUser) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *DropUser) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DropUser) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *DropUser) Form() string {
+	return "DROP USER"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DropUser) Leaves() Legacy {
+	return LeavesChange
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DropUser) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DropUser) Subject() (kind, name string) {
+	return "USER", s.Name
+}
+
+// Grant: A right with its scope.
+type Grant struct {
+	// Right: Never NONE.
+	Right Right
+	// Domain: The domain; empty for the cluster.
+	Domain string
+}
+
+// GrantRight: Gives a user a right.
+type GrantRight struct {
+	// Grant: What is given.
+	Grant Grant
+	// User: The user.
+	User string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *GrantRight) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *GrantRight) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *GrantRight) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *GrantRight) Form() string {
+	return "GRANT"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *GrantRight) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *GrantRight) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *GrantRight) Subject() (kind, name string) {
+	return "USER", s.User
+}
+
+// RevokeRight: Takes a right and the higher ones of its scope from a user.
+type RevokeRight struct {
+	// Grant: What is taken.
+	Grant Grant
+	// User: The user.
+	User string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *RevokeRight) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *RevokeRight) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *RevokeRight) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *RevokeRight) Form() string {
+	return "REVOKE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *RevokeRight) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *RevokeRight) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *RevokeRight) Subject() (kind, name string) {
+	return "USER", s.User
+}
+
+// CreateToken: Makes a token and shows it once.
+type CreateToken struct {
+	// Name: Unique among those of its user.
+	Name string
+	// User: Its user; empty for the own one.
+	User string
+	// Lifetime: Time until it expires.
+	Lifetime model.Duration
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *CreateToken) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *CreateToken) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *CreateToken) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *CreateToken) Form() string {
+	return "CREATE TOKEN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *CreateToken) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *CreateToken) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *CreateToken) Subject() (kind, name string) {
+	return "TOKEN", s.Name
+}
+
+// DropToken: Ends a token.
+type DropToken struct {
+	// Name: The token.
+	Name string
+	// User: Its user; empty for the own one.
+	User string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *DropToken) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *DropToken) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DropToken) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *DropToken) Form() string {
+	return "DROP TOKEN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DropToken) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DropToken) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DropToken) Subject() (kind, name string) {
+	return "TOKEN", s.Name
+}
+
+// ShowUsers: Lists the users.
+type ShowUsers struct{}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowUsers) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowUsers) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowUsers) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowUsers) Form() string {
+	return "SHOW USERS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowUsers) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowUsers) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowUsers) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowGrants: Lists the own grants and those that the user could revoke.
+type ShowGrants struct {
+	// User: Whose grants; empty for all.
+	User string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowGrants) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowGrants) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowGrants) NeedsRight() Right {
+	return RightNone
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowGrants) Form() string {
+	return "SHOW GRANTS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowGrants) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowGrants) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowGrants) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowTokens: Lists the own tokens, or all of them for an ADMIN of the cluster.
+type ShowTokens struct{}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowTokens) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowTokens) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowTokens) NeedsRight() Right {
+	return RightNone
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowTokens) Form() string {
+	return "SHOW TOKENS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowTokens) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowTokens) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowTokens) Subject() (kind, name string) {
 	return "", ""
 }

@@ -309,6 +309,7 @@ type Statement interface {
 	isStatement()
 	Class() Class
 	NeedsDomain() bool
+	NeedsRight() Right
 	Form() string
 	Leaves() Legacy
 	BesideTransaction() bool
@@ -355,6 +356,15 @@ func (*ListDomains) isStatement()         {}
 func (*Backup) isStatement()              {}
 func (*Restore) isStatement()             {}
 func (*DescribeBackup) isStatement()      {}
+func (*AlterUser) isStatement()           {}
+func (*DropUser) isStatement()            {}
+func (*GrantRight) isStatement()          {}
+func (*RevokeRight) isStatement()         {}
+func (*CreateToken) isStatement()         {}
+func (*DropToken) isStatement()           {}
+func (*ShowUsers) isStatement()           {}
+func (*ShowGrants) isStatement()          {}
+func (*ShowTokens) isStatement()          {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -399,6 +409,15 @@ type StatementVisitor[R any] interface {
 	VisitBackup(*Backup) R
 	VisitRestore(*Restore) R
 	VisitDescribeBackup(*DescribeBackup) R
+	VisitAlterUser(*AlterUser) R
+	VisitDropUser(*DropUser) R
+	VisitGrantRight(*GrantRight) R
+	VisitRevokeRight(*RevokeRight) R
+	VisitCreateToken(*CreateToken) R
+	VisitDropToken(*DropToken) R
+	VisitShowUsers(*ShowUsers) R
+	VisitShowGrants(*ShowGrants) R
+	VisitShowTokens(*ShowTokens) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -484,6 +503,24 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitRestore(v)
 	case *DescribeBackup:
 		return visitor.VisitDescribeBackup(v)
+	case *AlterUser:
+		return visitor.VisitAlterUser(v)
+	case *DropUser:
+		return visitor.VisitDropUser(v)
+	case *GrantRight:
+		return visitor.VisitGrantRight(v)
+	case *RevokeRight:
+		return visitor.VisitRevokeRight(v)
+	case *CreateToken:
+		return visitor.VisitCreateToken(v)
+	case *DropToken:
+		return visitor.VisitDropToken(v)
+	case *ShowUsers:
+		return visitor.VisitShowUsers(v)
+	case *ShowGrants:
+		return visitor.VisitShowGrants(v)
+	case *ShowTokens:
+		return visitor.VisitShowTokens(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -581,6 +618,12 @@ func (*UncordonNode) isAdminStatement() {}
 func (*DrainNode) isAdminStatement()    {}
 func (*DropNode) isAdminStatement()     {}
 func (*Relocate) isAdminStatement()     {}
+func (*AlterUser) isAdminStatement()    {}
+func (*DropUser) isAdminStatement()     {}
+func (*GrantRight) isAdminStatement()   {}
+func (*RevokeRight) isAdminStatement()  {}
+func (*CreateToken) isAdminStatement()  {}
+func (*DropToken) isAdminStatement()    {}
 
 // AdminStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -592,6 +635,12 @@ type AdminStatementVisitor[R any] interface {
 	VisitDrainNode(*DrainNode) R
 	VisitDropNode(*DropNode) R
 	VisitRelocate(*Relocate) R
+	VisitAlterUser(*AlterUser) R
+	VisitDropUser(*DropUser) R
+	VisitGrantRight(*GrantRight) R
+	VisitRevokeRight(*RevokeRight) R
+	VisitCreateToken(*CreateToken) R
+	VisitDropToken(*DropToken) R
 }
 
 // VisitAdminStatement calls the method of the value's variant; value must not be nil.
@@ -611,6 +660,18 @@ func VisitAdminStatement[R any](value AdminStatement, visitor AdminStatementVisi
 		return visitor.VisitDropNode(v)
 	case *Relocate:
 		return visitor.VisitRelocate(v)
+	case *AlterUser:
+		return visitor.VisitAlterUser(v)
+	case *DropUser:
+		return visitor.VisitDropUser(v)
+	case *GrantRight:
+		return visitor.VisitGrantRight(v)
+	case *RevokeRight:
+		return visitor.VisitRevokeRight(v)
+	case *CreateToken:
+		return visitor.VisitCreateToken(v)
+	case *DropToken:
+		return visitor.VisitDropToken(v)
 	}
 	panic("statement: nil AdminStatement")
 }
@@ -634,6 +695,9 @@ func (*DescribeModel) isReadStatement()      {}
 func (*DescribeResource) isReadStatement()   {}
 func (*DescribeRelocation) isReadStatement() {}
 func (*Lookup) isReadStatement()             {}
+func (*ShowUsers) isReadStatement()          {}
+func (*ShowGrants) isReadStatement()         {}
+func (*ShowTokens) isReadStatement()         {}
 
 // ReadStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -649,6 +713,9 @@ type ReadStatementVisitor[R any] interface {
 	VisitDescribeResource(*DescribeResource) R
 	VisitDescribeRelocation(*DescribeRelocation) R
 	VisitLookup(*Lookup) R
+	VisitShowUsers(*ShowUsers) R
+	VisitShowGrants(*ShowGrants) R
+	VisitShowTokens(*ShowTokens) R
 }
 
 // VisitReadStatement calls the method of the value's variant; value must not be nil.
@@ -676,6 +743,12 @@ func VisitReadStatement[R any](value ReadStatement, visitor ReadStatementVisitor
 		return visitor.VisitDescribeRelocation(v)
 	case *Lookup:
 		return visitor.VisitLookup(v)
+	case *ShowUsers:
+		return visitor.VisitShowUsers(v)
+	case *ShowGrants:
+		return visitor.VisitShowGrants(v)
+	case *ShowTokens:
+		return visitor.VisitShowTokens(v)
 	}
 	panic("statement: nil ReadStatement")
 }
@@ -910,5 +983,14 @@ func All() []Statement {
 		&Backup{},
 		&Restore{},
 		&DescribeBackup{},
+		&AlterUser{},
+		&DropUser{},
+		&GrantRight{},
+		&RevokeRight{},
+		&CreateToken{},
+		&DropToken{},
+		&ShowUsers{},
+		&ShowGrants{},
+		&ShowTokens{},
 	}
 }

@@ -1197,6 +1197,112 @@ func (v *DescribeBackup) FromWire(w statementwire.DescribeBackup, d *canonical.D
 	v.Format = canonical.Enum[Format](d, "format", w.Format())
 }
 
+// ToWire fills the wire form of the record.
+func (v *AlterUser) ToWire(w statementwire.AlterUser, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	e.Text("password", v.Password, w.SetPassword)
+}
+
+// FromWire reads the wire form of the record.
+func (v *AlterUser) FromWire(w statementwire.AlterUser, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Password = d.Text("password", w.Password)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DropUser) ToWire(w statementwire.DropUser, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DropUser) FromWire(w statementwire.DropUser, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Grant) ToWire(w statementwire.Grant, e *canonical.Encoder) {
+	canonical.PutEnum(e, "right", v.Right, w.SetRight)
+	e.Text("domain", v.Domain, w.SetDomain)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Grant) FromWire(w statementwire.Grant, d *canonical.Decoder) {
+	v.Right = canonical.Enum[Right](d, "right", w.Right())
+	v.Domain = d.Text("domain", w.Domain)
+}
+
+// ToWire fills the wire form of the record.
+func (v *GrantRight) ToWire(w statementwire.GrantRight, e *canonical.Encoder) {
+	canonical.PutStruct(e, "grant", w.NewGrant, v.Grant.ToWire)
+	e.Text("user", v.User, w.SetUser)
+}
+
+// FromWire reads the wire form of the record.
+func (v *GrantRight) FromWire(w statementwire.GrantRight, d *canonical.Decoder) {
+	canonical.Struct(d, "grant", w.Grant, v.Grant.FromWire)
+	v.User = d.Text("user", w.User)
+}
+
+// ToWire fills the wire form of the record.
+func (v *RevokeRight) ToWire(w statementwire.RevokeRight, e *canonical.Encoder) {
+	canonical.PutStruct(e, "grant", w.NewGrant, v.Grant.ToWire)
+	e.Text("user", v.User, w.SetUser)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RevokeRight) FromWire(w statementwire.RevokeRight, d *canonical.Decoder) {
+	canonical.Struct(d, "grant", w.Grant, v.Grant.FromWire)
+	v.User = d.Text("user", w.User)
+}
+
+// ToWire fills the wire form of the record.
+func (v *CreateToken) ToWire(w statementwire.CreateToken, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	e.Text("user", v.User, w.SetUser)
+	canonical.PutStruct(e, "lifetime", w.NewLifetime, v.Lifetime.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *CreateToken) FromWire(w statementwire.CreateToken, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.User = d.Text("user", w.User)
+	canonical.Struct(d, "lifetime", w.Lifetime, v.Lifetime.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DropToken) ToWire(w statementwire.DropToken, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	e.Text("user", v.User, w.SetUser)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DropToken) FromWire(w statementwire.DropToken, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.User = d.Text("user", w.User)
+}
+
+// ToWire fills the wire form of the record.
+func (*ShowUsers) ToWire(w statementwire.ShowUsers, e *canonical.Encoder) {}
+
+// FromWire reads the wire form of the record.
+func (*ShowUsers) FromWire(w statementwire.ShowUsers, d *canonical.Decoder) {}
+
+// ToWire fills the wire form of the record.
+func (v *ShowGrants) ToWire(w statementwire.ShowGrants, e *canonical.Encoder) {
+	e.Text("user", v.User, w.SetUser)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ShowGrants) FromWire(w statementwire.ShowGrants, d *canonical.Decoder) {
+	v.User = d.Text("user", w.User)
+}
+
+// ToWire fills the wire form of the record.
+func (*ShowTokens) ToWire(w statementwire.ShowTokens, e *canonical.Encoder) {}
+
+// FromWire reads the wire form of the record.
+func (*ShowTokens) FromWire(w statementwire.ShowTokens, d *canonical.Decoder) {}
+
 // WrittenModeToWire fills the wire form of the union.
 func WrittenModeToWire(value WrittenMode, w statementwire.WrittenMode, e *canonical.Encoder) {
 	switch v := value.(type) {
@@ -1688,6 +1794,24 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 		canonical.PutVariant(e, w.NewRestore, v.ToWire)
 	case *DescribeBackup:
 		canonical.PutVariant(e, w.NewDescribeBackup, v.ToWire)
+	case *AlterUser:
+		canonical.PutVariant(e, w.NewAlterUser, v.ToWire)
+	case *DropUser:
+		canonical.PutVariant(e, w.NewDropUser, v.ToWire)
+	case *GrantRight:
+		canonical.PutVariant(e, w.NewGrantRight, v.ToWire)
+	case *RevokeRight:
+		canonical.PutVariant(e, w.NewRevokeRight, v.ToWire)
+	case *CreateToken:
+		canonical.PutVariant(e, w.NewCreateToken, v.ToWire)
+	case *DropToken:
+		canonical.PutVariant(e, w.NewDropToken, v.ToWire)
+	case *ShowUsers:
+		canonical.PutVariant(e, w.NewShowUsers, v.ToWire)
+	case *ShowGrants:
+		canonical.PutVariant(e, w.NewShowGrants, v.ToWire)
+	case *ShowTokens:
+		canonical.PutVariant(e, w.NewShowTokens, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1855,6 +1979,42 @@ func StatementFromWire(w statementwire.Statement, d *canonical.Decoder) Statemen
 	case statementwire.Statement_Which_describeBackup:
 		v := new(DescribeBackup)
 		canonical.Variant(d, w.DescribeBackup, v.FromWire)
+		return v
+	case statementwire.Statement_Which_alterUser:
+		v := new(AlterUser)
+		canonical.Variant(d, w.AlterUser, v.FromWire)
+		return v
+	case statementwire.Statement_Which_dropUser:
+		v := new(DropUser)
+		canonical.Variant(d, w.DropUser, v.FromWire)
+		return v
+	case statementwire.Statement_Which_grantRight:
+		v := new(GrantRight)
+		canonical.Variant(d, w.GrantRight, v.FromWire)
+		return v
+	case statementwire.Statement_Which_revokeRight:
+		v := new(RevokeRight)
+		canonical.Variant(d, w.RevokeRight, v.FromWire)
+		return v
+	case statementwire.Statement_Which_createToken:
+		v := new(CreateToken)
+		canonical.Variant(d, w.CreateToken, v.FromWire)
+		return v
+	case statementwire.Statement_Which_dropToken:
+		v := new(DropToken)
+		canonical.Variant(d, w.DropToken, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showUsers:
+		v := new(ShowUsers)
+		canonical.Variant(d, w.ShowUsers, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showGrants:
+		v := new(ShowGrants)
+		canonical.Variant(d, w.ShowGrants, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showTokens:
+		v := new(ShowTokens)
+		canonical.Variant(d, w.ShowTokens, v.FromWire)
 		return v
 	}
 	d.Missing()

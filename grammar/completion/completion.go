@@ -131,6 +131,7 @@ func (c *completer) keyword(word string, way follow.Way) {
 // contents tell what the strings of a rule hold.
 var contents = map[int]string{
 	nspl.NsplParserRULE_createUser:          "a password",
+	nspl.NsplParserRULE_alterUser:           "a password",
 	nspl.NsplParserRULE_uploadResource:      "a directory",
 	nspl.NsplParserRULE_backup:              "the path of an archive",
 	nspl.NsplParserRULE_restore:             "the path of an archive",

@@ -16,10 +16,10 @@ const (
 	templateClose = "}}"
 )
 
-// Instantiate returns a client whose settings hold what their templates stand for on this node. The one
-// variable is the mounted resource; its value is the local directory of the bound version. The client
-// itself stays as it is. It fails with failure.ClientTemplate, or like the library when the content is
-// not here.
+// Instantiate returns a client whose settings hold what their templates stand for on this node. A variable
+// is a secret, or the mounted resource, whose value is the local directory of the bound version. The client
+// itself stays as it is. It fails with failure.ClientTemplate, failure.SecretUnavailable, or like the library
+// when the content is not here.
 //
 // The directory is that of the resource store and no copy of it: it never changes, connectors only
 // read, and they read while they are opened, never afterwards. A version that is bound is not dropped
@@ -30,12 +30,19 @@ func Instantiate(client *revision.Client, files content.Files) (*revision.Client
 	for i := range instance.Settings {
 		setting := &instance.Settings[i]
 		var missing error
+		_, inLogins := NamesSecret(setting.Value)
 		expanded, fault := Expand(setting.Value, func(name string) (value string, known bool) {
+			if secret := secretName(name); secret != "" {
+				if value, missing = files.Secrets.Read(files.Domain, secret); inLogins {
+					value = asLogin(value)
+				}
+				return value, missing == nil
+			}
 			if client.Mount == nil || !strings.EqualFold(name, client.Mount.Resource) {
 				return "", false
 			}
 			value, missing = files.Library.Directory(files.Domain, *client.Mount)
-			return value, true
+			return value, missing == nil
 		})
 		if fault == unknownVariable {
 			fault = "names no mounted resource" + mounted(client)

@@ -21,10 +21,11 @@ type Library interface {
 	Directory(domain string, version revision.ResourceVersion) (string, error)
 }
 
-// Files are the resources of one domain.
+// Files are the resources and secrets of one domain.
 type Files struct {
 	Library Library
 	Domain  string
+	Secrets Secrets
 }
 
 // Read returns a file of a version; path is relative and slash-separated. It fails like Library,

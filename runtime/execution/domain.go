@@ -127,7 +127,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	env := &node.Environment{
 		Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
-		Content: d.config.Content, Saves: d.config.Store != nil, Evicted: d.evicted,
+		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.evicted,
 		Flow:    d.kept.summaries.flow,
 		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
 	}

@@ -38,6 +38,7 @@ type Config struct {
 	Endpoints  Endpoints
 	// Content holds the resources that revisions bind.
 	Content  content.Library
+	Secrets  content.Secrets
 	Reporter report.Reporter
 	Metrics  *metric.Families
 	// Gather reports equal failures of a node once, with their count; see report.Tally.

@@ -44,6 +44,7 @@ type Environment struct {
 	Connectors connector.Registry
 	// Content holds the resources that the revision binds.
 	Content content.Library
+	Secrets content.Secrets
 	// Flow gives what sums up the records that a node sends to a relay or receives from it; the relay is
 	// metric.None for the edge of an external system. Nil sums them up for the edge alone.
 	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow
@@ -64,7 +65,7 @@ func (e *Environment) flow(node revision.Identity, relay string, sent bool) *sum
 
 // files are the resources of the domain.
 func (e *Environment) files() content.Files {
-	return content.Files{Library: e.Content, Domain: e.Revision.Domain}
+	return content.Files{Library: e.Content, Secrets: e.Secrets, Domain: e.Revision.Domain}
 }
 
 // Relay finds a relay by name; nil when there is none.

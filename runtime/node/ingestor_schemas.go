@@ -12,10 +12,17 @@ import (
 // bindSchemas prepares the reading of Confluent headers. Only Kafka clients name schemas.
 func (n *ingestor) bindSchemas(schema *revision.Schema) (err error) {
 	var client *revision.Client
-	if use := driver.UseSource(n.plan.Source); use.Name == driver.Kafka {
-		client, _ = n.task.env.instantiate(use.Client) // the source fails for the same reason, and tells it
+	var late func() (*revision.Client, error)
+	env := n.task.env
+	if use := driver.UseSource(n.plan.Source); use.Name == driver.Kafka && use.Client != nil {
+		if client, err = env.instantiate(use.Client); err != nil {
+			// The source tells the failure and tries again. Its records need the schemas then.
+			client, late = &env.Revision.Clients[*use.Client], func() (*revision.Client, error) { return env.instantiate(use.Client) }
+		}
 	}
-	n.schemas, err = confluent.New(client, n.codec, schema, n.task.env.files())
+	if n.schemas, err = confluent.New(client, n.codec, schema, env.files()); err == nil {
+		n.schemas.Late = late
+	}
 	return err
 }
 

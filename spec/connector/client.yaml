@@ -2,6 +2,7 @@
 # required setting is needed when the client is used. In every value, {{ name }} stands for the local
 # directory of the resource version that the client mounts under that name. A numeric setting has its
 # largest value in `most`. One that names a local file or directory has `file`.
+# {{ secret name }} may stand in a `credential` and in the login of a `url`; connectors never print those.
 groups:
   - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}]}
   - {name: authority, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}]}
@@ -13,17 +14,17 @@ clients:
       - {name: bootstrap.servers, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
       - {name: ssl.ca.location, file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
-      - {name: ssl.ca.pem, doc: Certificates of trusted authorities as text.}
+      - {name: ssl.ca.pem, credential: true, doc: Certificates of trusted authorities as text.}
       - {name: ssl.certificate.location, file: true, doc: File with the own certificate; only with a key.}
-      - {name: ssl.certificate.pem, doc: Own certificate as text.}
+      - {name: ssl.certificate.pem, credential: true, doc: Own certificate as text.}
       - {name: ssl.key.location, file: true, doc: File with the key of the own certificate.}
-      - {name: ssl.key.pem, doc: Key of the own certificate as text.}
-      - {name: ssl.key.password, doc: Password of an encrypted PKCS 8 key.}
+      - {name: ssl.key.pem, credential: true, doc: Key of the own certificate as text.}
+      - {name: ssl.key.password, credential: true, doc: Password of an encrypted PKCS 8 key.}
       - {name: enable.ssl.certificate.verification, default: "true", doc: "false accepts any certificate."}
       - {name: ssl.endpoint.identification.algorithm, default: https, doc: "https checks the host name of the certificate, none does not."}
       - {name: sasl.mechanism, doc: "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; also sasl.mechanisms. Needed for sasl_plaintext and sasl_ssl."}
-      - {name: sasl.username, doc: User of the mechanism.}
-      - {name: sasl.password, doc: Password of the mechanism.}
+      - {name: sasl.username, credential: true, doc: User of the mechanism.}
+      - {name: sasl.password, credential: true, doc: Password of the mechanism.}
       - {name: request.timeout.ms, most: 2147483647, doc: Longest wait of a broker for its replicas.}
       - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; no more than an hour is used.}
       - {name: connections.max.idle.ms, most: 2147483647, doc: "Idle time that closes a connection; 15 minutes for 0, and at most."}
@@ -45,33 +46,33 @@ clients:
       - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues; 0 stands for 1048576.}
       - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
       - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
-      - {name: schema.registry.url, doc: "Addresses of a Confluent schema registry, with commas between."}
-      - {name: schema.registry.basic.auth.user.info, doc: "user:password at the registry."}
-      - {name: basic.auth.user.info, doc: "Another name of schema.registry.basic.auth.user.info."}
-      - {name: schema.registry.bearer.auth.token, doc: "Token at the registry."}
+      - {name: schema.registry.url, url: true, doc: "Addresses of a Confluent schema registry, with commas between."}
+      - {name: schema.registry.basic.auth.user.info, credential: true, doc: "user:password at the registry."}
+      - {name: basic.auth.user.info, credential: true, doc: "Another name of schema.registry.basic.auth.user.info."}
+      - {name: schema.registry.bearer.auth.token, credential: true, doc: "Token at the registry."}
       - {name: schema.registry.ssl.ca.location, file: true, doc: "File or directory with the authorities of the registry."}
       - {name: schema.registry.ssl.certificate.location, file: true, doc: "File with the own certificate for the registry."}
       - {name: schema.registry.ssl.key.location, file: true, doc: "File with the key of that certificate."}
       - {name: schema.directory, file: true, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
       - {name: use.schema.id, doc: "Emitters write the Confluent header with this id."}
       - {name: use.latest.version, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
-  - {type: PULSAR, groups: [authority], settings: [{name: addr, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
-  - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}]}
-  - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, required: true, doc: Address and key of the project.}]}
-  - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, required: true, doc: URL of the server.}]}
-  - {type: RABBITMQ, groups: [authority], settings: [{name: addr, required: true, doc: "Address, amqp:// or amqps://."}]}
-  - {type: REDIS, groups: [tls], settings: [{name: addr, required: true, doc: "Address, redis:// or rediss://."}]}
-  - {type: MQTT, groups: [tls], settings: [{name: addr, required: true, doc: "Address, mqtt:// or mqtts://."}, {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}."}]}
-  - {type: NATS, groups: [tls], settings: [{name: addr, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}]}
-  - {type: ZEROMQ, settings: [{name: addr, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
-  - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, doc: Access key.}, {name: secret_access_key, doc: Secret of the access key.}]}
-  - {type: S3, settings: [{name: endpoint, doc: URL of the service.}, {name: region, doc: Region.}, {name: access_key_id, doc: Access key.}, {name: secret_access_key, doc: Secret of the access key.}, {name: session_token, doc: Token of a session.}, {name: path_style_access, doc: Buckets in the path.}, {name: allow_anonymous, doc: Send no credentials.}]}
-  - {type: GCS, settings: [{name: service_path, doc: "URL of the service; also endpoint."}, {name: token, doc: Access token.}, {name: credentials_json, doc: Service account.}, {name: no_auth, doc: Send no credentials.}, {name: allow_anonymous, doc: Send no credentials.}]}
-  - {type: AZURE_BLOB, settings: [{name: account_name, doc: Account.}, {name: account_key, doc: Key of the account.}, {name: sas_token, doc: Shared access signature.}, {name: tenant_id, doc: Tenant.}, {name: client_id, doc: Application.}, {name: client_secret, doc: Secret of the application.}, {name: authority_host, doc: Host of the authority.}, {name: connection_string, doc: All of it in one text.}]}
+  - {type: PULSAR, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
+  - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}]}
+  - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: Address and key of the project.}]}
+  - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
+  - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
+  - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://."}]}
+  - {type: MQTT, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, mqtt:// or mqtts://."}, {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}."}]}
+  - {type: NATS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}]}
+  - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
+  - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}
+  - {type: S3, settings: [{name: endpoint, url: true, doc: URL of the service.}, {name: region, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of a session.}, {name: path_style_access, doc: Buckets in the path.}, {name: allow_anonymous, doc: Send no credentials.}]}
+  - {type: GCS, settings: [{name: service_path, doc: "URL of the service; also endpoint."}, {name: token, credential: true, doc: Access token.}, {name: credentials_json, credential: true, doc: Service account.}, {name: no_auth, doc: Send no credentials.}, {name: allow_anonymous, doc: Send no credentials.}]}
+  - {type: AZURE_BLOB, settings: [{name: account_name, doc: Account.}, {name: account_key, credential: true, doc: Key of the account.}, {name: sas_token, credential: true, doc: Shared access signature.}, {name: tenant_id, doc: Tenant.}, {name: client_id, doc: Application.}, {name: client_secret, doc: Secret of the application.}, {name: authority_host, doc: Host of the authority.}, {name: connection_string, doc: All of it in one text.}]}
   - {type: ICEBERG_REST, open: true, settings: [{name: uri, required: true, doc: URL of the catalogue.}, {name: warehouse, doc: "Warehouse; further properties go to the catalogue."}]}
-  - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, required: true, doc: URL of the server.}, {name: user, doc: User.}, {name: password, doc: Password.}, {name: database, doc: Database.}]}
-  - {type: POSTGRES, groups: [authority], settings: [{name: addr, required: true, doc: Connection text.}]}
-  - {type: MYSQL, groups: [authority], settings: [{name: addr, required: true, doc: Connection URL.}]}
-  - {type: MONGODB, groups: [authority], settings: [{name: addr, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
-  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
-  - {type: WEBSOCKETS, groups: [tls], settings: [{name: endpoint, required: true, doc: "URL, ws:// or wss://."}]}
+  - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database.}]}
+  - {type: POSTGRES, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection text.}]}
+  - {type: MYSQL, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}]}
+  - {type: MONGODB, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
+  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
+  - {type: WEBSOCKETS, groups: [tls], settings: [{name: endpoint, url: true, required: true, doc: "URL, ws:// or wss://."}]}

@@ -21,7 +21,7 @@ classes:
   - {name: NotFound, disposition: Failed, exit: 1, grpc: NotFound, doc: "The statement names something that does not exist."}
   - {name: Exists, disposition: Failed, exit: 1, grpc: AlreadyExists, doc: "The statement creates something that exists."}
   - {name: State, disposition: Failed, exit: 1, grpc: FailedPrecondition, doc: "The subject is not in a state that allows the request."}
-  - {name: Permission, disposition: Failed, exit: 1, grpc: PermissionDenied, doc: "The subject belongs to another user."}
+  - {name: Permission, disposition: Failed, exit: 1, grpc: PermissionDenied, doc: "The user lacks a right, or the subject belongs to another user."}
   - {name: Limit, disposition: Failed, exit: 1, grpc: ResourceExhausted, doc: "A configured limit is reached."}
   - {name: Timeout, disposition: Failed, exit: 1, grpc: DeadlineExceeded, doc: "Work did not end before its deadline and was undone or abandoned as described."}
   - {name: Cancelled, disposition: Failed, exit: 1, grpc: Canceled, doc: "The caller or a shutdown ended the work before it was admitted."}

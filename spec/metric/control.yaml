@@ -8,6 +8,8 @@ families:
   - {name: streams_refused_total, type: counter, label_set: Door, doc: "Streams that did not become sessions, and request bodies that were ended for their rate or compression"}
   - {name: session_events_dropped_total, type: counter, doc: "Notices discarded for slow clients, and rows that DROPPING or stalled subscriptions lost"}
   - {name: authentication_failures_total, type: counter, doc: "Refused authentications"}
+  - {name: permission_denied_total, type: counter, doc: "Requests of sessions that were refused for a missing right"}
+  - {name: audit_write_failures_total, type: counter, doc: "Audit lines that could not be written to their file and went to standard error"}
   - {name: commands_total, type: counter, label_set: Disposition, doc: "Executions of ordered commands by how they ended on this node", basis: [CC-157]}
   - {name: command_seconds, type: histogram, buckets: [0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60], doc: "Time from the start of an execution to its terminal result, waits for locks included"}
   - {name: command_history, type: watched, doc: "Executions in the command history", basis: [CC-026]}

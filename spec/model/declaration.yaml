@@ -130,6 +130,8 @@ structs:
       - {name: Path, type: string, pattern: "/[a-z]{0,8}", quiesce: DOMAIN_PAUSE, aspect: definition, doc: "Starts with '/', matched exactly."}
       - {name: Type, type: EndpointType, quiesce: DOMAIN_PAUSE, aspect: definition, doc: What it speaks.}
       - {name: Signaling, type: string, ref: SIGNALING_PROTOCOL, role: signaling protocol, pattern: "(name)?", when: {Type: [WEBSOCKETS]}, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Handshake of a WEBSOCKETS endpoint; empty for none.}
+      - {name: Requires, type: Credential, quiesce: DOMAIN_PAUSE, aspect: definition, doc: What a sender must present.}
+      - {name: Users, type: "[]string", pattern: name, when: {Requires: [TOKEN]}, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Whose tokens count; empty for all who may change the domain.}
 
   - name: SignalingProtocol
     kind: SIGNALING_PROTOCOL

@@ -39,10 +39,12 @@ statement
     | relocate
     | backup
     | restore
+    | grant
+    | revoke
     ;
 
 createStatement
-    : CREATE ( ifNotExists? createNamed | createSubscription )
+    : CREATE ( ifNotExists? createNamed | createSubscription | createToken )
     ;
 
 createNamed
@@ -92,6 +94,7 @@ alterStatement
       | alterGenerator
       | alterEmitter
       | alterPlacement
+      | alterUser
       )
     ;
 
@@ -116,6 +119,15 @@ instant : QUOTED | instantWord ;
 timeRate : TIME RATE NUMERAL ;
 stopDomain : STOP ;
 createUser : USER freshName WITH PASSWORD QUOTED ;
+alterUser : USER userRef SET PASSWORD QUOTED ;
+dropUser : USER userRef ;
+grant : GRANT scopedRight TO userRef ;
+revoke : REVOKE scopedRight FROM userRef ;
+scopedRight : ( READ | CHANGE | ADMIN ) ON ( CLUSTER | DOMAIN domainRef ) ;
+showGrants : GRANTS forUser? ;
+createToken : TOKEN freshName forUser? EXPIRES IN duration ;
+dropToken : TOKEN tokenRef forUser? ;
+forUser : FOR userRef ;
 
 // Schemas (3.2)
 
@@ -220,8 +232,9 @@ rebindUser
 createVhost : VHOST freshName hostName ( ',' hostName )* withTls? ;
 withTls : WITH TLS resourceRef versionSelector? ;
 createEndpoint
-    : ENDPOINT freshName ON vhostRef PATH path TYPE ( HTTP | WEBSOCKETS withSignaling? )
+    : ENDPOINT freshName ON vhostRef PATH path TYPE ( HTTP | WEBSOCKETS withSignaling? ) requirement?
     ;
+requirement : REQUIRE ( TOKEN ( FROM userRef ( ',' userRef )* )? | CLIENT CERTIFICATE ) ;
 withSignaling : WITH SIGNALING PROTOCOL signalingRef ;
 path : QUOTED ;
 
@@ -307,7 +320,7 @@ deleteSubscription : DELETE SUBSCRIPTION subscriptionRef ;
 
 // Drop (3.22)
 
-dropStatement : DROP ( dropNode | modelRef ) ;
+dropStatement : DROP ( dropNode | modelRef | dropUser | dropToken ) ;
 
 // Show and describe (3.23)
 
@@ -318,6 +331,9 @@ showStatement
       | TRANSACTIONS
       | PLACEMENTS
       | UDFS
+      | USERS
+      | TOKENS
+      | showGrants
       | RELAY relayRef MATERIALIZED STATE
       )
     ;

@@ -37,7 +37,8 @@ added: [
   LISTENER, METHOD, NAMED, NEWEST, OFFSETS, OLDEST, ONTO, OPERATION, OVERFLOW, PAUSE, POLL,
   PREFERENCES, QUIESCE, REBIND, REJECT, REJECTED, RELOCATE, RELOCATION, RESET, RESOURCES,
   RESTORE, RESUME, RUN, SOCKET, SOURCE, SUSPEND, SYSLOG, TEXT, TRANSACTION, TRANSACTIONS,
-  WITHOUT, ALIGNED, LATENESS, KEEP, TOMBSTONE
+  WITHOUT, ALIGNED, LATENESS, KEEP, TOMBSTONE, ADMIN, CERTIFICATE, CHANGE, EXPIRES, GRANT, GRANTS,
+  READ, REVOKE, TOKEN, TOKENS, USERS
 ]
 
 # Words that have their own token for the grammar's sake and are no keywords.
@@ -161,6 +162,8 @@ slots:
   - {rule: udfRef, is: name, words: a UDF, kind: UDF}
   - {rule: nodeMember, is: name, words: a placed node, kind: RUNTIME_NODE}
   - {rule: domainRef, is: name, words: a domain, kind: DOMAIN}
+  - {rule: userRef, is: name, words: a user, kind: USER}
+  - {rule: tokenRef, is: name, words: the name of a token}
   - {rule: subscriptionRef, is: name, words: a subscription, kind: SUBSCRIPTION}
   - {rule: nodeRef, is: hostName, words: a node id, kind: NODE}
   - {rule: hostName, words: a host name}

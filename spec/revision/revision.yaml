@@ -162,7 +162,10 @@ structs:
     fields: [{name: Name, type: string, doc: Client name.}, {name: System, type: string, doc: "KAFKA or NATS; selects the registered connector."}, {name: Mount, type: "?ResourceVersion", doc: Version whose directory the templates of Settings can name.}, {name: Settings, type: "[]Setting", doc: In written order.}]
   - name: Endpoint
     doc: An intake route.
-    fields: [{name: Name, type: string, doc: Endpoint name.}, {name: Vhost, type: string, doc: Vhost name.}, {name: Hosts, type: "[]string", doc: Lower-case host names.}, {name: Path, type: string, doc: Exact path.}, {name: Secure, type: bool, doc: Requests arrive on the HTTPS listener.}]
+    fields: [{name: Name, type: string, doc: Endpoint name.}, {name: Vhost, type: string, doc: Vhost name.}, {name: Hosts, type: "[]string", doc: Lower-case host names.}, {name: Path, type: string, doc: Exact path.}, {name: Secure, type: bool, doc: Requests arrive on the HTTPS listener.}, {name: Senders, type: "?Senders", doc: Absent when anybody may post.}]
+  - name: Senders
+    doc: Who may post to an endpoint.
+    fields: [{name: Certificate, type: bool, doc: They present a client certificate instead of a token.}, {name: Users, type: "[]string", doc: Whose tokens count; empty for all who may change the domain.}]
   - name: Certificate
     doc: What the HTTPS listener presents for a virtual host. It is no part of any node, so that another version exchanges none.
     fields:

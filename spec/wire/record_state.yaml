@@ -45,12 +45,29 @@ structs:
       - {name: Revision, type: u64, doc: "Cluster revision; grows with every change of users, domains, models or schedules."}
       - {name: IntakeRevision, type: u64, doc: Revision that last changed a virtual host or an endpoint.}
       - {name: Fence, type: i64, doc: Retry fence; it never moves back (CC-011).}
+      - {name: UserRevision, type: u64, doc: Revision that last changed a user.}
   - name: User
     doc: A user that may open sessions.
     fields:
       - {name: Name, type: string, doc: Folded name.}
       - {name: Secret, type: "?Secret", doc: Absent for a user without a password.}
       - {name: Revision, type: u64, doc: Cluster revision that stored the credentials; execution references are bound to it.}
+      - {name: Limited, type: bool, doc: "Whether Grants count. Otherwise the user is ADMIN of the cluster, as all users of release 1 are."}
+      - {name: Grants, type: "[]statement.Grant", doc: By domain and right.}
+      - {name: Tokens, type: "[]Token", doc: Oldest first.}
+      - {name: SetBy, type: string, doc: Session that set the password; it alone outlives the change.}
+  - name: Token
+    doc: What is stored of a token.
+    fields:
+      - {name: Name, type: string, doc: Folded name.}
+      - {name: Hash, type: string, sensitive: true, doc: "SHA-256 of its text, in hex."}
+      - {name: Expires, type: i64, doc: Instant of its end.}
+  - name: Client
+    doc: Where a command came from.
+    fields:
+      - {name: Session, type: string, doc: The session.}
+      - {name: Address, type: string, doc: Its network address.}
+      - {name: Token, type: string, sensitive: true, doc: Hash of the token that opened it; empty for a password.}
   - name: Secret
     doc: An Argon2id hash with what is needed to repeat it (RFC 9106).
     fields:
@@ -139,7 +156,7 @@ structs:
       - {name: Domain, type: string, doc: Selected domain.}
       - {name: Content, type: bytes, doc: SHA-256 of the semantic request.}
       - {name: Statement, type: "?statement.Statement", doc: "The semantic effect, without any password; absent once terminal."}
-      - {name: Secret, type: "?Secret", doc: The hashed password of CREATE USER.}
+      - {name: Secret, type: "?Secret", doc: The hashed password of CREATE USER or ALTER USER.}
       - {name: Upload, type: "?ResourceVersion", doc: The durable content of UPLOAD RESOURCE.}
       - {name: Transaction, type: string, doc: Transaction that the command acts on; empty for none.}
       - {name: Expected, type: "?Preview", doc: Preview that a COMMIT names.}
@@ -149,6 +166,8 @@ structs:
       - {name: Replaced, type: "?Replacement", doc: What the recorded effect replaced; absent once terminal and for all but changes of virtual hosts.}
       - {name: Outcome, type: "?Outcome", doc: Terminal result.}
       - {name: Finished, type: i64, doc: Instant of the terminal result.}
+      - {name: Client, type: "?Client", doc: Who sent it; absent once terminal.}
+      - {name: Token, type: string, sensitive: true, doc: The hash of the token that CREATE TOKEN makes; empty once terminal.}
   - name: Transaction
     doc: A replicated transaction or its tombstone.
     fields:
@@ -322,7 +341,7 @@ structs:
       - {name: Pace, type: "?statement.Pace", doc: Steps of its clock; absent for UNPACED.}
       - {name: Placement, type: model.PlacementPolicy, doc: Policy of its nodes.}
   - name: UserCreation
-    doc: The effect of CREATE USER.
+    doc: A user that is ADMIN of the cluster. Logs of release 1 hold it as the effect of CREATE USER.
     fields:
       - {name: Name, type: string, doc: The user.}
       - {name: Secret, type: "?Secret", doc: Absent for a user without a password.}
@@ -432,10 +451,16 @@ structs:
       - {name: Incomplete, type: string, doc: Why COMMIT could not apply the transaction; empty when it could.}
       - {name: Steps, type: "[]Step", doc: All steps; they carry no effects.}
       - {name: Topologies, type: "[]Topology", doc: Those of the steps that are not stored yet.}
+  - name: UserChange
+    doc: The effect of a statement about users, rights or tokens.
+    fields:
+      - {name: Base, type: u64, doc: "User revision that it was decided against, the right of its sender included."}
+      - {name: Name, type: string, doc: The user.}
+      - {name: User, type: "?User", doc: What the user becomes; absent to drop it. Revision 0 stands for that of this change.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
-    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal]
+    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange]
   - name: Command
     doc: What the state machine applies.
     variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport]

@@ -41,6 +41,10 @@ func (r *resolver) VisitEndpoint(m *model.Endpoint) Contract {
 	if m.Signaling != "" && m.Type != model.EndpointTypeWebsockets {
 		r.report.Add("signaling", &failure.MisplacedClause{Clause: "WITH SIGNALING PROTOCOL", Requirement: "needs TYPE WEBSOCKETS"})
 	}
+	found, _ := r.models.Find(model.Key{Kind: model.KindVhost, Name: m.Vhost})
+	if vhost, is := found.(*model.Vhost); is && vhost.TLS == nil && m.Requires == model.CredentialCertificate {
+		r.report.Add("requires", &failure.MisplacedClause{Clause: "REQUIRE CLIENT CERTIFICATE", Requirement: "needs a vhost WITH TLS"})
+	}
 	return &Static{}
 }
 

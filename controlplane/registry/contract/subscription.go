@@ -28,5 +28,9 @@ func Subscription(models Models, domain, relay string, where model.Expression) (
 		return true
 	})
 	typed := r.predicate("where", clause.Subscription, &frame{input: found.Shape}, where)
+	if typed != nil && typed.Facts().Sensitive {
+		// Which rows arrive tells what the masked value is.
+		report.Add("where", &failure.SensitiveLeak{Target: "the filter of a subscription"})
+	}
 	return typed, report.Err()
 }

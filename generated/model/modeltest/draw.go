@@ -402,16 +402,23 @@ func Endpoint() *rapid.Generator[*model.Endpoint] {
 }
 
 // DrawEndpoint draws a value that nests freely for depth levels.
-func DrawEndpoint(t *rapid.T, _ int) *model.Endpoint {
+func DrawEndpoint(t *rapid.T, depth int) *model.Endpoint {
 	v := &model.Endpoint{
-		Name:  rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
-		Vhost: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Vhost"),
-		Path:  rapid.StringMatching("/[a-z]{0,8}").Draw(t, "Path"),
-		Type:  model.EndpointType(rapid.Uint8Range(0, 1).Draw(t, "Type")),
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		Vhost:    rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Vhost"),
+		Path:     rapid.StringMatching("/[a-z]{0,8}").Draw(t, "Path"),
+		Type:     model.EndpointType(rapid.Uint8Range(0, 1).Draw(t, "Type")),
+		Requires: model.Credential(rapid.Uint8Range(0, 2).Draw(t, "Requires")),
 	}
 	switch v.Type {
 	case model.EndpointTypeWebsockets:
 		v.Signaling = rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Signaling")
+	}
+	switch v.Requires {
+	case model.CredentialToken:
+		v.Users = canonicaltest.List(t, "Users", 0, 3, func() string {
+			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Users")
+		})
 	}
 	return v
 }

@@ -350,6 +350,16 @@ enum Tombstones {
   # It is a general error of the ingestor.
 }
 
+enum Credential {
+  # What an endpoint asks of its senders.
+  none @0;
+  # Nothing.
+  token @1;
+  # A token of a user.
+  certificate @2;
+  # A certificate from an authority in client-ca.crt of the vhost.
+}
+
 struct Change {
   # One changed aspect of a Model.
   path @0 :Text;
@@ -580,6 +590,10 @@ struct Endpoint {
   # What it speaks.
   signaling @4 :Text;
   # Handshake of a WEBSOCKETS endpoint; empty for none.
+  requires @5 :Credential;
+  # What a sender must present.
+  users @6 :List(Text);
+  # Whose tokens count; empty for all who may change the domain.
 }
 
 struct SignalingProtocol {

@@ -1315,6 +1315,55 @@ func NewTombstones_List(s *capnp.Segment, sz int32) (Tombstones_List, error) {
 	return capnp.NewEnumList[Tombstones](s, sz)
 }
 
+type Credential uint16
+
+// Credential_TypeID is the unique identifier for the type Credential.
+const Credential_TypeID = 0x80a10a1178a7e23b
+
+// Values of Credential.
+const (
+	Credential_none        Credential = 0
+	Credential_token       Credential = 1
+	Credential_certificate Credential = 2
+)
+
+// String returns the enum's constant name.
+func (c Credential) String() string {
+	switch c {
+	case Credential_none:
+		return "none"
+	case Credential_token:
+		return "token"
+	case Credential_certificate:
+		return "certificate"
+
+	default:
+		return ""
+	}
+}
+
+// CredentialFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func CredentialFromString(c string) Credential {
+	switch c {
+	case "none":
+		return Credential_none
+	case "token":
+		return Credential_token
+	case "certificate":
+		return Credential_certificate
+
+	default:
+		return 0
+	}
+}
+
+type Credential_List = capnp.EnumList[Credential]
+
+func NewCredential_List(s *capnp.Segment, sz int32) (Credential_List, error) {
+	return capnp.NewEnumList[Credential](s, sz)
+}
+
 type Change capnp.Struct
 
 // Change_TypeID is the unique identifier for the type Change.
@@ -3492,12 +3541,12 @@ type Endpoint capnp.Struct
 const Endpoint_TypeID = 0xecc087a0b98d8243
 
 func NewEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Endpoint(st), err
 }
 
 func NewRootEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Endpoint(st), err
 }
 
@@ -3608,12 +3657,44 @@ func (s Endpoint) SetSignaling(v string) error {
 	return capnp.Struct(s).SetText(3, v)
 }
 
+func (s Endpoint) Requires() Credential {
+	return Credential(capnp.Struct(s).Uint16(2))
+}
+
+func (s Endpoint) SetRequires(v Credential) {
+	capnp.Struct(s).SetUint16(2, uint16(v))
+}
+
+func (s Endpoint) Users() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Endpoint) HasUsers() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Endpoint) SetUsers(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewUsers sets the users field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Endpoint) NewUsers(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+
 // Endpoint_List is a list of Endpoint.
 type Endpoint_List = capnp.StructList[Endpoint]
 
 // NewEndpoint creates a new list of Endpoint.
 func NewEndpoint_List(s *capnp.Segment, sz int32) (Endpoint_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
 	return capnp.StructList[Endpoint](l), err
 }
 

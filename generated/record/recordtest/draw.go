@@ -49,6 +49,7 @@ func DrawProgress(t *rapid.T, _ int) *record.Progress {
 		Revision:       rapid.Uint64().Draw(t, "Revision"),
 		IntakeRevision: rapid.Uint64().Draw(t, "IntakeRevision"),
 		Fence:          rapid.Int64().Draw(t, "Fence"),
+		UserRevision:   rapid.Uint64().Draw(t, "UserRevision"),
 	}
 }
 
@@ -67,6 +68,46 @@ func DrawUser(t *rapid.T, depth int) *record.User {
 			return DrawSecret(t, depth-1)
 		}),
 		Revision: rapid.Uint64().Draw(t, "Revision"),
+		Limited:  rapid.Bool().Draw(t, "Limited"),
+		Grants: canonicaltest.List(t, "Grants", 0, max(0, min(3, depth)), func() statement.Grant {
+			return *statementtest.DrawGrant(t, depth-1)
+		}),
+		Tokens: canonicaltest.List(t, "Tokens", 0, max(0, min(3, depth)), func() record.Token {
+			return *DrawToken(t, depth-1)
+		}),
+		SetBy: canonicaltest.Text().Draw(t, "SetBy"),
+	}
+}
+
+// Token draws values of any shape.
+func Token() *rapid.Generator[*record.Token] {
+	return rapid.Custom(func(t *rapid.T) *record.Token {
+		return DrawToken(t, canonicaltest.Depth)
+	})
+}
+
+// DrawToken draws a value that nests freely for depth levels.
+func DrawToken(t *rapid.T, _ int) *record.Token {
+	return &record.Token{
+		Name:    canonicaltest.Text().Draw(t, "Name"),
+		Hash:    canonicaltest.Text().Draw(t, "Hash"),
+		Expires: rapid.Int64().Draw(t, "Expires"),
+	}
+}
+
+// Client draws values of any shape.
+func Client() *rapid.Generator[*record.Client] {
+	return rapid.Custom(func(t *rapid.T) *record.Client {
+		return DrawClient(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClient draws a value that nests freely for depth levels.
+func DrawClient(t *rapid.T, _ int) *record.Client {
+	return &record.Client{
+		Session: canonicaltest.Text().Draw(t, "Session"),
+		Address: canonicaltest.Text().Draw(t, "Address"),
+		Token:   canonicaltest.Text().Draw(t, "Token"),
 	}
 }
 
@@ -316,6 +357,10 @@ func DrawExecution(t *rapid.T, depth int) *record.Execution {
 			return DrawOutcome(t, depth-1)
 		}),
 		Finished: rapid.Int64().Draw(t, "Finished"),
+		Client: canonicaltest.Maybe(t, "Client", depth > 0, func() *record.Client {
+			return DrawClient(t, depth-1)
+		}),
+		Token: canonicaltest.Text().Draw(t, "Token"),
 	}
 }
 
@@ -1066,6 +1111,24 @@ func DrawStoreReport(t *rapid.T, depth int) *record.StoreReport {
 	}
 }
 
+// UserChange draws values of any shape.
+func UserChange() *rapid.Generator[*record.UserChange] {
+	return rapid.Custom(func(t *rapid.T) *record.UserChange {
+		return DrawUserChange(t, canonicaltest.Depth)
+	})
+}
+
+// DrawUserChange draws a value that nests freely for depth levels.
+func DrawUserChange(t *rapid.T, depth int) *record.UserChange {
+	return &record.UserChange{
+		Base: rapid.Uint64().Draw(t, "Base"),
+		Name: canonicaltest.Text().Draw(t, "Name"),
+		User: canonicaltest.Maybe(t, "User", depth > 0, func() *record.User {
+			return DrawUser(t, depth-1)
+		}),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1157,9 +1220,9 @@ func Effect() *rapid.Generator[record.Effect] {
 
 // DrawEffect draws a value that nests freely for depth levels.
 func DrawEffect(t *rapid.T, depth int) record.Effect {
-	variants := 9
+	variants := 10
 	if depth <= 0 {
-		variants = 8
+		variants = 9
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Effect") {
 	case 0:
@@ -1178,6 +1241,8 @@ func DrawEffect(t *rapid.T, depth int) record.Effect {
 		return DrawTransactionOpening(t, depth-1)
 	case 7:
 		return DrawTransactionReversal(t, depth-1)
+	case 8:
+		return DrawUserChange(t, depth-1)
 	default:
 		return DrawResourceImport(t, depth-1)
 	}

@@ -90,6 +90,8 @@ struct Progress {
   # Revision that last changed a virtual host or an endpoint.
   fence @5 :Int64;
   # Retry fence; it never moves back (CC-011).
+  userRevision @6 :UInt64;
+  # Revision that last changed a user.
 }
 
 struct User {
@@ -100,6 +102,35 @@ struct User {
   # Absent for a user without a password.
   revision @2 :UInt64;
   # Cluster revision that stored the credentials; execution references are bound to it.
+  limited @3 :Bool;
+  # Whether Grants count. Otherwise the user is ADMIN of the cluster, as all users of release 1
+  # are.
+  grants @4 :List(Statement.Grant);
+  # By domain and right.
+  tokens @5 :List(Token);
+  # Oldest first.
+  setBy @6 :Text;
+  # Session that set the password; it alone outlives the change.
+}
+
+struct Token {
+  # What is stored of a token.
+  name @0 :Text;
+  # Folded name.
+  hash @1 :Text;
+  # SHA-256 of its text, in hex.
+  expires @2 :Int64;
+  # Instant of its end.
+}
+
+struct Client {
+  # Where a command came from.
+  session @0 :Text;
+  # The session.
+  address @1 :Text;
+  # Its network address.
+  token @2 :Text;
+  # Hash of the token that opened it; empty for a password.
 }
 
 struct Secret {
@@ -259,7 +290,7 @@ struct Execution {
   statement @6 :Statement.Statement;
   # The semantic effect, without any password; absent once terminal.
   secret @7 :Secret;
-  # The hashed password of CREATE USER.
+  # The hashed password of CREATE USER or ALTER USER.
   upload @8 :ResourceVersion;
   # The durable content of UPLOAD RESOURCE.
   transaction @9 :Text;
@@ -279,6 +310,10 @@ struct Execution {
   # Terminal result.
   finished @16 :Int64;
   # Instant of the terminal result.
+  client @17 :Client;
+  # Who sent it; absent once terminal.
+  token @18 :Text;
+  # The hash of the token that CREATE TOKEN makes; empty once terminal.
 }
 
 struct Transaction {
@@ -601,7 +636,7 @@ struct DomainCreation {
 }
 
 struct UserCreation {
-  # The effect of CREATE USER.
+  # A user that is ADMIN of the cluster. Logs of release 1 hold it as the effect of CREATE USER.
   name @0 :Text;
   # The user.
   secret @1 :Secret;
@@ -787,6 +822,16 @@ struct StoreReport {
   # Those of the steps that are not stored yet.
 }
 
+struct UserChange {
+  # The effect of a statement about users, rights or tokens.
+  base @0 :UInt64;
+  # User revision that it was decided against, the right of its sender included.
+  name @1 :Text;
+  # The user.
+  user @2 :User;
+  # What the user becomes; absent to drop it. Revision 0 stands for that of this change.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -857,6 +902,7 @@ struct Effect {
     userCreation @7 :UserCreation;
     transactionOpening @8 :TransactionOpening;
     transactionReversal @9 :TransactionReversal;
+    userChange @10 :UserChange;
   }
 }
 

@@ -342,12 +342,12 @@ type Progress capnp.Struct
 const Progress_TypeID = 0x8364db0c0f6f89f8
 
 func NewProgress(s *capnp.Segment) (Progress, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1})
 	return Progress(st), err
 }
 
 func NewRootProgress(s *capnp.Segment) (Progress, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1})
 	return Progress(st), err
 }
 
@@ -431,12 +431,20 @@ func (s Progress) SetFence(v int64) {
 	capnp.Struct(s).SetUint64(32, uint64(v))
 }
 
+func (s Progress) UserRevision() uint64 {
+	return capnp.Struct(s).Uint64(40)
+}
+
+func (s Progress) SetUserRevision(v uint64) {
+	capnp.Struct(s).SetUint64(40, v)
+}
+
 // Progress_List is a list of Progress.
 type Progress_List = capnp.StructList[Progress]
 
 // NewProgress creates a new list of Progress.
 func NewProgress_List(s *capnp.Segment, sz int32) (Progress_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1}, sz)
 	return capnp.StructList[Progress](l), err
 }
 
@@ -446,12 +454,12 @@ type User capnp.Struct
 const User_TypeID = 0x93ef09eab8bf375a
 
 func NewUser(s *capnp.Segment) (User, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
 	return User(st), err
 }
 
 func NewRootUser(s *capnp.Segment) (User, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
 	return User(st), err
 }
 
@@ -532,13 +540,285 @@ func (s User) SetRevision(v uint64) {
 	capnp.Struct(s).SetUint64(0, v)
 }
 
+func (s User) Limited() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s User) SetLimited(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+func (s User) Grants() (statementwire.Grant_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return statementwire.Grant_List(p.List()), err
+}
+
+func (s User) HasGrants() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s User) SetGrants(v statementwire.Grant_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewGrants sets the grants field to a newly
+// allocated statementwire.Grant_List, preferring placement in s's segment.
+func (s User) NewGrants(n int32) (statementwire.Grant_List, error) {
+	l, err := statementwire.NewGrant_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return statementwire.Grant_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s User) Tokens() (Token_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return Token_List(p.List()), err
+}
+
+func (s User) HasTokens() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s User) SetTokens(v Token_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewTokens sets the tokens field to a newly
+// allocated Token_List, preferring placement in s's segment.
+func (s User) NewTokens(n int32) (Token_List, error) {
+	l, err := NewToken_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Token_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s User) SetBy() (string, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return p.Text(), err
+}
+
+func (s User) HasSetBy() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s User) SetByBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return p.TextBytes(), err
+}
+
+func (s User) SetSetBy(v string) error {
+	return capnp.Struct(s).SetText(4, v)
+}
+
 // User_List is a list of User.
 type User_List = capnp.StructList[User]
 
 // NewUser creates a new list of User.
 func NewUser_List(s *capnp.Segment, sz int32) (User_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5}, sz)
 	return capnp.StructList[User](l), err
+}
+
+type Token capnp.Struct
+
+// Token_TypeID is the unique identifier for the type Token.
+const Token_TypeID = 0x835e23a4a3fe5538
+
+func NewToken(s *capnp.Segment) (Token, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Token(st), err
+}
+
+func NewRootToken(s *capnp.Segment) (Token, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Token(st), err
+}
+
+func ReadRootToken(msg *capnp.Message) (Token, error) {
+	root, err := msg.Root()
+	return Token(root.Struct()), err
+}
+
+func (s Token) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Token) DecodeFromPtr(p capnp.Ptr) Token {
+	return Token(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Token) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Token) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Token) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Token) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Token) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Token) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Token) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Token) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Token) Hash() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Token) HasHash() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Token) HashBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Token) SetHash(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Token) Expires() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s Token) SetExpires(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+// Token_List is a list of Token.
+type Token_List = capnp.StructList[Token]
+
+// NewToken creates a new list of Token.
+func NewToken_List(s *capnp.Segment, sz int32) (Token_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Token](l), err
+}
+
+type Client capnp.Struct
+
+// Client_TypeID is the unique identifier for the type Client.
+const Client_TypeID = 0xab906ab3b649627a
+
+func NewClient(s *capnp.Segment) (Client, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Client(st), err
+}
+
+func NewRootClient(s *capnp.Segment) (Client, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Client(st), err
+}
+
+func ReadRootClient(msg *capnp.Message) (Client, error) {
+	root, err := msg.Root()
+	return Client(root.Struct()), err
+}
+
+func (s Client) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Client) DecodeFromPtr(p capnp.Ptr) Client {
+	return Client(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Client) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Client) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Client) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Client) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Client) Session() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Client) HasSession() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Client) SessionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Client) SetSession(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Client) Address() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Client) HasAddress() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Client) AddressBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Client) SetAddress(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Client) Token() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Client) HasToken() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Client) TokenBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Client) SetToken(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+// Client_List is a list of Client.
+type Client_List = capnp.StructList[Client]
+
+// NewClient creates a new list of Client.
+func NewClient_List(s *capnp.Segment, sz int32) (Client_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[Client](l), err
 }
 
 type Secret capnp.Struct
@@ -1826,12 +2106,12 @@ type Execution capnp.Struct
 const Execution_TypeID = 0x80d6d361081242d5
 
 func NewExecution(s *capnp.Segment) (Execution, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 12})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 14})
 	return Execution(st), err
 }
 
 func NewRootExecution(s *capnp.Segment) (Execution, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 12})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 14})
 	return Execution(st), err
 }
 
@@ -2155,12 +2435,54 @@ func (s Execution) SetFinished(v int64) {
 	capnp.Struct(s).SetUint64(16, uint64(v))
 }
 
+func (s Execution) Client() (Client, error) {
+	p, err := capnp.Struct(s).Ptr(12)
+	return Client(p.Struct()), err
+}
+
+func (s Execution) HasClient() bool {
+	return capnp.Struct(s).HasPtr(12)
+}
+
+func (s Execution) SetClient(v Client) error {
+	return capnp.Struct(s).SetPtr(12, capnp.Struct(v).ToPtr())
+}
+
+// NewClient sets the client field to a newly
+// allocated Client struct, preferring placement in s's segment.
+func (s Execution) NewClient() (Client, error) {
+	ss, err := NewClient(capnp.Struct(s).Segment())
+	if err != nil {
+		return Client{}, err
+	}
+	err = capnp.Struct(s).SetPtr(12, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Execution) Token() (string, error) {
+	p, err := capnp.Struct(s).Ptr(13)
+	return p.Text(), err
+}
+
+func (s Execution) HasToken() bool {
+	return capnp.Struct(s).HasPtr(13)
+}
+
+func (s Execution) TokenBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(13)
+	return p.TextBytes(), err
+}
+
+func (s Execution) SetToken(v string) error {
+	return capnp.Struct(s).SetText(13, v)
+}
+
 // Execution_List is a list of Execution.
 type Execution_List = capnp.StructList[Execution]
 
 // NewExecution creates a new list of Execution.
 func NewExecution_List(s *capnp.Segment, sz int32) (Execution_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 12}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 14}, sz)
 	return capnp.StructList[Execution](l), err
 }
 
@@ -7022,6 +7344,107 @@ func NewStoreReport_List(s *capnp.Segment, sz int32) (StoreReport_List, error) {
 	return capnp.StructList[StoreReport](l), err
 }
 
+type UserChange capnp.Struct
+
+// UserChange_TypeID is the unique identifier for the type UserChange.
+const UserChange_TypeID = 0xafd91a14f7018a49
+
+func NewUserChange(s *capnp.Segment) (UserChange, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return UserChange(st), err
+}
+
+func NewRootUserChange(s *capnp.Segment) (UserChange, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return UserChange(st), err
+}
+
+func ReadRootUserChange(msg *capnp.Message) (UserChange, error) {
+	root, err := msg.Root()
+	return UserChange(root.Struct()), err
+}
+
+func (s UserChange) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (UserChange) DecodeFromPtr(p capnp.Ptr) UserChange {
+	return UserChange(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s UserChange) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s UserChange) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s UserChange) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s UserChange) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s UserChange) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s UserChange) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s UserChange) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s UserChange) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s UserChange) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s UserChange) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s UserChange) User() (User, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return User(p.Struct()), err
+}
+
+func (s UserChange) HasUser() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s UserChange) SetUser(v User) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewUser sets the user field to a newly
+// allocated User struct, preferring placement in s's segment.
+func (s UserChange) NewUser() (User, error) {
+	ss, err := NewUser(capnp.Struct(s).Segment())
+	if err != nil {
+		return User{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// UserChange_List is a list of UserChange.
+type UserChange_List = capnp.StructList[UserChange]
+
+// NewUserChange creates a new list of UserChange.
+func NewUserChange_List(s *capnp.Segment, sz int32) (UserChange_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[UserChange](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -7506,10 +7929,11 @@ const (
 	Effect_Which_userCreation        Effect_Which = 7
 	Effect_Which_transactionOpening  Effect_Which = 8
 	Effect_Which_transactionReversal Effect_Which = 9
+	Effect_Which_userChange          Effect_Which = 10
 )
 
 func (w Effect_Which) String() string {
-	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversal"
+	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChange"
 	switch w {
 	case Effect_Which_none:
 		return s[0:4]
@@ -7531,6 +7955,8 @@ func (w Effect_Which) String() string {
 		return s[102:120]
 	case Effect_Which_transactionReversal:
 		return s[120:139]
+	case Effect_Which_userChange:
+		return s[139:149]
 
 	}
 	return "Effect_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -7868,6 +8294,38 @@ func (s Effect) NewTransactionReversal() (TransactionReversal, error) {
 	ss, err := NewTransactionReversal(capnp.Struct(s).Segment())
 	if err != nil {
 		return TransactionReversal{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Effect) UserChange() (UserChange, error) {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		panic("Which() != userChange")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return UserChange(p.Struct()), err
+}
+
+func (s Effect) HasUserChange() bool {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Effect) SetUserChange(v UserChange) error {
+	capnp.Struct(s).SetUint16(0, 10)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewUserChange sets the userChange field to a newly
+// allocated UserChange struct, preferring placement in s's segment.
+func (s Effect) NewUserChange() (UserChange, error) {
+	capnp.Struct(s).SetUint16(0, 10)
+	ss, err := NewUserChange(capnp.Struct(s).Segment())
+	if err != nil {
+		return UserChange{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

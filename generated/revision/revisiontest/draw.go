@@ -873,6 +873,26 @@ func DrawEndpoint(t *rapid.T, depth int) *revision.Endpoint {
 		}),
 		Path:   canonicaltest.Text().Draw(t, "Path"),
 		Secure: rapid.Bool().Draw(t, "Secure"),
+		Senders: canonicaltest.Maybe(t, "Senders", depth > 0, func() *revision.Senders {
+			return DrawSenders(t, depth-1)
+		}),
+	}
+}
+
+// Senders draws values of any shape.
+func Senders() *rapid.Generator[*revision.Senders] {
+	return rapid.Custom(func(t *rapid.T) *revision.Senders {
+		return DrawSenders(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSenders draws a value that nests freely for depth levels.
+func DrawSenders(t *rapid.T, depth int) *revision.Senders {
+	return &revision.Senders{
+		Certificate: rapid.Bool().Draw(t, "Certificate"),
+		Users: canonicaltest.List(t, "Users", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Users")
+		}),
 	}
 }
 

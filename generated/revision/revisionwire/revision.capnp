@@ -763,6 +763,16 @@ struct Endpoint {
   # Exact path.
   secure @4 :Bool;
   # Requests arrive on the HTTPS listener.
+  senders @5 :Senders;
+  # Absent when anybody may post.
+}
+
+struct Senders {
+  # Who may post to an endpoint.
+  certificate @0 :Bool;
+  # They present a client certificate instead of a token.
+  users @1 :List(Text);
+  # Whose tokens count; empty for all who may change the domain.
 }
 
 struct Certificate {

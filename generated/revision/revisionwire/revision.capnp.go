@@ -5741,12 +5741,12 @@ type Endpoint capnp.Struct
 const Endpoint_TypeID = 0xa60e64daa70aaceb
 
 func NewEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Endpoint(st), err
 }
 
 func NewRootEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Endpoint(st), err
 }
 
@@ -5862,13 +5862,120 @@ func (s Endpoint) SetSecure(v bool) {
 	capnp.Struct(s).SetBit(0, v)
 }
 
+func (s Endpoint) Senders() (Senders, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Senders(p.Struct()), err
+}
+
+func (s Endpoint) HasSenders() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Endpoint) SetSenders(v Senders) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewSenders sets the senders field to a newly
+// allocated Senders struct, preferring placement in s's segment.
+func (s Endpoint) NewSenders() (Senders, error) {
+	ss, err := NewSenders(capnp.Struct(s).Segment())
+	if err != nil {
+		return Senders{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Endpoint_List is a list of Endpoint.
 type Endpoint_List = capnp.StructList[Endpoint]
 
 // NewEndpoint creates a new list of Endpoint.
 func NewEndpoint_List(s *capnp.Segment, sz int32) (Endpoint_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
 	return capnp.StructList[Endpoint](l), err
+}
+
+type Senders capnp.Struct
+
+// Senders_TypeID is the unique identifier for the type Senders.
+const Senders_TypeID = 0x907f7ce5dc7a3788
+
+func NewSenders(s *capnp.Segment) (Senders, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Senders(st), err
+}
+
+func NewRootSenders(s *capnp.Segment) (Senders, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Senders(st), err
+}
+
+func ReadRootSenders(msg *capnp.Message) (Senders, error) {
+	root, err := msg.Root()
+	return Senders(root.Struct()), err
+}
+
+func (s Senders) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Senders) DecodeFromPtr(p capnp.Ptr) Senders {
+	return Senders(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Senders) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Senders) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Senders) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Senders) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Senders) Certificate() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Senders) SetCertificate(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s Senders) Users() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Senders) HasUsers() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Senders) SetUsers(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewUsers sets the users field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Senders) NewUsers(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// Senders_List is a list of Senders.
+type Senders_List = capnp.StructList[Senders]
+
+// NewSenders creates a new list of Senders.
+func NewSenders_List(s *capnp.Segment, sz int32) (Senders_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Senders](l), err
 }
 
 type Certificate capnp.Struct

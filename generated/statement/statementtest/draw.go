@@ -1545,6 +1545,145 @@ func DrawDescribeBackup(t *rapid.T, _ int) *statement.DescribeBackup {
 	}
 }
 
+// AlterUser draws values of any shape.
+func AlterUser() *rapid.Generator[*statement.AlterUser] {
+	return rapid.Custom(func(t *rapid.T) *statement.AlterUser {
+		return DrawAlterUser(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAlterUser draws a value that nests freely for depth levels.
+func DrawAlterUser(t *rapid.T, _ int) *statement.AlterUser {
+	return &statement.AlterUser{
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		Password: canonicaltest.Text().Draw(t, "Password"),
+	}
+}
+
+// DropUser draws values of any shape.
+func DropUser() *rapid.Generator[*statement.DropUser] {
+	return rapid.Custom(func(t *rapid.T) *statement.DropUser {
+		return DrawDropUser(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDropUser draws a value that nests freely for depth levels.
+func DrawDropUser(t *rapid.T, _ int) *statement.DropUser {
+	return &statement.DropUser{
+		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+	}
+}
+
+// Grant draws values of any shape.
+func Grant() *rapid.Generator[*statement.Grant] {
+	return rapid.Custom(func(t *rapid.T) *statement.Grant {
+		return DrawGrant(t, canonicaltest.Depth)
+	})
+}
+
+// DrawGrant draws a value that nests freely for depth levels.
+func DrawGrant(t *rapid.T, _ int) *statement.Grant {
+	return &statement.Grant{
+		Right:  statement.Right(rapid.Uint8Range(0, 3).Draw(t, "Right")),
+		Domain: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Domain"),
+	}
+}
+
+// GrantRight draws values of any shape.
+func GrantRight() *rapid.Generator[*statement.GrantRight] {
+	return rapid.Custom(func(t *rapid.T) *statement.GrantRight {
+		return DrawGrantRight(t, canonicaltest.Depth)
+	})
+}
+
+// DrawGrantRight draws a value that nests freely for depth levels.
+func DrawGrantRight(t *rapid.T, depth int) *statement.GrantRight {
+	return &statement.GrantRight{
+		Grant: *DrawGrant(t, depth-1),
+		User:  rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "User"),
+	}
+}
+
+// RevokeRight draws values of any shape.
+func RevokeRight() *rapid.Generator[*statement.RevokeRight] {
+	return rapid.Custom(func(t *rapid.T) *statement.RevokeRight {
+		return DrawRevokeRight(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRevokeRight draws a value that nests freely for depth levels.
+func DrawRevokeRight(t *rapid.T, depth int) *statement.RevokeRight {
+	return &statement.RevokeRight{
+		Grant: *DrawGrant(t, depth-1),
+		User:  rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "User"),
+	}
+}
+
+// CreateToken draws values of any shape.
+func CreateToken() *rapid.Generator[*statement.CreateToken] {
+	return rapid.Custom(func(t *rapid.T) *statement.CreateToken {
+		return DrawCreateToken(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCreateToken draws a value that nests freely for depth levels.
+func DrawCreateToken(t *rapid.T, depth int) *statement.CreateToken {
+	return &statement.CreateToken{
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		User:     rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "User"),
+		Lifetime: *modeltest.DrawDuration(t, depth-1),
+	}
+}
+
+// DropToken draws values of any shape.
+func DropToken() *rapid.Generator[*statement.DropToken] {
+	return rapid.Custom(func(t *rapid.T) *statement.DropToken {
+		return DrawDropToken(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDropToken draws a value that nests freely for depth levels.
+func DrawDropToken(t *rapid.T, _ int) *statement.DropToken {
+	return &statement.DropToken{
+		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		User: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "User"),
+	}
+}
+
+// ShowUsers gives the only value there is.
+func ShowUsers() *rapid.Generator[*statement.ShowUsers] {
+	return rapid.Just(&statement.ShowUsers{})
+}
+
+// DrawShowUsers gives the only value there is.
+func DrawShowUsers(*rapid.T, int) *statement.ShowUsers {
+	return &statement.ShowUsers{}
+}
+
+// ShowGrants draws values of any shape.
+func ShowGrants() *rapid.Generator[*statement.ShowGrants] {
+	return rapid.Custom(func(t *rapid.T) *statement.ShowGrants {
+		return DrawShowGrants(t, canonicaltest.Depth)
+	})
+}
+
+// DrawShowGrants draws a value that nests freely for depth levels.
+func DrawShowGrants(t *rapid.T, _ int) *statement.ShowGrants {
+	return &statement.ShowGrants{
+		User: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "User"),
+	}
+}
+
+// ShowTokens gives the only value there is.
+func ShowTokens() *rapid.Generator[*statement.ShowTokens] {
+	return rapid.Just(&statement.ShowTokens{})
+}
+
+// DrawShowTokens gives the only value there is.
+func DrawShowTokens(*rapid.T, int) *statement.ShowTokens {
+	return &statement.ShowTokens{}
+}
+
 // WrittenMode draws values of any shape.
 func WrittenMode() *rapid.Generator[statement.WrittenMode] {
 	return rapid.Custom(func(t *rapid.T) statement.WrittenMode {
@@ -1725,9 +1864,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 40
+	variants := 49
 	if depth <= 0 {
-		variants = 31
+		variants = 37
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -1793,22 +1932,40 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 30:
 		return DrawDescribeBackup(t, depth-1)
 	case 31:
-		return DrawCreateModel(t, depth-1)
+		return DrawAlterUser(t, depth-1)
 	case 32:
-		return DrawAlterModel(t, depth-1)
+		return DrawDropUser(t, depth-1)
 	case 33:
-		return DrawDropModel(t, depth-1)
+		return DrawDropToken(t, depth-1)
 	case 34:
-		return DrawResetState(t, depth-1)
+		return DrawShowUsers(t, depth-1)
 	case 35:
-		return DrawShowCreate(t, depth-1)
+		return DrawShowGrants(t, depth-1)
 	case 36:
-		return DrawDescribeModel(t, depth-1)
+		return DrawShowTokens(t, depth-1)
 	case 37:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 38:
+		return DrawAlterModel(t, depth-1)
+	case 39:
+		return DrawDropModel(t, depth-1)
+	case 40:
+		return DrawResetState(t, depth-1)
+	case 41:
+		return DrawShowCreate(t, depth-1)
+	case 42:
+		return DrawDescribeModel(t, depth-1)
+	case 43:
+		return DrawDescribeRelocation(t, depth-1)
+	case 44:
 		return DrawLookup(t, depth-1)
-	default:
+	case 45:
 		return DrawRelocate(t, depth-1)
+	case 46:
+		return DrawGrantRight(t, depth-1)
+	case 47:
+		return DrawRevokeRight(t, depth-1)
+	default:
+		return DrawCreateToken(t, depth-1)
 	}
 }

@@ -113,6 +113,18 @@ enum ExistingUser {
   # Take the archived user.
 }
 
+enum Right {
+  # What a user may do in a domain or in the cluster. A higher right holds the lower ones.
+  none @0;
+  # What every user may do.
+  read @1;
+  # SHOW, DESCRIBE, LOOKUP and subscriptions.
+  change @2;
+  # Definitions, transactions, uploads, START and STOP; CONFIG values and sensitive fields.
+  admin @3;
+  # GRANT and REVOKE; on the cluster also users, domains, nodes and backups.
+}
+
 struct AddField {
   # ADD FIELD of a schema.
   field @0 :Model.SchemaField;
@@ -636,7 +648,7 @@ struct ShowState {
 }
 
 struct ShowClusterStatus {
-  # Shows the cluster.
+  # Shows the cluster with the schedules that the user may read.
 }
 
 struct ShowPlacements {
@@ -855,6 +867,76 @@ struct DescribeBackup {
   # Form of the answer.
 }
 
+struct AlterUser {
+  # Sets the password of a user.
+  name @0 :Text;
+  # The user.
+  password @1 :Text;
+  # Never stored or logged; hashed before replication.
+}
+
+struct DropUser {
+  # Removes a user with its rights and tokens.
+  name @0 :Text;
+  # The user.
+}
+
+struct Grant {
+  # A right with its scope.
+  right @0 :Right;
+  # Never NONE.
+  domain @1 :Text;
+  # The domain; empty for the cluster.
+}
+
+struct GrantRight {
+  # Gives a user a right.
+  grant @0 :Grant;
+  # What is given.
+  user @1 :Text;
+  # The user.
+}
+
+struct RevokeRight {
+  # Takes a right and the higher ones of its scope from a user.
+  grant @0 :Grant;
+  # What is taken.
+  user @1 :Text;
+  # The user.
+}
+
+struct CreateToken {
+  # Makes a token and shows it once.
+  name @0 :Text;
+  # Unique among those of its user.
+  user @1 :Text;
+  # Its user; empty for the own one.
+  lifetime @2 :Model.Duration;
+  # Time until it expires.
+}
+
+struct DropToken {
+  # Ends a token.
+  name @0 :Text;
+  # The token.
+  user @1 :Text;
+  # Its user; empty for the own one.
+}
+
+struct ShowUsers {
+  # Lists the users.
+}
+
+struct ShowGrants {
+  # Lists the own grants and those that the user could revoke.
+  user @0 :Text;
+  # Whose grants; empty for all.
+}
+
+struct ShowTokens {
+  # Lists the own tokens, or all of them for an ADMIN of the cluster.
+}
+
 struct WrittenMode {
   # A publishing mode as SET MODE writes it.
   union {
@@ -984,5 +1066,14 @@ struct Statement {
     backup @38 :Backup;
     restore @39 :Restore;
     describeBackup @40 :DescribeBackup;
+    alterUser @41 :AlterUser;
+    dropUser @42 :DropUser;
+    grantRight @43 :GrantRight;
+    revokeRight @44 :RevokeRight;
+    createToken @45 :CreateToken;
+    dropToken @46 :DropToken;
+    showUsers @47 :ShowUsers;
+    showGrants @48 :ShowGrants;
+    showTokens @49 :ShowTokens;
   }
 }

@@ -433,6 +433,60 @@ func NewExistingUser_List(s *capnp.Segment, sz int32) (ExistingUser_List, error)
 	return capnp.NewEnumList[ExistingUser](s, sz)
 }
 
+type Right uint16
+
+// Right_TypeID is the unique identifier for the type Right.
+const Right_TypeID = 0xc0d58e8e95b75326
+
+// Values of Right.
+const (
+	Right_none   Right = 0
+	Right_read   Right = 1
+	Right_change Right = 2
+	Right_admin  Right = 3
+)
+
+// String returns the enum's constant name.
+func (c Right) String() string {
+	switch c {
+	case Right_none:
+		return "none"
+	case Right_read:
+		return "read"
+	case Right_change:
+		return "change"
+	case Right_admin:
+		return "admin"
+
+	default:
+		return ""
+	}
+}
+
+// RightFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func RightFromString(c string) Right {
+	switch c {
+	case "none":
+		return Right_none
+	case "read":
+		return Right_read
+	case "change":
+		return Right_change
+	case "admin":
+		return Right_admin
+
+	default:
+		return 0
+	}
+}
+
+type Right_List = capnp.EnumList[Right]
+
+func NewRight_List(s *capnp.Segment, sz int32) (Right_List, error) {
+	return capnp.NewEnumList[Right](s, sz)
+}
+
 type AddField capnp.Struct
 
 // AddField_TypeID is the unique identifier for the type AddField.
@@ -8578,6 +8632,796 @@ func NewDescribeBackup_List(s *capnp.Segment, sz int32) (DescribeBackup_List, er
 	return capnp.StructList[DescribeBackup](l), err
 }
 
+type AlterUser capnp.Struct
+
+// AlterUser_TypeID is the unique identifier for the type AlterUser.
+const AlterUser_TypeID = 0x969ed2be545ee025
+
+func NewAlterUser(s *capnp.Segment) (AlterUser, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return AlterUser(st), err
+}
+
+func NewRootAlterUser(s *capnp.Segment) (AlterUser, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return AlterUser(st), err
+}
+
+func ReadRootAlterUser(msg *capnp.Message) (AlterUser, error) {
+	root, err := msg.Root()
+	return AlterUser(root.Struct()), err
+}
+
+func (s AlterUser) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (AlterUser) DecodeFromPtr(p capnp.Ptr) AlterUser {
+	return AlterUser(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s AlterUser) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s AlterUser) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s AlterUser) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s AlterUser) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s AlterUser) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s AlterUser) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s AlterUser) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s AlterUser) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s AlterUser) Password() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s AlterUser) HasPassword() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s AlterUser) PasswordBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s AlterUser) SetPassword(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// AlterUser_List is a list of AlterUser.
+type AlterUser_List = capnp.StructList[AlterUser]
+
+// NewAlterUser creates a new list of AlterUser.
+func NewAlterUser_List(s *capnp.Segment, sz int32) (AlterUser_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[AlterUser](l), err
+}
+
+type DropUser capnp.Struct
+
+// DropUser_TypeID is the unique identifier for the type DropUser.
+const DropUser_TypeID = 0xe28df5871a6f2f47
+
+func NewDropUser(s *capnp.Segment) (DropUser, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return DropUser(st), err
+}
+
+func NewRootDropUser(s *capnp.Segment) (DropUser, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return DropUser(st), err
+}
+
+func ReadRootDropUser(msg *capnp.Message) (DropUser, error) {
+	root, err := msg.Root()
+	return DropUser(root.Struct()), err
+}
+
+func (s DropUser) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DropUser) DecodeFromPtr(p capnp.Ptr) DropUser {
+	return DropUser(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DropUser) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DropUser) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DropUser) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DropUser) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DropUser) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DropUser) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DropUser) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DropUser) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// DropUser_List is a list of DropUser.
+type DropUser_List = capnp.StructList[DropUser]
+
+// NewDropUser creates a new list of DropUser.
+func NewDropUser_List(s *capnp.Segment, sz int32) (DropUser_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[DropUser](l), err
+}
+
+type Grant capnp.Struct
+
+// Grant_TypeID is the unique identifier for the type Grant.
+const Grant_TypeID = 0xecf9cbef7b767e3d
+
+func NewGrant(s *capnp.Segment) (Grant, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Grant(st), err
+}
+
+func NewRootGrant(s *capnp.Segment) (Grant, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Grant(st), err
+}
+
+func ReadRootGrant(msg *capnp.Message) (Grant, error) {
+	root, err := msg.Root()
+	return Grant(root.Struct()), err
+}
+
+func (s Grant) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Grant) DecodeFromPtr(p capnp.Ptr) Grant {
+	return Grant(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Grant) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Grant) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Grant) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Grant) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Grant) Right() Right {
+	return Right(capnp.Struct(s).Uint16(0))
+}
+
+func (s Grant) SetRight(v Right) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s Grant) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Grant) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Grant) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Grant) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// Grant_List is a list of Grant.
+type Grant_List = capnp.StructList[Grant]
+
+// NewGrant creates a new list of Grant.
+func NewGrant_List(s *capnp.Segment, sz int32) (Grant_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Grant](l), err
+}
+
+type GrantRight capnp.Struct
+
+// GrantRight_TypeID is the unique identifier for the type GrantRight.
+const GrantRight_TypeID = 0xc3f2e8ecb8d3fa4f
+
+func NewGrantRight(s *capnp.Segment) (GrantRight, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return GrantRight(st), err
+}
+
+func NewRootGrantRight(s *capnp.Segment) (GrantRight, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return GrantRight(st), err
+}
+
+func ReadRootGrantRight(msg *capnp.Message) (GrantRight, error) {
+	root, err := msg.Root()
+	return GrantRight(root.Struct()), err
+}
+
+func (s GrantRight) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (GrantRight) DecodeFromPtr(p capnp.Ptr) GrantRight {
+	return GrantRight(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s GrantRight) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s GrantRight) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s GrantRight) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s GrantRight) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s GrantRight) Grant() (Grant, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Grant(p.Struct()), err
+}
+
+func (s GrantRight) HasGrant() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s GrantRight) SetGrant(v Grant) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewGrant sets the grant field to a newly
+// allocated Grant struct, preferring placement in s's segment.
+func (s GrantRight) NewGrant() (Grant, error) {
+	ss, err := NewGrant(capnp.Struct(s).Segment())
+	if err != nil {
+		return Grant{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s GrantRight) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s GrantRight) HasUser() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s GrantRight) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s GrantRight) SetUser(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// GrantRight_List is a list of GrantRight.
+type GrantRight_List = capnp.StructList[GrantRight]
+
+// NewGrantRight creates a new list of GrantRight.
+func NewGrantRight_List(s *capnp.Segment, sz int32) (GrantRight_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[GrantRight](l), err
+}
+
+type RevokeRight capnp.Struct
+
+// RevokeRight_TypeID is the unique identifier for the type RevokeRight.
+const RevokeRight_TypeID = 0xaa4dfefa88b47d63
+
+func NewRevokeRight(s *capnp.Segment) (RevokeRight, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return RevokeRight(st), err
+}
+
+func NewRootRevokeRight(s *capnp.Segment) (RevokeRight, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return RevokeRight(st), err
+}
+
+func ReadRootRevokeRight(msg *capnp.Message) (RevokeRight, error) {
+	root, err := msg.Root()
+	return RevokeRight(root.Struct()), err
+}
+
+func (s RevokeRight) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RevokeRight) DecodeFromPtr(p capnp.Ptr) RevokeRight {
+	return RevokeRight(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RevokeRight) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RevokeRight) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RevokeRight) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RevokeRight) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RevokeRight) Grant() (Grant, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Grant(p.Struct()), err
+}
+
+func (s RevokeRight) HasGrant() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RevokeRight) SetGrant(v Grant) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewGrant sets the grant field to a newly
+// allocated Grant struct, preferring placement in s's segment.
+func (s RevokeRight) NewGrant() (Grant, error) {
+	ss, err := NewGrant(capnp.Struct(s).Segment())
+	if err != nil {
+		return Grant{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RevokeRight) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s RevokeRight) HasUser() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s RevokeRight) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s RevokeRight) SetUser(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// RevokeRight_List is a list of RevokeRight.
+type RevokeRight_List = capnp.StructList[RevokeRight]
+
+// NewRevokeRight creates a new list of RevokeRight.
+func NewRevokeRight_List(s *capnp.Segment, sz int32) (RevokeRight_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[RevokeRight](l), err
+}
+
+type CreateToken capnp.Struct
+
+// CreateToken_TypeID is the unique identifier for the type CreateToken.
+const CreateToken_TypeID = 0xb6f6615f0acbe45b
+
+func NewCreateToken(s *capnp.Segment) (CreateToken, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return CreateToken(st), err
+}
+
+func NewRootCreateToken(s *capnp.Segment) (CreateToken, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return CreateToken(st), err
+}
+
+func ReadRootCreateToken(msg *capnp.Message) (CreateToken, error) {
+	root, err := msg.Root()
+	return CreateToken(root.Struct()), err
+}
+
+func (s CreateToken) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (CreateToken) DecodeFromPtr(p capnp.Ptr) CreateToken {
+	return CreateToken(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s CreateToken) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s CreateToken) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s CreateToken) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s CreateToken) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s CreateToken) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s CreateToken) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s CreateToken) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s CreateToken) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s CreateToken) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s CreateToken) HasUser() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s CreateToken) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s CreateToken) SetUser(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s CreateToken) Lifetime() (modelwire.Duration, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return modelwire.Duration(p.Struct()), err
+}
+
+func (s CreateToken) HasLifetime() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s CreateToken) SetLifetime(v modelwire.Duration) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewLifetime sets the lifetime field to a newly
+// allocated modelwire.Duration struct, preferring placement in s's segment.
+func (s CreateToken) NewLifetime() (modelwire.Duration, error) {
+	ss, err := modelwire.NewDuration(capnp.Struct(s).Segment())
+	if err != nil {
+		return modelwire.Duration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// CreateToken_List is a list of CreateToken.
+type CreateToken_List = capnp.StructList[CreateToken]
+
+// NewCreateToken creates a new list of CreateToken.
+func NewCreateToken_List(s *capnp.Segment, sz int32) (CreateToken_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[CreateToken](l), err
+}
+
+type DropToken capnp.Struct
+
+// DropToken_TypeID is the unique identifier for the type DropToken.
+const DropToken_TypeID = 0x9a4c9d56f6cc6acd
+
+func NewDropToken(s *capnp.Segment) (DropToken, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return DropToken(st), err
+}
+
+func NewRootDropToken(s *capnp.Segment) (DropToken, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return DropToken(st), err
+}
+
+func ReadRootDropToken(msg *capnp.Message) (DropToken, error) {
+	root, err := msg.Root()
+	return DropToken(root.Struct()), err
+}
+
+func (s DropToken) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DropToken) DecodeFromPtr(p capnp.Ptr) DropToken {
+	return DropToken(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DropToken) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DropToken) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DropToken) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DropToken) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DropToken) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DropToken) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DropToken) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DropToken) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s DropToken) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s DropToken) HasUser() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s DropToken) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s DropToken) SetUser(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// DropToken_List is a list of DropToken.
+type DropToken_List = capnp.StructList[DropToken]
+
+// NewDropToken creates a new list of DropToken.
+func NewDropToken_List(s *capnp.Segment, sz int32) (DropToken_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[DropToken](l), err
+}
+
+type ShowUsers capnp.Struct
+
+// ShowUsers_TypeID is the unique identifier for the type ShowUsers.
+const ShowUsers_TypeID = 0xe94d1ae476e437d4
+
+func NewShowUsers(s *capnp.Segment) (ShowUsers, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	return ShowUsers(st), err
+}
+
+func NewRootShowUsers(s *capnp.Segment) (ShowUsers, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	return ShowUsers(st), err
+}
+
+func ReadRootShowUsers(msg *capnp.Message) (ShowUsers, error) {
+	root, err := msg.Root()
+	return ShowUsers(root.Struct()), err
+}
+
+func (s ShowUsers) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowUsers) DecodeFromPtr(p capnp.Ptr) ShowUsers {
+	return ShowUsers(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowUsers) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowUsers) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowUsers) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowUsers) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+
+// ShowUsers_List is a list of ShowUsers.
+type ShowUsers_List = capnp.StructList[ShowUsers]
+
+// NewShowUsers creates a new list of ShowUsers.
+func NewShowUsers_List(s *capnp.Segment, sz int32) (ShowUsers_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0}, sz)
+	return capnp.StructList[ShowUsers](l), err
+}
+
+type ShowGrants capnp.Struct
+
+// ShowGrants_TypeID is the unique identifier for the type ShowGrants.
+const ShowGrants_TypeID = 0xce3237df65abdebb
+
+func NewShowGrants(s *capnp.Segment) (ShowGrants, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ShowGrants(st), err
+}
+
+func NewRootShowGrants(s *capnp.Segment) (ShowGrants, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ShowGrants(st), err
+}
+
+func ReadRootShowGrants(msg *capnp.Message) (ShowGrants, error) {
+	root, err := msg.Root()
+	return ShowGrants(root.Struct()), err
+}
+
+func (s ShowGrants) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowGrants) DecodeFromPtr(p capnp.Ptr) ShowGrants {
+	return ShowGrants(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowGrants) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowGrants) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowGrants) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowGrants) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ShowGrants) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ShowGrants) HasUser() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ShowGrants) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ShowGrants) SetUser(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// ShowGrants_List is a list of ShowGrants.
+type ShowGrants_List = capnp.StructList[ShowGrants]
+
+// NewShowGrants creates a new list of ShowGrants.
+func NewShowGrants_List(s *capnp.Segment, sz int32) (ShowGrants_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ShowGrants](l), err
+}
+
+type ShowTokens capnp.Struct
+
+// ShowTokens_TypeID is the unique identifier for the type ShowTokens.
+const ShowTokens_TypeID = 0xafd88cf9fcd6ba45
+
+func NewShowTokens(s *capnp.Segment) (ShowTokens, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	return ShowTokens(st), err
+}
+
+func NewRootShowTokens(s *capnp.Segment) (ShowTokens, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	return ShowTokens(st), err
+}
+
+func ReadRootShowTokens(msg *capnp.Message) (ShowTokens, error) {
+	root, err := msg.Root()
+	return ShowTokens(root.Struct()), err
+}
+
+func (s ShowTokens) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowTokens) DecodeFromPtr(p capnp.Ptr) ShowTokens {
+	return ShowTokens(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowTokens) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowTokens) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowTokens) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowTokens) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+
+// ShowTokens_List is a list of ShowTokens.
+type ShowTokens_List = capnp.StructList[ShowTokens]
+
+// NewShowTokens creates a new list of ShowTokens.
+func NewShowTokens_List(s *capnp.Segment, sz int32) (ShowTokens_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0}, sz)
+	return capnp.StructList[ShowTokens](l), err
+}
+
 type WrittenMode capnp.Struct
 type WrittenMode_Which uint16
 
@@ -10948,10 +11792,19 @@ const (
 	Statement_Which_backup              Statement_Which = 38
 	Statement_Which_restore             Statement_Which = 39
 	Statement_Which_describeBackup      Statement_Which = 40
+	Statement_Which_alterUser           Statement_Which = 41
+	Statement_Which_dropUser            Statement_Which = 42
+	Statement_Which_grantRight          Statement_Which = 43
+	Statement_Which_revokeRight         Statement_Which = 44
+	Statement_Which_createToken         Statement_Which = 45
+	Statement_Which_dropToken           Statement_Which = 46
+	Statement_Which_showUsers           Statement_Which = 47
+	Statement_Which_showGrants          Statement_Which = 48
+	Statement_Which_showTokens          Statement_Which = 49
 )
 
 func (w Statement_Which) String() string {
-	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackup"
+	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokens"
 	switch w {
 	case Statement_Which_none:
 		return s[0:4]
@@ -11035,6 +11888,24 @@ func (w Statement_Which) String() string {
 		return s[443:450]
 	case Statement_Which_describeBackup:
 		return s[450:464]
+	case Statement_Which_alterUser:
+		return s[464:473]
+	case Statement_Which_dropUser:
+		return s[473:481]
+	case Statement_Which_grantRight:
+		return s[481:491]
+	case Statement_Which_revokeRight:
+		return s[491:502]
+	case Statement_Which_createToken:
+		return s[502:513]
+	case Statement_Which_dropToken:
+		return s[513:522]
+	case Statement_Which_showUsers:
+		return s[522:531]
+	case Statement_Which_showGrants:
+		return s[531:541]
+	case Statement_Which_showTokens:
+		return s[541:551]
 
 	}
 	return "Statement_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12364,6 +13235,294 @@ func (s Statement) NewDescribeBackup() (DescribeBackup, error) {
 	ss, err := NewDescribeBackup(capnp.Struct(s).Segment())
 	if err != nil {
 		return DescribeBackup{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) AlterUser() (AlterUser, error) {
+	if capnp.Struct(s).Uint16(0) != 41 {
+		panic("Which() != alterUser")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return AlterUser(p.Struct()), err
+}
+
+func (s Statement) HasAlterUser() bool {
+	if capnp.Struct(s).Uint16(0) != 41 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetAlterUser(v AlterUser) error {
+	capnp.Struct(s).SetUint16(0, 41)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewAlterUser sets the alterUser field to a newly
+// allocated AlterUser struct, preferring placement in s's segment.
+func (s Statement) NewAlterUser() (AlterUser, error) {
+	capnp.Struct(s).SetUint16(0, 41)
+	ss, err := NewAlterUser(capnp.Struct(s).Segment())
+	if err != nil {
+		return AlterUser{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) DropUser() (DropUser, error) {
+	if capnp.Struct(s).Uint16(0) != 42 {
+		panic("Which() != dropUser")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DropUser(p.Struct()), err
+}
+
+func (s Statement) HasDropUser() bool {
+	if capnp.Struct(s).Uint16(0) != 42 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetDropUser(v DropUser) error {
+	capnp.Struct(s).SetUint16(0, 42)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDropUser sets the dropUser field to a newly
+// allocated DropUser struct, preferring placement in s's segment.
+func (s Statement) NewDropUser() (DropUser, error) {
+	capnp.Struct(s).SetUint16(0, 42)
+	ss, err := NewDropUser(capnp.Struct(s).Segment())
+	if err != nil {
+		return DropUser{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) GrantRight() (GrantRight, error) {
+	if capnp.Struct(s).Uint16(0) != 43 {
+		panic("Which() != grantRight")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return GrantRight(p.Struct()), err
+}
+
+func (s Statement) HasGrantRight() bool {
+	if capnp.Struct(s).Uint16(0) != 43 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetGrantRight(v GrantRight) error {
+	capnp.Struct(s).SetUint16(0, 43)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewGrantRight sets the grantRight field to a newly
+// allocated GrantRight struct, preferring placement in s's segment.
+func (s Statement) NewGrantRight() (GrantRight, error) {
+	capnp.Struct(s).SetUint16(0, 43)
+	ss, err := NewGrantRight(capnp.Struct(s).Segment())
+	if err != nil {
+		return GrantRight{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) RevokeRight() (RevokeRight, error) {
+	if capnp.Struct(s).Uint16(0) != 44 {
+		panic("Which() != revokeRight")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RevokeRight(p.Struct()), err
+}
+
+func (s Statement) HasRevokeRight() bool {
+	if capnp.Struct(s).Uint16(0) != 44 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetRevokeRight(v RevokeRight) error {
+	capnp.Struct(s).SetUint16(0, 44)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRevokeRight sets the revokeRight field to a newly
+// allocated RevokeRight struct, preferring placement in s's segment.
+func (s Statement) NewRevokeRight() (RevokeRight, error) {
+	capnp.Struct(s).SetUint16(0, 44)
+	ss, err := NewRevokeRight(capnp.Struct(s).Segment())
+	if err != nil {
+		return RevokeRight{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) CreateToken() (CreateToken, error) {
+	if capnp.Struct(s).Uint16(0) != 45 {
+		panic("Which() != createToken")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return CreateToken(p.Struct()), err
+}
+
+func (s Statement) HasCreateToken() bool {
+	if capnp.Struct(s).Uint16(0) != 45 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetCreateToken(v CreateToken) error {
+	capnp.Struct(s).SetUint16(0, 45)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewCreateToken sets the createToken field to a newly
+// allocated CreateToken struct, preferring placement in s's segment.
+func (s Statement) NewCreateToken() (CreateToken, error) {
+	capnp.Struct(s).SetUint16(0, 45)
+	ss, err := NewCreateToken(capnp.Struct(s).Segment())
+	if err != nil {
+		return CreateToken{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) DropToken() (DropToken, error) {
+	if capnp.Struct(s).Uint16(0) != 46 {
+		panic("Which() != dropToken")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DropToken(p.Struct()), err
+}
+
+func (s Statement) HasDropToken() bool {
+	if capnp.Struct(s).Uint16(0) != 46 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetDropToken(v DropToken) error {
+	capnp.Struct(s).SetUint16(0, 46)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDropToken sets the dropToken field to a newly
+// allocated DropToken struct, preferring placement in s's segment.
+func (s Statement) NewDropToken() (DropToken, error) {
+	capnp.Struct(s).SetUint16(0, 46)
+	ss, err := NewDropToken(capnp.Struct(s).Segment())
+	if err != nil {
+		return DropToken{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowUsers() (ShowUsers, error) {
+	if capnp.Struct(s).Uint16(0) != 47 {
+		panic("Which() != showUsers")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowUsers(p.Struct()), err
+}
+
+func (s Statement) HasShowUsers() bool {
+	if capnp.Struct(s).Uint16(0) != 47 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowUsers(v ShowUsers) error {
+	capnp.Struct(s).SetUint16(0, 47)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowUsers sets the showUsers field to a newly
+// allocated ShowUsers struct, preferring placement in s's segment.
+func (s Statement) NewShowUsers() (ShowUsers, error) {
+	capnp.Struct(s).SetUint16(0, 47)
+	ss, err := NewShowUsers(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowUsers{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowGrants() (ShowGrants, error) {
+	if capnp.Struct(s).Uint16(0) != 48 {
+		panic("Which() != showGrants")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowGrants(p.Struct()), err
+}
+
+func (s Statement) HasShowGrants() bool {
+	if capnp.Struct(s).Uint16(0) != 48 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowGrants(v ShowGrants) error {
+	capnp.Struct(s).SetUint16(0, 48)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowGrants sets the showGrants field to a newly
+// allocated ShowGrants struct, preferring placement in s's segment.
+func (s Statement) NewShowGrants() (ShowGrants, error) {
+	capnp.Struct(s).SetUint16(0, 48)
+	ss, err := NewShowGrants(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowGrants{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowTokens() (ShowTokens, error) {
+	if capnp.Struct(s).Uint16(0) != 49 {
+		panic("Which() != showTokens")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowTokens(p.Struct()), err
+}
+
+func (s Statement) HasShowTokens() bool {
+	if capnp.Struct(s).Uint16(0) != 49 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowTokens(v ShowTokens) error {
+	capnp.Struct(s).SetUint16(0, 49)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowTokens sets the showTokens field to a newly
+// allocated ShowTokens struct, preferring placement in s's segment.
+func (s Statement) NewShowTokens() (ShowTokens, error) {
+	capnp.Struct(s).SetUint16(0, 49)
+	ss, err := NewShowTokens(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowTokens{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

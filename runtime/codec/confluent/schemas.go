@@ -45,6 +45,9 @@ func split(payload []byte) (id uint32, rest []byte, ok bool) {
 
 // Schemas binds the schemas that a client names to one codec. It is safe for concurrent use.
 type Schemas struct {
+	// Late instantiates a client whose secrets were missing when New was called; nil for any other.
+	Late func() (*revision.Client, error)
+
 	client   string
 	settings connector.Settings
 	named    bool         // the client has uploaded schemas or a registry
@@ -132,7 +135,15 @@ func (s *Schemas) fetch(ctx context.Context, id uint32) (err error) {
 		return nil
 	}
 	if s.catalog == nil {
-		opened, err := openCatalog(s.client, s.settings)
+		settings := s.settings
+		if s.Late != nil {
+			client, err := s.Late()
+			if err != nil {
+				return err
+			}
+			settings = connector.SettingsOf(client)
+		}
+		opened, err := openCatalog(s.client, settings)
 		if err != nil {
 			return err
 		}

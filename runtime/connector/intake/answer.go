@@ -110,9 +110,12 @@ func (t tally) unavailable(w http.ResponseWriter, after time.Duration, reason er
 // answer tells the sender what became of the body. err is why the request ended before the body did.
 func (r *request) answer(w http.ResponseWriter, err error) {
 	r.conclude(w)
+	denied, _ := errors.AsType[*denial](err)
 	switch t := &r.tally; {
 	case err == nil:
 		t.write(w, r.status())
+	case denied != nil:
+		t.deny(w, denied)
 	case errors.Is(err, errUnconfirmed), errors.Is(err, errNoMemory):
 		t.unavailable(w, time.Second, err)
 	case errors.Is(err, failure.CodePayloadTooLarge):

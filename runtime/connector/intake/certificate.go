@@ -99,9 +99,13 @@ func (c *Certificates) config() *tls.Config {
 
 // choose finds the certificate of a handshake. Nothing makes the library send unrecognized_name.
 func (c *Certificates) choose(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
+	return (*c.current.Load())[askedHost(hello)], nil
+}
+
+func askedHost(hello *tls.ClientHelloInfo) string {
 	name := strings.ToLower(hello.ServerName)
 	if name == "" {
 		name, _, _ = net.SplitHostPort(hello.Conn.LocalAddr().String())
 	}
-	return (*c.current.Load())[name], nil
+	return name
 }

@@ -34,6 +34,7 @@ type request struct {
 	charged   int64 // memory of the body that is accounted
 	admitted  bool  // a part of the body was admitted to at least one source
 	from      *http.Request
+	token     string               // taken from the headers when an endpoint asks for one
 	headers   [][]connector.Header // those of the request as the only list; nil until a source reads them
 
 	*buffer
@@ -106,6 +107,12 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]slot, 0, len(candidates)),
 	}
 	defer in.end()
+	for _, source := range candidates {
+		if d := in.denied(source); d != nil {
+			tally{}.deny(w, d)
+			return
+		}
+	}
 	if codings := r.Header["Content-Encoding"]; codings != nil && !in.unpack(codings) {
 		w.Header().Set("Accept-Encoding", acceptedCodings)
 		tally{Reason: "the Content-Encoding must be one of: " + acceptedCodings}.write(w, http.StatusUnsupportedMediaType)
@@ -140,6 +147,9 @@ func headers(r *http.Request) []connector.Header {
 // offer passes a part of the body to one source, with the headers that it reads. mayReject allows a
 // hold to turn it away.
 func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) error {
+	if d := r.denied(r.sources[i].Source); d != nil {
+		return d
+	}
 	if r.sources[i].headers {
 		if r.headers == nil {
 			r.headers = [][]connector.Header{headers(r.from)}

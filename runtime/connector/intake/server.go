@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -35,6 +36,8 @@ type Options struct {
 	MaximumHeader int
 	// Connections bounds the connections of each listener. Default 4096.
 	Connections int
+	// Senders decides about credentials; nil accepts none.
+	Senders *Senders
 	// Metrics count requests and connections; nil exposes nothing.
 	Metrics *metric.Families
 	// Budget counts the memory of bodies; those that it has no room for are refused. Nil has room.
@@ -53,6 +56,7 @@ func (o Options) withDefaults() Options {
 	o.DrainTimeout = orDefault(o.DrainTimeout, 10*time.Second)
 	o.MaximumHeader = orDefault(o.MaximumHeader, 64<<10)
 	o.Connections = orDefault(o.Connections, 4096)
+	o.Senders = cmp.Or(o.Senders, &Senders{})
 	if o.Metrics == nil {
 		o.Metrics = unexposed()
 	}
@@ -98,7 +102,7 @@ func (s *Server) Serve(ctx context.Context, listener net.Listener) error {
 // ServeTLS is Serve for the HTTPS listener, which speaks HTTP/1.1 and HTTP/2 behind the certificates.
 func (s *Server) ServeTLS(ctx context.Context, listener net.Listener, certificates *Certificates) error {
 	return s.serve(ctx, s.bound(listener, metric.ListenerHTTPS), func(server *http.Server, listener net.Listener) error {
-		server.TLSConfig = certificates.config()
+		server.TLSConfig = s.options.Senders.asking(certificates.config())
 		return server.ServeTLS(listener, "", "")
 	})
 }

@@ -27,6 +27,8 @@ type Source struct {
 	hosts    []string
 	path     string
 	secure   bool // requests arrive on the HTTPS listener
+	vhost    string
+	senders  *revision.Senders // nil when anybody may post
 	quiesce  revision.Quiesce
 	headers  bool // those of requests are read
 	framing  connector.Framing
@@ -66,7 +68,7 @@ func System(table *Table) connector.System {
 			}
 			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
-				secure: config.Endpoint.Secure, framing: config.Framing, progress: config.Progress,
+				secure: config.Endpoint.Secure, vhost: config.Endpoint.Vhost, senders: config.Endpoint.Senders, framing: config.Framing, progress: config.Progress,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
 			}
 			if config.Delivery.Mode == revision.AckModeParallel {

@@ -1,0 +1,81 @@
+package grammar
+
+import (
+	"fmt"
+	"strings"
+
+	"nervix/generated/model"
+	"nervix/generated/nspl"
+	"nervix/generated/statement"
+	"nervix/grammar/quantity"
+)
+
+func (b alterations) VisitAlterUser(tree nspl.IAlterUserContext) statement.Statement {
+	return &statement.AlterUser{Name: b.folded("name", tree.UserRef()), Password: b.unquoted(tree.QUOTED().GetSymbol())}
+}
+
+func (b drops) VisitDropUser(tree nspl.IDropUserContext) statement.Statement {
+	return &statement.DropUser{Name: b.folded("name", tree.UserRef())}
+}
+
+func (b statements) VisitGrant(tree nspl.IGrantContext) statement.Statement {
+	return &statement.GrantRight{Grant: b.scopedRight(tree.ScopedRight()), User: b.folded("user", tree.UserRef())}
+}
+
+func (b statements) VisitRevoke(tree nspl.IRevokeContext) statement.Statement {
+	return &statement.RevokeRight{Grant: b.scopedRight(tree.ScopedRight()), User: b.folded("user", tree.UserRef())}
+}
+
+func (b *builder) scopedRight(tree nspl.IScopedRightContext) (grant statement.Grant) {
+	b.mark("grant", tree)
+	grant.Right, _ = statement.ParseRight(strings.ToUpper(tree.GetStart().GetText()))
+	if domain := tree.DomainRef(); domain != nil {
+		grant.Domain = b.folded("grant.domain", domain)
+	}
+	return grant
+}
+
+func (b creations) VisitCreateToken(tree nspl.ICreateTokenContext) statement.Statement {
+	made := &statement.CreateToken{
+		Name: b.folded("name", tree.FreshName()), User: b.forUser(tree.ForUser()), Lifetime: b.duration("lifetime", tree.Duration()),
+	}
+	if made.Lifetime.Text != "" && made.Lifetime.Nanoseconds == 0 {
+		b.invalid("duration", tree.Duration(), quantity.ErrZero)
+	}
+	return made
+}
+
+func (b drops) VisitDropToken(tree nspl.IDropTokenContext) statement.Statement {
+	return &statement.DropToken{Name: b.folded("name", tree.TokenRef()), User: b.forUser(tree.ForUser())}
+}
+
+func (b *builder) forUser(tree nspl.IForUserContext) string {
+	if tree == nil {
+		return ""
+	}
+	return b.folded("user", tree.UserRef())
+}
+
+func (shows) VisitUsers(nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowUsers{}
+}
+
+func (shows) VisitTokens(nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowTokens{}
+}
+
+func (b shows) VisitShowGrants(tree nspl.IShowGrantsContext) statement.Statement {
+	return &statement.ShowGrants{User: b.forUser(tree.ForUser())}
+}
+
+// requirement returns what an endpoint asks of its senders.
+func (b *builder) requirement(tree nspl.IRequirementContext) (_ model.Credential, users []string) {
+	b.mark("requires", tree)
+	if tree.TOKEN() == nil {
+		return model.CredentialCertificate, nil
+	}
+	for i, user := range tree.AllUserRef() {
+		users = append(users, b.folded(fmt.Sprintf("users[%d]", i), user))
+	}
+	return model.CredentialToken, users
+}
