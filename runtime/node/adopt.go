@@ -32,7 +32,7 @@ func (t *Task) Adopt(next *Task) bool {
 		for i, out := range t.outputs {
 			out.adopt(next.outputs[i])
 		}
-		running.filter, running.keySchema = successor.filter, successor.keySchema
+		running.filter, running.keySchema, running.derivesKey = successor.filter, successor.keySchema, successor.derivesKey
 		running.adopt(successor.transform)
 	})
 	return true

@@ -123,10 +123,9 @@ func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32) {
 	var unmatched, partners []int32
 	waited := other.live
 	for i, row := range selected {
-		matched, failed := c.matches(r, i, row, other)
+		matched, judged := c.matches(r, i, row, other)
 		switch {
-		case failed != nil:
-			c.task.logRow(failed, ack.Share{})
+		case !judged:
 		case len(matched) == 0:
 			unmatched = append(unmatched, row)
 		default:

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"errors"
 	"slices"
 	"sort"
 
@@ -10,6 +11,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/nodestate"
+	"nervix/runtime/program"
 )
 
 // savedWaiting is what a correlator knows of its saved form: the rows of each side, and the serials of those that
@@ -175,19 +177,31 @@ func (r *restoredWaiting) passTo(t *Task) bool {
 		return false
 	}
 	for _, table := range r.tables {
-		c.side = slices.Index(sideTables[:], table.Name)
-		restored := &rows{low: table.Integers(2), high: table.Integers(3)}
-		restored.frame.Rows, restored.frame.Now = table.Rows(), t.clock.Now()
-		*sideOf(&restored.frame.Columns, c.side) = table.Columns[savedHead.NumFields():]
-		if err := c.hash(restored); err != nil {
-			t.internal(err, table.Rows())
-			continue
+		r.passTable(c, table)
+	}
+	c.resuming = c.pins > 0
+	return true
+}
+
+// passTable lets the rows of a table wait again. It holds many batches, so their keys may be too large together.
+func (r *restoredWaiting) passTable(c *correlator, table nodestate.Named) {
+	c.side = slices.Index(sideTables[:], table.Name)
+	restored := &rows{low: table.Integers(2), high: table.Integers(3)}
+	restored.frame.Rows, restored.frame.Now = table.Rows(), c.task.clock.Now()
+	*sideOf(&restored.frame.Columns, c.side) = table.Columns[savedHead.NumFields():]
+	switch err := c.hash(restored); {
+	case errors.Is(err, program.ErrSplit):
+		for _, selected := range restored.frame.Halves() {
+			half := table
+			half.Columns = columnar.TakeAll(table.Columns, selected)
+			r.passTable(c, half)
 		}
+	case err != nil:
+		c.task.internal(err, table.Rows())
+	default:
 		pinned := table.Integers(4)
 		for key, selected := range r.waiting(table) {
 			c.wait(c.sidesOf(key)[c.side], restored, selected, pinned[selected[0]] != 0)
 		}
 	}
-	c.resuming = c.pins > 0
-	return true
 }

@@ -3,6 +3,7 @@ package node
 import (
 	"github.com/zeebo/xxh3"
 
+	"nervix/runtime/ack"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
 )
@@ -121,11 +122,11 @@ func (s *search) keep(selected []int32) {
 
 // matches lists the waiting rows that match an arriving one, at a place of the list of begin; a pair that
 // cannot be judged fails the arriving row. The list is valid until the next one.
-func (c *correlator) matches(r *rows, place int, row int32, other *waiting) ([]int32, *program.RowError) {
+func (c *correlator) matches(r *rows, place int, row int32, other *waiting) (_ []int32, judged bool) {
 	s := &c.search
 	switch {
 	case other.live == 0:
-		return nil, nil
+		return nil, true
 	case s.judged:
 		from := int32(0)
 		if place > 0 {
@@ -137,7 +138,7 @@ func (c *correlator) matches(r *rows, place int, row int32, other *waiting) ([]i
 				s.candidates = append(s.candidates, partner)
 			}
 		}
-		return s.candidates, nil
+		return s.candidates, true
 	case c.arriving != nil:
 		s.candidates = other.index.appendRows(s.candidates[:0], other.rows, c.arriving[row])
 	default:
@@ -147,9 +148,9 @@ func (c *correlator) matches(r *rows, place int, row int32, other *waiting) ([]i
 }
 
 // match judges an arriving row with candidates.
-func (c *correlator) match(r *rows, row int32, other *waiting, candidates []int32) ([]int32, *program.RowError) {
+func (c *correlator) match(r *rows, row int32, other *waiting, candidates []int32) (_ []int32, judged bool) {
 	if len(candidates) == 0 {
-		return nil, nil
+		return nil, true
 	}
 	frame := program.Frame{Rows: len(candidates), Now: r.frame.Now}
 	*sideOf(&frame.Columns, c.side) = columnar.TakeAll(*sideOf(&r.frame.Columns, c.side), []int32{row})
@@ -159,7 +160,7 @@ func (c *correlator) match(r *rows, row int32, other *waiting, candidates []int3
 		columns, err := other.take(candidates)
 		if err != nil {
 			c.task.internal(err, 1)
-			return nil, nil
+			return nil, false
 		}
 		*sideOf(&frame.Columns, 1-c.side) = columns
 	}
@@ -167,11 +168,12 @@ func (c *correlator) match(r *rows, row int32, other *waiting, candidates []int3
 	switch {
 	case err != nil:
 		c.task.internal(err, 1)
-		return nil, nil
+		return nil, false
 	case len(result.Errors) > 0:
-		return nil, &result.Errors[0]
+		c.task.logRow(&result.Errors[0], ack.Share{})
+		return nil, false
 	case result.Selected == nil:
-		return candidates, nil
+		return candidates, true
 	}
-	return take(candidates, result.Selected), nil
+	return take(candidates, result.Selected), true
 }

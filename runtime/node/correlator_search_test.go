@@ -3,6 +3,7 @@ package node
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -18,6 +19,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -220,4 +222,43 @@ func BenchmarkCorrelator(b *testing.B) {
 			})
 		}
 	}
+}
+
+// All waiting rows are saved in one table, whose keys may be more than one execution of a program takes.
+func TestCorrelatorRestoresLargeKeys(t *testing.T) {
+	const count = 70
+	var p predicate
+	p.combine(revision.BinaryOperationAnd, p.sameAmount(false), p.sameTenant())
+	env, clock, plan := pairing(t, p.filter(), revision.MatchOrderEarliest)
+	d, tenant := driveIn(t, env, clock, plan), strings.Repeat("x", 1<<20)
+	for amount := range int64(count) {
+		d.feed(left, order{tenant, amount})
+	}
+	key := tenantsOf(d)[0]
+	table, err := correlatorOf(d.task).capture(true).Named[0]()
+	require.NoError(t, err)
+	restored := &restoredWaiting{meaning: d.task.meaning, tables: []nodestate.Named{table}, live: map[uint64]*branch.Key{key.Life(): key}}
+	d.task = d.prepare(plan)
+	require.True(t, restored.passTo(d.task))
+	require.Equal(t, count, correlatorOf(d.task).rows)
+	d.feed(right, order{tenant, 1}, order{tenant, count - 1})
+	require.Equal(t, count-2, correlatorOf(d.task).rows)
+}
+
+// A row that waited beside its partner would later be reported as one without partner.
+func TestInterruptedRowDoesNotWait(t *testing.T) {
+	d := correlating(t, revision.MatchOrderEarliest)
+	feed := func(side int) {
+		b, _ := d.batch(order{"a", 1})
+		b.Acks = ack.Set{}
+		d.task.work.consume(t.Context(), side, b, nil)
+	}
+	feed(left)
+	ended := make(chan struct{})
+	close(ended)
+	for d.task.machine.Work.Done = ended; d.task.machine.Work.Step(1 << 20); {
+	}
+	feed(right)
+	require.Equal(t, 1, d.task.lost)
+	require.Equal(t, 1, correlatorOf(d.task).rows)
 }

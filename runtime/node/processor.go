@@ -20,6 +20,8 @@ type processor struct {
 	filter *program.Filter
 	// keySchema is the branch schema when some program reads the key; nil otherwise.
 	keySchema *revision.Schema
+	// derivesKey tells that the rows which the transform makes get key columns.
+	derivesKey bool
 }
 
 // transform is what distinguishes one kind of processor.
@@ -83,7 +85,7 @@ func (b *processorBuilder) derivedRoutes(schemas program.Schemas) *revision.Sche
 	b.readsKey = false
 	b.routes(schemas, b.env.Clock)
 	keySchema := b.keyIf(b.readsKey)
-	b.readsKey = inputReadsKey
+	b.readsKey, b.work.derivesKey = inputReadsKey, keySchema != nil
 	return keySchema
 }
 
@@ -117,7 +119,7 @@ func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, stat
 }
 
 func (p *processor) run(ctx context.Context, input int, r *rows) {
-	if p.keySchema != nil && r.keys.Row != nil && tooMany(r.frame.Rows, widestKey(r.keys)) {
+	if (p.keySchema != nil || p.derivesKey) && r.keys.Row != nil && tooMany(r.frame.Rows, widestKey(r.keys)) {
 		for _, part := range p.task.halves(r, program.ErrSplit) {
 			p.run(ctx, input, part)
 		}

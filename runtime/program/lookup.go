@@ -147,6 +147,12 @@ func (s *lookUp) count(m *Machine, keys *vector) {
 		}
 	}
 	if rows > 0 {
-		s.from.Count(rows)
+		m.lookedUp = append(m.lookedUp, lookedUp{s.from.Count, rows})
 	}
+}
+
+// lookedUp are keys that count once their execution is complete. One that is split looks them up again.
+type lookedUp struct {
+	count func(keys int)
+	keys  int
 }

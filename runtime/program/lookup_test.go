@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -239,4 +240,23 @@ func BenchmarkLookup(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/benchmarkRows, "ns/row")
+}
+
+func TestLookupsOfASplitBatchCountOnce(t *testing.T) {
+	large := strings.Repeat("x", 1<<20)
+	for _, field := range []string{`"f1":"` + large + `"`, `"f6":["` + large + `"]`} {
+		counted := 0
+		from := HashMap{Table: tableOf(t, every(), `{"f0":"a",`+field+`}`), Count: func(rows int) { counted += rows }}
+		values, m := lookups(t, from, input(0, kText), Schemas{Input: schemaOf(kText)}), new(Machine)
+		frame := frameOf(70, columnOf(kText, slices.Repeat([]any{"a"}, 70)))
+		_, err := values.Run(m, frame)
+		require.ErrorIs(t, err, ErrSplit)
+		for _, rows := range frame.Halves() {
+			half := frame.Take(rows)
+			result, err := values.Run(m, &half)
+			require.NoError(t, err)
+			require.Empty(t, result.Errors)
+		}
+		require.Equal(t, 70*len(every().Fields), counted)
+	}
 }

@@ -50,6 +50,8 @@ type Machine struct {
 	keyText  []byte
 	// values are the header values of a column.
 	values []string
+	// lookedUp waits for the end of the execution.
+	lookedUp []lookedUp
 	// defect fails the whole execution.
 	defect error
 	// abandoned is why the execution is being left.
@@ -125,7 +127,13 @@ func (m *Machine) end(err *error) {
 		_ = recover()
 		*err, m.abandoned = m.abandoned, nil
 		m.temporary.reset(0, 0, false)
+	} else {
+		for _, l := range m.lookedUp {
+			l.count(l.keys)
+		}
 	}
+	clear(m.lookedUp)
+	m.lookedUp = m.lookedUp[:0]
 	m.Work.Hold(0)
 	m.frame = nil
 	clear(m.registers)
