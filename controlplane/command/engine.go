@@ -104,8 +104,8 @@ func (r *stepRun) givenUp(e *record.Execution) error {
 	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
 		return s.fatal(e)
 	}
-	if down := s.down(r.domain); down != nil {
-		return new(failure.ActivationFailed{Domain: r.domain}).WithCause(down)
+	if cause := cmp.Or(s.down(r.domain), s.fatal(e)); cause != nil {
+		return new(failure.ActivationFailed{Domain: r.domain}).WithCause(cause)
 	}
 	return nil
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"sync"
 	"time"
 
 	"nervix/controlplane/lifecycle"
@@ -19,21 +20,47 @@ const headStart = time.Second
 func installation(domain string) string   { return "domain " + domain }
 func performance(reference string) string { return "command " + reference }
 
-// bringUp installs domains in the background, until the context ends or the service is closed.
+// bringUp installs domains in the background, until the context ends or the service is closed. Those that were
+// coming up at the last death go first and alone, so that the records of another cannot cause their second one.
 func (s *Service) bringUp(ctx context.Context, domains []string) {
-	for _, domain := range domains {
-		s.startups.Store(domain, lifecycle.NewStartup())
-	}
 	ctx, cancel := context.WithCancel(ctx)
 	context.AfterFunc(s.ctx, cancel)
-	s.group.Go(func() {
-		for _, domain := range domains {
-			startup := s.startup(domain)
-			s.group.Go(func() {
-				startup.Run(ctx, func(ctx context.Context) error { return s.installFirst(ctx, domain) })
-			})
-			within(ctx, headStart, startup)
+	var suspects, others []func()
+	for _, domain := range domains {
+		startup, turn := lifecycle.NewStartup(), make(chan struct{})
+		s.startups.Store(domain, startup)
+		s.group.Go(func() { s.runStartup(ctx, startup, domain, turn) })
+		queue, alone := &others, headStart
+		if s.config.Attempts.Suspect(installation(domain)) {
+			queue, alone = &suspects, lifecycle.SuspectWait
 		}
+		*queue = append(*queue, func() {
+			close(turn)
+			within(ctx, alone, startup)
+		})
+	}
+	s.group.Go(func() {
+		for _, giveTurn := range append(suspects, others...) {
+			giveTurn()
+		}
+	})
+}
+
+// runStartup installs a domain in its turn, or as soon as a change makes it begin again.
+func (s *Service) runStartup(ctx context.Context, startup *lifecycle.Startup, domain string, turn <-chan struct{}) {
+	var queued sync.Once
+	startup.Run(ctx, func(try context.Context) error {
+		queued.Do(func() {
+			select {
+			case <-turn:
+			case <-try.Done():
+			}
+		})
+		err := s.installFirst(try, domain)
+		if err != nil && ctx.Err() != nil {
+			return interrupted{err} // The next process completes a change that waits for this result.
+		}
+		return err
 	})
 }
 

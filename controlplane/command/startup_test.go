@@ -2,8 +2,10 @@ package command
 
 import (
 	"context"
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
@@ -31,6 +33,8 @@ type mortal struct {
 	ending   chan struct{}
 	hangs    atomic.Value // "check", "pause" or "prepare"
 	hung     atomic.Int32
+	spared   atomic.Int32  // how often that work succeeds first
+	loading  time.Duration // of every other domain
 }
 
 func withMortal(t *testing.T, test func(*testing.T, *mortal)) {
@@ -54,7 +58,7 @@ func (m *mortal) configure(c *Config) {
 }
 
 func (m *mortal) hang(work, domain string, until <-chan struct{}) bool {
-	if m.hangs.Load() != work || domain != "bad" {
+	if m.hangs.Load() != work || domain != "bad" || m.spared.Add(-1) >= 0 {
 		return false
 	}
 	m.hung.Add(1)
@@ -76,6 +80,11 @@ func (m *mortal) Engage(ctx context.Context, id pause.Identity, domain string, c
 func (m *mortal) Prepare(ctx context.Context, domain string) (bool, error) {
 	if m.hang("prepare", domain, ctx.Done()) {
 		return false, ctx.Err()
+	}
+	if domain != "bad" && m.loading > 0 {
+		if err := wait(ctx, m.loading); err != nil {
+			return false, err
+		}
 	}
 	return m.Runtime.Prepare(ctx, domain)
 }
@@ -186,5 +195,63 @@ func TestDomainThatHangsCanBeRepaired(t *testing.T) {
 		m.must("2", "bad", `STOP;`)
 		require.NoError(t, m.service.AwaitDomains(t.Context()))
 		m.must("2", "bad", `DROP SCHEMA s;`)
+	})
+}
+
+// The domain comes up with the stored effect each time, which clears its own count.
+func TestStoredStepThatEndedTheProcessTwiceFails(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		r := m.begin(widening, "prepare")
+		for _, tries := range []int32{1, 0} {
+			m.spared.Store(1)
+			m.restart(true)
+			require.Equal(t, tries, m.hung.Load())
+		}
+		_, err := m.service.Execute(t.Context(), r)
+		require.ErrorIs(t, err, failure.CodeActivationFailed)
+		require.ErrorIs(t, err, failure.CodeCommandFatal)
+		m.hangs.Store("")
+		m.must("2", "bad", `ALTER SCHEMA s DROP FIELD b;`)
+	})
+}
+
+// Here bad comes up at once, and its records end the process a second or two later.
+func TestSlowDomainIsNotBlamedForAnother(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.loading = 20 * time.Second
+		for range 4 {
+			m.restart(true)
+			require.NoError(t, m.service.down("good"))
+			for !slices.Contains(m.runtime.take(), "activate bad") {
+				time.Sleep(time.Second)
+			}
+		}
+	})
+}
+
+func TestRepairDoesNotWaitForOtherDomains(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		for i := range 20 {
+			m.must("1", "", fmt.Sprintf(`CREATE DOMAIN a%d;`, i))
+		}
+		m.loading = time.Hour
+		m.restart(false)
+		m.must("1", "bad", `STOP;`)
+	})
+}
+
+func TestShutdownDuringStartupLeavesACommitToTheNextProcess(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.hangs.Store("prepare")
+		serving, shutDown := context.WithCancel(t.Context())
+		m.service.bringUp(serving, []string{"bad"})
+		commit := m.begin(`BEGIN; STOP;`+widening+`START; COMMIT;`, "prepare")
+		time.Sleep(m.service.config.Patience)
+		shutDown()
+		synctest.Wait()
+		m.hangs.Store("")
+		m.restart(false)
+		_, err := m.service.Execute(t.Context(), commit)
+		require.NoError(t, err)
 	})
 }

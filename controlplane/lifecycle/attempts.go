@@ -13,8 +13,8 @@ import (
 const (
 	// mostDeaths is how often work may end the process before it is given up.
 	mostDeaths = 2
-	// suspectWait bounds how long work that ended the process once waits for other such work.
-	suspectWait = 30 * time.Second
+	// SuspectWait bounds how long other work waits for work that ended the process once.
+	SuspectWait = 30 * time.Second
 )
 
 // Attempts counts how often the process died during a piece of work. A file counts every running attempt as a
@@ -63,7 +63,7 @@ func (a *Attempts) Run(ctx context.Context, work string, attempt func() error) e
 		select {
 		case a.suspect <- struct{}{}:
 			defer func() { <-a.suspect }()
-		case <-time.After(suspectWait):
+		case <-time.After(SuspectWait):
 		case <-ctx.Done():
 			return ctx.Err()
 		}
