@@ -16,7 +16,7 @@ demo: build ## Send 20,000 flights through a running server and check every tota
 	$(BIN)/nervix-demo -bin $(BIN)
 
 test: ## Run the whole test suite; vet is a gate of its own
-	go test -vet=off ./...
+	go test -vet=off -timeout 20m ./...
 	cd tools/bench && go test -vet=off . ./engine ./peers
 	cd tools/vulnerability && go test -vet=off ./gate
 

@@ -40,7 +40,7 @@ func secured(mode revision.BuildMode, version uint64) *revision.ExecutionRevisio
 
 // Without an HTTPS listener a revision that needs none is prepared, and certificates are not even read.
 func TestNodesWithoutSecureListener(t *testing.T) {
-	plain := endpoints{table: intake.NewTable(0), log: quiet()}
+	plain := endpoints{table: intake.NewTable(0), senders: &intake.Senders{}, log: quiet()}
 	_, err := plain.Prepare(secured(revision.BuildModeRunning, 9))
 	require.ErrorIs(t, err, failure.CodeSecureListenerOff)
 	require.EqualError(t, err, "ingestor 'i' needs the HTTPS listener, which is off")
@@ -65,7 +65,7 @@ func TestCertificatesAreLoaded(t *testing.T) {
 	}
 	var text bytes.Buffer
 	secure := endpoints{
-		table: intake.NewTable(0), certificates: intake.NewCertificates(), content: library, log: slog.New(slog.NewTextHandler(&text, nil)),
+		table: intake.NewTable(0), senders: &intake.Senders{}, certificates: intake.NewCertificates(), content: library, log: slog.New(slog.NewTextHandler(&text, nil)),
 	}
 	for version, fails := range map[uint64]bool{1: false, 2: false, 3: true} {
 		text.Reset()

@@ -15,8 +15,12 @@ import (
 
 	"nervix/controlplane/client"
 	"nervix/controlplane/command"
+	"nervix/controlplane/frontend"
+	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/record"
 	"nervix/grammar"
 )
 
@@ -186,4 +190,24 @@ func TestSessionsEndWithTheirCredentials(t *testing.T) {
 		must(t, admin, "CREATE USER ann WITH PASSWORD 'q';")
 	})
 	check(t, login(t, server, "ann", "q"), "DESCRIBE DOMAIN;", failure.CodePermissionDenied)
+}
+
+func TestUsersOfTheFirstReleaseKeepTheirRights(t *testing.T) {
+	var config command.Config
+	server := startWith(t, func(c *command.Config) { config = *c })
+	// The record that this leaves has only the fields of release 1.
+	proposal, err := state.Encode(0, &record.Enrol{User: record.UserCreation{Name: "old"}})
+	require.NoError(t, err)
+	_, err = config.Log.Propose(t.Context(), proposal)
+	require.NoError(t, err)
+	old := login(t, server, "old", "")
+	must(t, old, "CREATE DOMAIN d;")
+	must(t, connect(t, server), "REVOKE ADMIN ON CLUSTER FROM old;")
+	check(t, old, "DESCRIBE DOMAIN;", failure.CodePermissionDenied)
+
+	// Without a password the user gets in from this machine only.
+	commands := command.New(config)
+	defer commands.Close()
+	_, err = (&frontend.Server{Commands: commands}).Open(t.Context(), session.Peer{Identity: session.Identity{User: "old"}, Address: "192.0.2.1:1"}, nil)
+	require.ErrorIs(t, err, failure.CodeAuthenticationFailed)
 }

@@ -192,7 +192,7 @@ func TestBindings(t *testing.T) {
 }
 
 func TestLines(t *testing.T) {
-	require.Equal(t, []string{"no transactions"}, Lines(view(t, ""), time.Now()))
+	require.Equal(t, []string{"no transactions"}, Lines(List(view(t, ""), time.Now())))
 	s := Summary{ID: "i", Owner: "o", Domain: "d", Pending: 2, Age: time.Minute}
 	require.Equal(t, "i owner=o domain=d state=OPEN pending=2 progress=0/0 age=1m0s idle=0s", s.String())
 }
@@ -233,7 +233,7 @@ func TestPreviewIdentity(t *testing.T) {
 // unreadable finds no hash map readable.
 type unreadable struct{}
 
-func (unreadable) Check(_ *registry.Graph, m model.Model, report *violation.Report) {
+func (unreadable) Check(_, _ *registry.Graph, m model.Model, report *violation.Report) {
 	if found, is := m.(*model.HashMap); is {
 		report.Add("path", &failure.UnknownResourceFile{Resource: found.Resource.Resource, Version: found.Resource.Version, File: found.Path})
 	}

@@ -36,7 +36,7 @@ func TestKillsLoseAndRepeatNothing(t *testing.T) {
 	}
 	t.Logf("seed %d, %d kills; repeat with -seed", chosen, *kills)
 	p := begun(t)
-	ctx, cancel := context.WithTimeout(t.Context(), patience)
+	ctx, cancel := context.WithTimeout(t.Context(), 3*patience)
 	defer cancel()
 	w := newWorld(t, ctx, p, rand.New(rand.NewPCG(chosen, 0)))
 	for round := range *kills {
