@@ -24,8 +24,9 @@ var (
 	savedOutbox = nodestate.IntegerSchema("log", "next")
 	savedTaken  = nodestate.IntegerSchema("first", "end")
 	// savedResult begins the columns of results. The branch key follows, then the row, then the tuple of a reorderer.
-	// Results keep their keys by value, because they outlive the eviction of their branches.
-	savedResult = nodestate.IntegerSchema("offset", "low", "high")
+	// Results keep their keys by value, because they outlive the eviction of their branches. A key may be wide,
+	// so the first rows of its columns hold each key once, and "branch" is the number of such a row.
+	savedResult = nodestate.IntegerSchema("offset", "low", "high", "branch")
 )
 
 // tupleField names the columns of a tuple; no field of a schema has this name.
@@ -77,21 +78,40 @@ func (r *result) saved() nodestate.Named {
 		return r.table
 	}
 	cells := make([]int64, 0, savedResult.NumFields()*r.count)
+	distinct, branches := distinctOf(r.rows.Keys.Row, r.count)
 	for row := range r.count {
-		cells = append(cells, r.first+int64(row), r.rows.Low[row], r.rows.High[row])
+		cells = append(cells, r.first+int64(row), r.rows.Low[row], r.rows.High[row], int64(branches[row]))
 	}
 	fields, columns := r.out.savedFields(), nodestate.IntegerColumns(savedResult.NumFields(), cells)
-	if key, keys := r.out.task.key, r.rows.Keys; key != nil {
-		if keys.Row == nil {
-			keys.Row = make([]uint32, r.count)
+	if key := r.out.task.key; key != nil {
+		for _, column := range branchColumns(key, batch.Keys{Table: r.rows.Keys.Table, Row: distinct}, len(distinct)) {
+			// Arrays of one type join, and nulls add no bytes that could overflow.
+			padded, _ := columnar.Concat([]arrow.Array{column, columnar.Nulls(column.DataType(), r.count-len(distinct))})
+			columns = append(columns, padded)
 		}
-		columns = append(columns, branchColumns(key, keys, r.count)...)
 	}
 	columns = append(columns, r.rows.Columns...)
 	for _, column := range columns[len(fields):] {
 		fields = append(fields, arrow.Field{Name: tupleField, Type: column.DataType(), Nullable: true})
 	}
 	return nodestate.Named{Name: resultsPrefix + r.out.name, Table: nodestate.Table{Schema: arrow.NewSchema(fields, nil), Columns: columns}}
+}
+
+// distinctOf returns the distinct ones of some small numbers, and the place of each number among them. No numbers
+// stand for count zeros.
+func distinctOf[N int32 | uint32](numbers []N, count int) (distinct []N, places []uint32) {
+	if places = make([]uint32, count); len(numbers) == 0 {
+		return make([]N, min(count, 1)), places
+	}
+	seen := make([]uint32, slices.Max(numbers)+1) // places from 1
+	for i, n := range numbers {
+		if seen[n] == 0 {
+			distinct = append(distinct, n)
+			seen[n] = uint32(len(distinct))
+		}
+		places[i] = seen[n] - 1
+	}
+	return distinct, places
 }
 
 // fits reports whether saved values can stand in a field.
@@ -113,7 +133,7 @@ func (t *Task) reroute(r *result) bool {
 			Columns: slices.Concat(table.Columns[row:len(fields)], out.tuples(table.Columns[len(fields):], r.count)),
 		}
 		if t.branches != nil {
-			rows.Keys = t.revive(table.Columns[keys:row], r)
+			rows.Keys = t.revive(table.Columns[keys:row], table.Integers(3), r)
 		}
 		r.bind(out, rows)
 		return true
@@ -123,24 +143,31 @@ func (t *Task) reroute(r *result) bool {
 
 // revive returns the branches of a result. Only rows that are not taken yet bring theirs back to life: all of them
 // together may be more than MAX INSTANCES allows, and would evict each other for ever.
-func (t *Task) revive(columns []arrow.Array, r *result) batch.Keys {
-	count := r.count
-	if r.left != nil {
-		columns, count = columnar.TakeAll(columns, r.left), len(r.left)
+func (t *Task) revive(columns []arrow.Array, branches []int64, r *result) batch.Keys {
+	var wanted []int32
+	for _, row := range r.left {
+		wanted = append(wanted, int32(branches[row]))
 	}
-	table, index, evictions := t.branches.Assign(columns, count, t.env.Clock.Now())
+	if r.left == nil {
+		for _, number := range branches {
+			wanted = append(wanted, int32(number))
+		}
+	}
+	distinct, places := distinctOf(wanted, len(wanted))
+	table, index, evictions := t.branches.Assign(columnar.TakeAll(columns, distinct), len(distinct), t.env.Clock.Now())
 	if len(evictions) > 0 {
 		t.env.Evicted(evictions)
 	}
-	if r.left == nil {
-		return batch.Keys{Table: table, Row: index}
-	}
 	living, keys := batch.Keys{Table: table, Row: index}, make([]*branch.Key, r.count)
 	for row := range keys {
-		keys[row] = r.rows.Keys.Key(row)
+		if r.left == nil {
+			keys[row] = living.Key(int(places[row]))
+		} else {
+			keys[row] = r.rows.Keys.Key(row)
+		}
 	}
 	for i, row := range r.left {
-		keys[row] = living.Key(i)
+		keys[row] = living.Key(int(places[i]))
 	}
 	return tableOf(keys)
 }

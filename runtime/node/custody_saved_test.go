@@ -1,0 +1,20 @@
+package node
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/columnar"
+)
+
+func TestSavedResultHoldsAWideKeyOnce(t *testing.T) {
+	d := correlating(t, revision.MatchOrderEarliest)
+	wide, _ := d.batch(order{strings.Repeat("x", 1<<20), 1})
+	b := unpaired(d.task.env, 200)
+	b.Keys = wide.Keys
+	r := &result{count: b.Rows, out: d.task.outputs[0], rows: b}
+	require.Less(t, columnar.Bytes(r.saved().Columns), int64(8<<20))
+}
