@@ -21,6 +21,16 @@ func senderOf(e *record.Execution) access.Credentials {
 	return access.Credentials{User: e.Owner, Revision: e.Credentials, Session: clientOf(e).Session, Token: clientOf(e).Token}
 }
 
+// revisionOf returns the revision of the password that a request is bound to. A session that has set its own password
+// goes on with the new one, with which its client would log in to repeat the request.
+func revisionOf(v *state.View, r *Request) uint64 {
+	u, exists := v.User(r.User)
+	if e, known := v.Execution(r.Reference); known && e.Credentials == r.Credentials || !exists || r.Token != "" || u.SetBy != r.Session {
+		return r.Credentials
+	}
+	return u.Revision
+}
+
 // domainOf returns the domain that an execution acts in. That of its transaction wins over the selected one.
 func domainOf(v *state.View, e *record.Execution) string {
 	if t, err := v.Transaction(e.Transaction); err == nil {
@@ -29,10 +39,10 @@ func domainOf(v *state.View, e *record.Execution) string {
 	return e.Domain
 }
 
-// permitted checks the right of the sender. It runs at admission and again for every plan, because a command may
+// permitted checks the credentials and the right of the sender. It runs at admission and again for every plan, because a command may
 // wait in between. A plan that is frozen runs to its end.
-func permitted(v *state.View, e *record.Execution) error {
-	return access.Check(v, senderOf(e), domainOf(v, e), e.Statement)
+func (s *Service) permitted(v *state.View, e *record.Execution) error {
+	return cmp.Or(senderOf(e).Valid(v, s.config.Clock()), access.Check(v, senderOf(e), domainOf(v, e), e.Statement))
 }
 
 // administer routes a statement about users. Its effect holds only against the users that the sender was checked
@@ -43,7 +53,7 @@ func administer[S statement.Statement](s *Service, m S, decide func(*access.Admi
 			View: s.View(), Now: time.UnixMilli(s.now()), Sender: senderOf(e), Secret: e.Secret, Token: e.Token,
 			Superuser: s.config.Superuser, NewAdmins: s.config.NewAdmins || e.Client == nil,
 		}
-		if err := cmp.Or(a.Sender.Valid(a.View, a.Now), permitted(a.View, e)); err != nil {
+		if err := s.permitted(a.View, e); err != nil {
 			return nil, record.Outcome{}, err
 		}
 		d, err := decide(a, m)

@@ -41,6 +41,9 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 		if t.Commit != "" {
 			return c.refuse(ctx, e, nil, &failure.TransactionCommitting{Transaction: t.ID})
 		}
+		if err := c.permitted(in.View, e); err != nil {
+			return c.refuse(ctx, e, nil, err)
+		}
 		for _, queued := range in.View.Statements(t.ID) {
 			if err := access.Check(in.View, senderOf(e), domain, queued); err != nil {
 				return c.refuse(ctx, e, nil, err)

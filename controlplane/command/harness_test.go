@@ -234,8 +234,9 @@ func (n *node) request(session, domain, text string) Request {
 	require.NoError(n.t, err, text)
 	require.Len(n.t, parsed.Statements, 1)
 	p := parsed.Statements[0]
+	admin, _ := n.service.View().User("admin")
 	return Request{
-		Caller: Caller{Session: session, User: "admin", Credentials: 1}, Domain: domain,
+		Caller: Caller{Session: session, User: admin.Name, Credentials: admin.Revision}, Domain: domain,
 		Item: Item{Statement: p.Statement, Source: p.Source}, Reference: n.reference(),
 	}
 }

@@ -21,7 +21,7 @@ func (ordinary) domain(e *record.Execution) (string, error) {
 }
 
 func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string) (err error) {
-	if err := permitted(o.View(), e); err != nil && e.Planned == nil {
+	if err := o.permitted(o.View(), e); err != nil && e.Planned == nil {
 		return err
 	}
 	c := &record.Freeze{Reference: e.Reference, Step: record.Step{Impact: record.Impact{Kind: record.StepKindDomain}}}

@@ -50,7 +50,7 @@ type Request struct {
 	// within is the transaction of the statement before it.
 	batched bool
 	within  string
-	// admitted tells that the request has an execution, and token is the one that it has made.
+	// admitted tells that the request may have an execution, whose end is audited. Token is the one that it has made.
 	admitted bool
 	token    string
 }
@@ -112,7 +112,7 @@ func (s *Service) execution(ctx context.Context, r *Request) (*record.Execution,
 	r.Reference = reference
 	bare, password, _ := withoutPassword(r.Statement)
 	e := &record.Execution{
-		Reference: reference, Owner: r.User, Credentials: r.Credentials, Domain: r.Domain,
+		Reference: reference, Owner: r.User, Credentials: revisionOf(s.View(), r), Domain: r.Domain,
 		Statement: bare, Expected: r.ExpectedPreview, Upload: r.Upload,
 		Client: &record.Client{Session: r.Session, Address: r.Address, Token: r.Token},
 	}

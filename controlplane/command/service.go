@@ -147,7 +147,7 @@ func (s *Service) fresh(ctx context.Context, r *Request, e *record.Execution) (*
 	e.Transaction = bound
 	// COMMIT without a transaction has no domain to ask a right for; dispatch refuses it.
 	if _, commits := r.Statement.(*statement.Commit); !commits || bound != "" {
-		if err := permitted(s.View(), e); err != nil {
+		if err := s.permitted(s.View(), e); err != nil {
 			return nil, err
 		}
 	}
@@ -218,6 +218,7 @@ func (s *Service) admit(ctx context.Context, r *Request, e *record.Execution) (*
 	}
 	answer, err := s.propose(ctx, &record.Admit{Execution: *e})
 	if err != nil {
+		r.admitted = errors.Is(err, failure.ClassOutcomeUnknown)
 		return nil, leading(err)
 	}
 	if answer.Refusal != nil {

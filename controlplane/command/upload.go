@@ -24,7 +24,7 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 	if repeated, err := s.repeated(ctx, &r, e); repeated != nil || err != nil {
 		return repeated, err
 	}
-	if err := permitted(s.View(), e); err != nil {
+	if err := s.permitted(s.View(), e); err != nil {
 		s.audit(e, false, err)
 		return nil, err
 	}

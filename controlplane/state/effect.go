@@ -191,11 +191,28 @@ func (e *effects) VisitUserChange(c *record.UserChange) error {
 	if c.User == nil {
 		e.users.Delete(c.Name)
 		e.remove(key(kindUser, c.Name))
-		return nil
+		return e.abandon(c.Name)
 	}
 	u := c.User.Clone()
 	u.Revision = cmp.Or(u.Revision, e.Revision)
 	return e.putUser(u)
+}
+
+// abandon removes the OPEN transactions of a dropped user, which a later user of that name would own.
+func (w *work) abandon(owner string) error {
+	for _, t := range w.Live() {
+		if t.Owner != owner || machine.TransactionState(t.State) != machine.TransactionStateOpen {
+			continue
+		}
+		t = t.Clone()
+		if err := w.endTransaction(t, machine.TransactionEventClose); err != nil {
+			return err
+		}
+		if err := w.retire(t); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // VisitTransactionOpening opens a transaction.
