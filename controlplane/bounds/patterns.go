@@ -19,6 +19,9 @@ import (
 // jaqSearches are the functions of jaq programs whose first argument is a pattern. So is that of split with two.
 var jaqSearches = []string{"test", "match", "capture", "scan", "splits", "sub", "gsub"}
 
+// mostUnrolled bounds the instructions that counted repetitions add to all patterns of a statement.
+const mostUnrolled = 1 << 20
+
 // largePatterns returns a failure for every literal pattern of a statement that compiles too large. Other faults of a
 // pattern fail the rows that meet it.
 func largePatterns(s statement.Statement) (faults []error) {
@@ -26,9 +29,21 @@ func largePatterns(s statement.Statement) (faults []error) {
 	if create, is := s.(*statement.CreateModel); is {
 		root = create.Model
 	}
+	unrolled := 0
 	walk(reflect.ValueOf(root), nil, func(path []any, part any) {
 		judge := func(text string, compile func(string) (*pattern.Pattern, error), below ...any) {
-			if requirement := unmet(compile(text)); requirement != "" {
+			if unrolled > mostUnrolled {
+				return
+			}
+			compiled, err := compile(text)
+			requirement := unmet(compiled, err)
+			if err == nil {
+				unrolled += compiled.Unrolled()
+			}
+			if unrolled > mostUnrolled {
+				requirement = fmt.Sprintf("must not exceed %d instructions for counted repetitions together with the others of its statement", mostUnrolled)
+			}
+			if requirement != "" {
 				place := failure.AtPath(pathText(slices.Concat(path, below)))
 				faults = append(faults, &failure.OutOfRange{Subject: "a regular expression", Requirement: requirement, Place: place})
 			}

@@ -34,3 +34,11 @@ func TestLargeLiteralPatternsAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestThePatternsOfAStatementAreBoundedTogether(t *testing.T) {
+	text := "CREATE SUBSCRIPTION s TO a WHERE coalesce(" + strings.Repeat("regexp_like(t, '"+strings.Repeat("[ab]{1000}", 8)+"'), ", 200) + "FALSE);"
+	parsed, err := grammar.Parse(text)
+	require.NoError(t, err)
+	message, _ := judge(t, text, parsed.Statements[0])
+	require.Contains(t, message, "together with the others")
+}

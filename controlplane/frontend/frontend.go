@@ -46,7 +46,7 @@ func (c *conversation) Execute(ctx context.Context, request session.Request) (wi
 	c.enter(request.Domain)
 	parsed, err := c.server.parsers.parse(ctx, request.Text)
 	if err == nil {
-		err = withinBounds(parsed.Statements)
+		err = withinBounds(ctx, parsed.Statements)
 	}
 	if err != nil {
 		return wire.Result{Transaction: c.binding()}, err
@@ -67,9 +67,9 @@ func (c *conversation) Execute(ctx context.Context, request session.Request) (wi
 }
 
 // withinBounds refuses a request with a number beyond its bound as one that does not parse: nothing of it runs.
-func withinBounds(statements []grammar.Parsed) error {
+func withinBounds(ctx context.Context, statements []grammar.Parsed) error {
 	for _, parsed := range statements {
-		if err := bounds.Check(parsed.Statement); err != nil {
+		if err := cmp.Or(ctx.Err(), bounds.Check(parsed.Statement)); err != nil {
 			parsed.Spans.Resolve(err)
 			return err
 		}

@@ -54,15 +54,8 @@ func (d *deduplicator) sameAs(next transform) bool {
 func (d *deduplicator) adopt(next transform) { d.maxTime = next.(*deduplicator).maxTime }
 
 func (d *deduplicator) process(ctx context.Context, r *rows) {
-	result, err := d.keys.Run(&d.task.machine, &r.frame)
-	if err != nil {
-		for _, part := range d.task.halves(r, err) {
-			d.process(ctx, part)
-		}
-		return
-	}
-	r.restrictRoutes(ctx, d.task, &result)
-	if r.count() == 0 {
+	result, whole := d.task.keepValues(ctx, r, d.keys, program.OperationDeduplicate, d)
+	if !whole || r.count() == 0 {
 		return
 	}
 	fresh, reserved := d.admit(r, result.Columns)

@@ -19,6 +19,8 @@ type accounts struct {
 	state *budget.Account
 	// scratch is what expressions and jaq programs hold while they run.
 	scratch *budget.Account
+	// swollen is what refuseSwollen has let in since the accounts were brought up to date.
+	swollen int64
 }
 
 // openAccounts opens the accounts that the node needs.
@@ -70,6 +72,7 @@ func (t *Task) account(results int64) {
 		}
 	}
 	t.accounts.routes.Set(routes)
+	t.accounts.swollen = 0
 	if size, stateful := t.work.remembered(); stateful {
 		t.accounts.state.Set(size + results)
 	}

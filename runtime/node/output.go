@@ -71,6 +71,9 @@ func (o *output) run(ctx context.Context, r *rows) {
 		o.runHalves(ctx, r, err)
 		return
 	}
+	if o.order != nil && o.failSwollen(ctx, r, result.Columns) {
+		return
+	}
 	o.failed.handle(ctx, r, &result)
 	columns := result.Columns
 	if o.order != nil {
@@ -105,6 +108,9 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) 
 		for _, part := range o.task.halves(keyed, err) {
 			o.addKeyed(ctx, part.gather(chunk.Schema, part.frame.Output, nil), part)
 		}
+		return
+	}
+	if o.failSwollen(ctx, keyed, result.Columns) {
 		return
 	}
 	if len(result.Errors) > 0 {

@@ -48,15 +48,8 @@ func (o *reorderer) sameAs(next transform) bool {
 func (o *reorderer) adopt(transform) {}
 
 func (o *reorderer) process(ctx context.Context, r *rows) {
-	result, err := o.by.Run(&o.task.machine, &r.frame)
-	if err != nil {
-		for _, part := range o.task.halves(r, err) {
-			o.process(ctx, part)
-		}
-		return
-	}
-	r.restrictRoutes(ctx, o.task, &result)
-	if r.count() == 0 {
+	result, whole := o.task.keepValues(ctx, r, o.by, program.OperationReorder, o)
+	if !whole || r.count() == 0 {
 		return
 	}
 	// The order in which the source had the rows says nothing about lateness any more.

@@ -98,14 +98,10 @@ func (w *windowProcessor) reset() {
 }
 
 func (w *windowProcessor) process(ctx context.Context, r *rows) {
-	result, err := w.arguments.Run(&w.task.machine, &r.frame)
-	if err != nil {
-		for _, part := range w.task.halves(r, err) {
-			w.process(ctx, part)
-		}
+	result, whole := w.task.keepValues(ctx, r, w.arguments, program.OperationWindow, w)
+	if !whole {
 		return
 	}
-	r.restrictRoutes(ctx, w.task, &result)
 	values := newArguments(result.Columns)
 	if w.find(r.keys); w.plan.Width.Duration > 0 {
 		w.running.read(r.frame.Now, w.task.upstream.Load())

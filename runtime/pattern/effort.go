@@ -24,6 +24,9 @@ var (
 	ErrSteps = fmt.Errorf("the search needs more than %d steps", maximumSteps)
 )
 
+// Unrolled returns the instructions that counted repetitions add.
+func (p *Pattern) Unrolled() int { return p.unrolled }
+
 // Excessive reports whether the pattern is beyond MaximumUnrolled.
 func (p *Pattern) Excessive() bool { return p.unrolled > MaximumUnrolled }
 

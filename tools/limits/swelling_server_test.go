@@ -81,6 +81,7 @@ func TestCostlyRowsOnAServer(t *testing.T) {
 	output, err := exec.CommandContext(t.Context(), "go", "build", "-o", binary, "nervix/cmd/nervix-server").CombinedOutput()
 	require.NoError(t, err, "%s", output)
 	t.Run("memory", func(t *testing.T) { rowsStayWithinMemory(t, binary) })
+	t.Run("kept values", func(t *testing.T) { keptValuesStayWithinMemory(t, binary) })
 	t.Run("searches", func(t *testing.T) { searchesEndWithOwners(t, binary) })
 }
 
@@ -119,6 +120,33 @@ func rowsStayWithinMemory(t *testing.T, binary string) {
 			peak := s.PeakMemory()
 			t.Log(peak>>20, "MiB at the peak")
 			require.Less(t, peak, int64(768<<20))
+		})
+	}
+}
+
+// The node would keep 480 MB for 1 KB of records. The first rows stay, and the last ones take the error route.
+func keptValuesStayWithinMemory(t *testing.T, binary string) {
+	const (
+		large  = `concat(input.id AS STRING, repeat(input.t, 12000000))`
+		failed = ` ON MESSAGE ERROR SEND TO results SET id = input.id, t = error.message;`
+		toLong = ` MAX TIME 1h UNBRANCHED TO long SET id = input.id, t = `
+	)
+	for name, node := range map[string]string{
+		"order":  `CREATE REORDERER n FROM short BY ` + large + toLong + `input.t FLUSH IMMEDIATE` + failed,
+		"rows":   `CREATE REORDERER n FROM short BY input.id` + toLong + large + ` FLUSH IMMEDIATE` + failed,
+		"keys":   `CREATE DEDUPLICATOR n FROM short DEDUPLICATE ON ` + large + toLong + `input.t FLUSH IMMEDIATE` + failed,
+		"window": `CREATE WINDOW PROCESSOR n FROM short WIDTH 1000 MESSAGES STEP 1 MESSAGES UNBRANCHED TO long SET id = 0, t = MAX(` + large + `)` + strings.Replace(failed, "input.id", "0", 1),
+		"branches": `CREATE SCHEMA wide (t STRING); CREATE BRANCH wide SCHEMA wide TTL 1h; CREATE RELAY keyed SCHEMA row BRANCHED BY wide;
+			CREATE REINGESTOR n FROM short TO keyed INHERIT ALL BRANCHED BY wide SET t = ` + large + ` FLUSH IMMEDIATE` + failed,
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := startRowServer(t, binary, posted("plain", "short INHERIT ALL")+node)
+			s.post(shortRows(40, "x"))
+			for refused := 0; refused < 24; {
+				refused += strings.Count(s.next(), "far larger than the row")
+			}
+			t.Log(s.PeakMemory()>>20, "MiB at the peak")
+			require.Less(t, s.PeakMemory(), int64(768<<20))
 		})
 	}
 }

@@ -1,0 +1,70 @@
+package node
+
+import (
+	"context"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/failure"
+	"nervix/runtime/columnar"
+	"nervix/runtime/program"
+)
+
+// Values are swollen when they take more than swollenRow bytes a row, and swollenFactor times their input on top.
+// Memory pressure pauses sources, which is too late for those: the records that are already in can fill the machine.
+const (
+	swollenRow    = 1 << 10
+	swollenFactor = 4
+)
+
+var errSwollen = &failure.InvalidArgument{Operation: "row", Reason: "the values to keep are far larger than the row, and the memory for such values is used up"}
+
+// refuseSwollen returns nil when the node has room to keep computed values. Otherwise it returns a result in which
+// every row fails. The shares of the memory are small because saving state copies it several times.
+func (t *Task) refuseSwollen(r *rows, kept []arrow.Array, operation program.Operation) *program.Result {
+	bytes, memory := columnar.Bytes(kept), t.env.Budget
+	if usual := int64(r.count()) * swollenRow; bytes <= usual || memory == nil || bytes <= usual+swollenFactor*columnar.Bytes(r.frame.Input) {
+		return nil
+	}
+	more := t.accounts.swollen + bytes
+	if more+t.accounts.state.Bytes()+t.accounts.routes.Bytes() <= memory.Limit()/8 && more+memory.Reserved() <= memory.Limit()/2 {
+		t.accounts.swollen = more
+		return nil
+	}
+	refused := &program.Result{Selected: []int32{}}
+	for _, column := range kept {
+		refused.Columns = append(refused.Columns, columnar.Slice(column, 0, 0))
+	}
+	for _, half := range r.frame.Halves() {
+		for _, row := range half {
+			refused.Errors = append(refused.Errors, program.RowError{Row: row, Index: -1, Operation: operation, Failure: errSwollen})
+		}
+	}
+	return refused
+}
+
+// keepValues computes the values that a transform keeps of its rows, and leaves the failed rows out. It reports false
+// when it has settled the rows, or passed them to process in parts.
+func (t *Task) keepValues(ctx context.Context, r *rows, values *program.Values, operation program.Operation, to transform) (program.Result, bool) {
+	result, err := values.Run(&t.machine, &r.frame)
+	if err != nil {
+		for _, part := range t.halves(r, err) {
+			to.process(ctx, part)
+		}
+		return result, false
+	}
+	if refused := t.refuseSwollen(r, result.Columns, operation); refused != nil {
+		result = *refused
+	}
+	r.restrictRoutes(ctx, t, &result)
+	return result, true
+}
+
+// failSwollen fails the rows of a route that has no room to keep their values, and reports whether it did.
+func (o *output) failSwollen(ctx context.Context, r *rows, kept []arrow.Array) bool {
+	refused := o.task.refuseSwollen(r, kept, program.OperationSet)
+	if refused != nil {
+		o.failed.apply(ctx, r, failedRows(r, refused), nil)
+	}
+	return refused != nil
+}
