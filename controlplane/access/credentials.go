@@ -60,6 +60,7 @@ func hashOf(token string) string {
 
 // Token returns the credentials of a text that is a valid token.
 func Token(v *state.View, text string, now time.Time) (_ Credentials, valid bool) {
+	text = strings.TrimSpace(text)
 	rest, is := strings.CutPrefix(text, tokenPrefix)
 	end := strings.LastIndexByte(rest, '_')
 	if !is || end < 0 {

@@ -14,11 +14,15 @@ import (
 // statement acts on. It fails with failure.PermissionDenied.
 func Check(v *state.View, who Credentials, domain string, s statement.Statement) error {
 	scope := Scope(domain, s)
-	// A token must not make credentials that outlive it.
-	if who.Token == "" && concernsOwnCredentials(who.User, s) {
-		return nil
+	switch err := Require(v, who.User, s.Form(), s.NeedsRight(), scope); {
+	case err == nil:
+	case !concernsOwnCredentials(who.User, s):
+		return err
+	case who.Token != "":
+		// A token must not make credentials that outlive it.
+		return Require(v, who.User, s.Form()+" with a token instead of the password", s.NeedsRight(), scope)
 	}
-	if err := Require(v, who.User, s.Form(), s.NeedsRight(), scope); err != nil {
+	if err := checkHosts(v, who.User, scope, s); err != nil {
 		return err
 	}
 	if revealsSensitive(v, scope, s) {

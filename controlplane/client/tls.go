@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"crypto/x509"
@@ -14,6 +15,7 @@ import (
 
 	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
+	"nervix/runtime/charset"
 )
 
 // TLSFiles name the PEM files of a client. All fields are optional.
@@ -34,7 +36,7 @@ func (f TLSFiles) Load() (*tls.Config, error) {
 		if err != nil {
 			return nil, &failure.TLSFilesUnusable{Reason: err.Error()}
 		}
-		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM(text) {
+		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM(charset.Joined(text)) {
 			return nil, &failure.TLSFilesUnusable{Reason: "'" + f.CA + "' holds no PEM certificate"}
 		}
 	}
@@ -42,8 +44,10 @@ func (f TLSFiles) Load() (*tls.Config, error) {
 		return nil, &failure.TLSFilesUnusable{Reason: "a client certificate and its key must be given together"}
 	}
 	if f.Certificate != "" {
-		pair, err := tls.LoadX509KeyPair(f.Certificate, f.Key)
-		if err != nil {
+		chain, noChain := os.ReadFile(f.Certificate)
+		key, noKey := os.ReadFile(f.Key)
+		pair, err := tls.X509KeyPair(charset.Joined(chain), charset.Joined(key))
+		if err = cmp.Or(noChain, noKey, err); err != nil {
 			return nil, &failure.TLSFilesUnusable{Reason: err.Error()}
 		}
 		config.Certificates = []tls.Certificate{pair}

@@ -211,3 +211,14 @@ func TestUsersOfTheFirstReleaseKeepTheirRights(t *testing.T) {
 	_, err = (&frontend.Server{Commands: commands}).Open(t.Context(), session.Peer{Identity: session.Identity{User: "old"}, Address: "192.0.2.1:1"}, nil)
 	require.ErrorIs(t, err, failure.CodeAuthenticationFailed)
 }
+
+func TestNobodyTakesOverTheHostOfAnotherDomain(t *testing.T) {
+	admin, ann := withAnn(t, start(t), "CHANGE ON DOMAIN foreign")
+	upload(t, admin)
+	must(t, admin, `BEGIN; CREATE VHOST secure shop.test WITH TLS files; CREATE VHOST local localhost;
+		CREATE ENDPOINT e ON local PATH '/' TYPE HTTP REQUIRE TOKEN; COMMIT;`)
+	require.NoError(t, outcome(ann.SelectDomain(t.Context(), "foreign")))
+	check(t, ann, "CREATE VHOST a shop.test WITH TLS own;", failure.CodePermissionDenied)
+	check(t, ann, "CREATE VHOST a '127.0.0.1';", failure.CodePermissionDenied)
+	must(t, ann, "CREATE VHOST a localhost, shop.test;")
+}

@@ -9,6 +9,9 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"time"
+
+	"nervix/runtime/charset"
 )
 
 // alpn names HTTP/2 in a handshake; gRPC clients insist on it.
@@ -49,6 +52,7 @@ func (r *renewing) refresh() (err error) {
 	for i, path := range []string{r.files.Certificate, r.files.Key, r.files.ClientCA} {
 		if path != "" && err == nil {
 			texts[i], err = os.ReadFile(path)
+			texts[i] = charset.Joined(texts[i])
 		}
 	}
 	if slices.EqualFunc(texts, r.seen, bytes.Equal) {
@@ -60,6 +64,9 @@ func (r *renewing) refresh() (err error) {
 	pair, err := tls.X509KeyPair(texts[0], texts[1])
 	if err != nil {
 		return err
+	}
+	if r.config != nil && time.Now().After(pair.Leaf.NotAfter) {
+		return fmt.Errorf("'%s' has expired", r.files.Certificate)
 	}
 	// Without tickets every connection is judged by the present authorities.
 	config := &tls.Config{Certificates: []tls.Certificate{pair}, NextProtos: []string{alpn}, SessionTicketsDisabled: true}

@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/charset"
 	"nervix/runtime/content"
 )
 
@@ -52,7 +53,7 @@ func Parse(chain, key, authorities []byte) (*tls.Certificate, *failure.Certifica
 	if fault != nil {
 		return nil, fault
 	}
-	bundle, err := tls.X509KeyPair(chain, key)
+	bundle, err := tls.X509KeyPair(charset.Joined(chain), charset.Joined(key))
 	if err != nil {
 		// The certificates were read before, so that the key is at fault.
 		return nil, faulty(KeyFile, "holds no private key of the certificate in "+ChainFile, err)
@@ -78,7 +79,7 @@ func Parse(chain, key, authorities []byte) (*tls.Certificate, *failure.Certifica
 // certificates reads the certificates of a PEM file, at least one.
 func certificates(file string, data []byte) ([]*x509.Certificate, *failure.CertificateBundle) {
 	var list []*x509.Certificate
-	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
+	for block, rest := pem.Decode(charset.Joined(data)); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != "CERTIFICATE" {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"crypto/x509"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -133,4 +134,14 @@ func FuzzParse(f *testing.F) {
 			t.Fatal("no file is at fault")
 		}
 	})
+}
+
+func TestFilesMayHaveByteOrderMarks(t *testing.T) {
+	authority, _ := certificatetest.Mounted(t)
+	b, err := authority.Issue("a")
+	require.NoError(t, err)
+	mark := []byte("\ufeff")
+	made, fault := certificate.Parse(slices.Concat(mark, b.Chain, mark, b.Authority), slices.Concat(mark, b.Key), nil)
+	require.Nil(t, fault)
+	require.Len(t, made.Certificate, 2)
 }

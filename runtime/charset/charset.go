@@ -43,6 +43,9 @@ func UTF8(text []byte) []byte {
 	return converted
 }
 
+// Joined is UTF8 for a text that may be several files in a row, each with its mark, as a chain of certificates is.
+func Joined(text []byte) []byte { return bytes.ReplaceAll(UTF8(text), []byte(Mark), nil) }
+
 // Reader is UTF8 for a stream. Damaged UTF-16 becomes U+FFFD.
 func Reader(stream io.Reader) io.Reader {
 	return transform.NewReader(stream, unicode.BOMOverride(transform.Nop))

@@ -7,7 +7,7 @@ import (
 )
 
 var (
-	secretVariable = regexp.MustCompile(`^(?i:secret)\s+(\w[\w.-]*)$`)
+	secretVariable = regexp.MustCompile(`^(?i:secret)\s+(\S.*)$`)
 	// login finds the user and password of a URL.
 	login = regexp.MustCompile(`(^|,)\s*\w+://[^/?#@,]*@`)
 )

@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"nervix/generated/failure"
@@ -14,6 +15,9 @@ import (
 
 // maximumSecret bounds the file of a secret in bytes.
 const maximumSecret = 64 << 10
+
+// secretName leads out of no folder.
+var secretName = regexp.MustCompile(`^\w[\w.-]*$`)
 
 // Secrets is a directory with a folder for each domain and a file for each of its secrets; empty for none.
 type Secrets string
@@ -27,9 +31,12 @@ func (s Secrets) Read(domain, name string) (string, error) {
 	if s == "" {
 		return unavailable("the server has no --secrets-dir")
 	}
+	if !secretName.MatchString(name) {
+		return unavailable("a name has only letters, digits, '_', '.' and '-'")
+	}
 	path := filepath.Join(string(s), domain, name)
 	switch info, err := os.Stat(path); {
-	case !filepath.IsLocal(name) || errors.Is(err, fs.ErrNotExist):
+	case errors.Is(err, fs.ErrNotExist):
 		return unavailable("its file does not exist")
 	case err == nil && (!info.Mode().IsRegular() || info.Size() > maximumSecret):
 		return unavailable("it is no regular file of at most 64 KiB")

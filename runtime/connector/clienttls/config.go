@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"nervix/runtime/charset"
 	"nervix/runtime/connector"
 )
 
@@ -52,7 +53,7 @@ func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 	}
 	if from != "" {
 		config.RootCAs = x509.NewCertPool()
-		if !config.RootCAs.AppendCertsFromPEM(authorities) {
+		if !config.RootCAs.AppendCertsFromPEM(charset.Joined(authorities)) {
 			return nil, settings.Invalid(from, "holds no certificate in PEM form")
 		}
 	}
@@ -105,7 +106,7 @@ func certificate(settings connector.Settings, names Names) (*tls.Certificate, er
 	if key, err = decrypt(settings, names.Password, keyFrom, key); err != nil {
 		return nil, err
 	}
-	pair, err := tls.X509KeyPair(chain, key)
+	pair, err := tls.X509KeyPair(charset.Joined(chain), charset.Joined(key))
 	if err != nil {
 		return nil, settings.Unusable(chainFrom, "makes no pair with "+keyFrom, err)
 	}

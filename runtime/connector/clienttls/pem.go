@@ -10,6 +10,7 @@ import (
 
 	"github.com/youmark/pkcs8"
 
+	"nervix/runtime/charset"
 	"nervix/runtime/connector"
 )
 
@@ -78,7 +79,7 @@ const encryptedKey = "ENCRYPTED PRIVATE KEY"
 
 // decrypt returns a key that needs no password any more; one that never needed it is given as it is.
 func decrypt(settings connector.Settings, passwordName, from string, key []byte) ([]byte, error) {
-	block, _ := pem.Decode(key)
+	block, _ := pem.Decode(charset.Joined(key))
 	switch {
 	case block == nil:
 		return nil, settings.Invalid(from, "holds no key in PEM form")

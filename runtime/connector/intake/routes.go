@@ -3,10 +3,11 @@ package intake
 import (
 	"cmp"
 	"maps"
-	"net/netip"
 	"net/url"
 	"slices"
 	"strings"
+
+	"nervix/runtime/connector"
 )
 
 // routes is one immutable state of the table.
@@ -27,7 +28,7 @@ func (r *routes) index() {
 		r.hosts[target{host: key.host, secure: key.secure}] = true
 	}
 	for key := range r.hosts {
-		if isLoopback(key.host) {
+		if connector.IsLoopback(key.host) {
 			r.loopbacks = append(r.loopbacks, key.host)
 		}
 	}
@@ -51,19 +52,10 @@ func (r *routes) find(host, path string, secure bool) *entry {
 
 // meant returns the host names that a name stands for. A loopback name that nobody declared stands for the others.
 func (r *routes) meant(host string, secure bool) []string {
-	if !r.hosts[target{host: host, secure: secure}] && isLoopback(host) {
+	if !r.hosts[target{host: host, secure: secure}] && connector.IsLoopback(host) {
 		return r.loopbacks
 	}
 	return []string{host}
-}
-
-// isLoopback also holds for the unspecified address: a server that listens on it prints it.
-func isLoopback(host string) bool {
-	if host == "localhost" {
-		return true
-	}
-	address, err := netip.ParseAddr(strings.Trim(host, "[]"))
-	return err == nil && (address.IsLoopback() || address.IsUnspecified())
 }
 
 // canonicalPath returns one spelling for all percent-encodings of a path. An encoded slash stays encoded.
