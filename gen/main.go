@@ -15,6 +15,7 @@ import (
 	"nervix/gen/kernel"
 	"nervix/gen/machine"
 	"nervix/gen/metric"
+	"nervix/gen/operation"
 	"nervix/gen/parser"
 	"nervix/gen/record"
 	"nervix/gen/reference"
@@ -38,6 +39,7 @@ var families = []family{
 	{"setting", setting.Generate},
 	{"kernel", kernel.Generate},
 	{"record", record.Generate},
+	{"operation", operation.Generate},
 	{"shape", shape.Generate},
 	{"connector", connector.Generate},
 	{"function", function.Generate},

@@ -136,6 +136,28 @@ const (
 	CodeDomainComingUp       Code = "domain_coming_up"
 	CodeDomainDown           Code = "domain_down"
 
+	// Area interconnect.
+	CodeInvalidNodeCredentials Code = "invalid_node_credentials"
+	CodeInvalidPeerEndpoint    Code = "invalid_peer_endpoint"
+	CodeOperationRegistered    Code = "operation_registered"
+	CodePeerUnresolved         Code = "peer_unresolved"
+	CodePeerUnreachable        Code = "peer_unreachable"
+	CodePeerHandshakeFailed    Code = "peer_handshake_failed"
+	CodeWireContractMismatch   Code = "wire_contract_mismatch"
+	CodePeerDeparted           Code = "peer_departed"
+	CodeInterconnectClosed     Code = "interconnect_closed"
+	CodeInterconnectFull       Code = "interconnect_full"
+	CodeExchangeTimeout        Code = "exchange_timeout"
+	CodeExchangeStalled        Code = "exchange_stalled"
+	CodeExchangeBroken         Code = "exchange_broken"
+	CodeExchangeUnencodable    Code = "exchange_unencodable"
+	CodeExchangeMalformed      Code = "exchange_malformed"
+	CodeOperationUnserved      Code = "operation_unserved"
+	CodeRemoteRejected         Code = "remote_rejected"
+	CodeRemoteUnavailable      Code = "remote_unavailable"
+	CodeRemoteNotReady         Code = "remote_not_ready"
+	CodeRemoteFailed           Code = "remote_failed"
+
 	// Area language.
 	CodeSyntax            Code = "syntax"
 	CodeMissingSemicolon  Code = "missing_semicolon"
@@ -1531,6 +1553,208 @@ func All() []Description {
 			Name:    "DomainDown",
 			New: func() Failure {
 				return &DomainDown{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassConfiguration,
+			Code:    CodeInvalidNodeCredentials,
+			Message: "the {Part} is {Fault}",
+			Name:    "InvalidNodeCredentials",
+			New: func() Failure {
+				return &InvalidNodeCredentials{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassConfiguration,
+			Code:    CodeInvalidPeerEndpoint,
+			Message: "the interconnect endpoint '{Endpoint}' is not host:port",
+			Name:    "InvalidPeerEndpoint",
+			New: func() Failure {
+				return &InvalidPeerEndpoint{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassInternal,
+			Code:    CodeOperationRegistered,
+			Message: "operation '{Operation}' has a handler already",
+			Name:    "OperationRegistered",
+			New: func() Failure {
+				return &OperationRegistered{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodePeerUnresolved,
+			Message: "the host of '{Endpoint}' does not resolve",
+			Name:    "PeerUnresolved",
+			New: func() Failure {
+				return &PeerUnresolved{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodePeerUnreachable,
+			Message: "no connection to '{Endpoint}' was set up",
+			Name:    "PeerUnreachable",
+			New: func() Failure {
+				return &PeerUnreachable{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodePeerHandshakeFailed,
+			Hint:    "check that both nodes have valid certificates of the same cluster",
+			Message: "the handshake with '{Endpoint}' failed",
+			Name:    "PeerHandshakeFailed",
+			New: func() Failure {
+				return &PeerHandshakeFailed{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassProtocol,
+			Code:    CodeWireContractMismatch,
+			Hint:    "run the same release on all nodes",
+			Message: "the node at '{Endpoint}' uses another wire contract",
+			Name:    "WireContractMismatch",
+			New: func() Failure {
+				return &WireContractMismatch{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodePeerDeparted,
+			Message: "node '{Node}' is not a current target",
+			Name:    "PeerDeparted",
+			New: func() Failure {
+				return &PeerDeparted{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodeInterconnectClosed,
+			Message: "the interconnect is shut down",
+			Name:    "InterconnectClosed",
+			New: func() Failure {
+				return &InterconnectClosed{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassLimit,
+			Code:    CodeInterconnectFull,
+			Message: "node '{Node}' has no capacity left: {Resource}",
+			Name:    "InterconnectFull",
+			New: func() Failure {
+				return &InterconnectFull{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassTimeout,
+			Code:    CodeExchangeTimeout,
+			Message: "operation '{Operation}' with node '{Node}' passed its deadline",
+			Name:    "ExchangeTimeout",
+			New: func() Failure {
+				return &ExchangeTimeout{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassTimeout,
+			Code:    CodeExchangeStalled,
+			Message: "operation '{Operation}' with node '{Node}' makes no progress",
+			Name:    "ExchangeStalled",
+			New: func() Failure {
+				return &ExchangeStalled{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodeExchangeBroken,
+			Message: "operation '{Operation}' with node '{Node}' was interrupted",
+			Name:    "ExchangeBroken",
+			New: func() Failure {
+				return &ExchangeBroken{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassProtocol,
+			Code:    CodeExchangeUnencodable,
+			Message: "a message of operation '{Operation}' was not encoded",
+			Name:    "ExchangeUnencodable",
+			New: func() Failure {
+				return &ExchangeUnencodable{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassProtocol,
+			Code:    CodeExchangeMalformed,
+			Message: "a message between nodes breaks the wire contract: {Reason}",
+			Name:    "ExchangeMalformed",
+			New: func() Failure {
+				return &ExchangeMalformed{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassProtocol,
+			Code:    CodeOperationUnserved,
+			Message: "node '{Node}' does not serve operation '{Operation}' on this connection",
+			Name:    "OperationUnserved",
+			New: func() Failure {
+				return &OperationUnserved{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassState,
+			Code:    CodeRemoteRejected,
+			Message: "the node does not serve {Subject}",
+			Name:    "RemoteRejected",
+			New: func() Failure {
+				return &RemoteRejected{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassNotFound,
+			Code:    CodeRemoteUnavailable,
+			Message: "{Subject} does not exist on the node",
+			Name:    "RemoteUnavailable",
+			New: func() Failure {
+				return &RemoteUnavailable{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodeRemoteNotReady,
+			Message: "{Subject} is not ready on the node",
+			Name:    "RemoteNotReady",
+			New: func() Failure {
+				return &RemoteNotReady{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassState,
+			Code:    CodeRemoteFailed,
+			Message: "{Subject} failed on the node: {Reason}",
+			Name:    "RemoteFailed",
+			New: func() Failure {
+				return &RemoteFailed{}
 			},
 		},
 		{

@@ -1,0 +1,24 @@
+package record
+
+// Outline is what other generators may know of a record package.
+type Outline struct {
+	Fingerprint string
+	Structs     []string
+}
+
+// Outlines returns the record packages of the spec below root by name.
+func Outlines(root string) (map[string]Outline, error) {
+	packages, _, err := load(directories(root)...)
+	if err != nil {
+		return nil, err
+	}
+	outlines := map[string]Outline{}
+	for _, p := range packages {
+		outline := Outline{Fingerprint: p.fingerprint()}
+		for _, def := range p.structs {
+			outline.Structs = append(outline.Structs, def.Name)
+		}
+		outlines[p.name] = outline
+	}
+	return outlines, nil
+}

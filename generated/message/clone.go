@@ -1,0 +1,161 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+package message
+
+import "slices"
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Hello) Clone() *Hello {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Welcome) Clone() *Welcome {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Reconnect) Clone() *Reconnect {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Refusal) Clone() *Refusal {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Process) Clone() *Process {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GossipDigest) Clone() *GossipDigest {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Process = *v.Process.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GossipEntry) Clone() *GossipEntry {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GossipUpdate) Clone() *GossipUpdate {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Reached = *v.Reached.Clone()
+	c.Entries = slices.Clone(v.Entries)
+	for i := range c.Entries {
+		c.Entries[i] = *v.Entries[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Gossip) Clone() *Gossip {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Digests = slices.Clone(v.Digests)
+	for i := range c.Digests {
+		c.Digests[i] = *v.Digests[i].Clone()
+	}
+	c.Updates = slices.Clone(v.Updates)
+	for i := range c.Updates {
+		c.Updates[i] = *v.Updates[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GossipAnswer) Clone() *GossipAnswer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Gossip = *v.Gossip.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RaftMessage) Clone() *RaftMessage {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Encoded = slices.Clone(v.Encoded)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RaftMessages) Clone() *RaftMessages {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Messages = slices.Clone(v.Messages)
+	for i := range c.Messages {
+		c.Messages[i] = *v.Messages[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RaftRoute) Clone() *RaftRoute {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Chunk) Clone() *Chunk {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Bytes = slices.Clone(v.Bytes)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Receipt) Clone() *Receipt {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}

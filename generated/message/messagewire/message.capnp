@@ -1,0 +1,164 @@
+# Code generated from spec/ by go generate. DO NOT EDIT.
+# Wire form of the records of package message. What nodes send to each other. Nothing of it is
+# stored. Package operation says which operation carries which record.
+@0xc434583e5fe46b05;
+
+using Go = import "/go.capnp";
+$Go.package("messagewire");
+$Go.import("nervix/generated/message/messagewire");
+
+enum Ground {
+  # Why an exchange has no answer. The first four come from a handler, the others from the
+  # transport.
+  failed @0;
+  # The operation ran and failed.
+  rejected @1;
+  # The node does not serve the subject.
+  unavailable @2;
+  # The subject does not exist there.
+  notReady @3;
+  # The subject cannot answer yet.
+  full @4;
+  # The subject is a capacity that is used up.
+  unserved @5;
+  # The connection does not serve the operation.
+  malformed @6;
+  # The message breaks the wire contract.
+}
+
+enum GossipVerdict {
+  # Whether a node took a gossip exchange.
+  taken @0;
+  # The answer holds its half of the exchange.
+  tooLarge @1;
+  # The message exceeds the gossip bound.
+  unregistered @2;
+  # The sender could not become an outbound peer.
+  stopped @3;
+  # The gossip receiver has shut down.
+}
+
+struct Hello {
+  # Binds a connection. The fingerprint travels in a header, because it must be compared before
+  # anything is decoded.
+  node @0 :Text;
+  # The dialling node.
+  class @1 :UInt8;
+  # The traffic class of the connection.
+  endpoint @2 :Text;
+  # The host and port that the dialling node advertises.
+  epoch @3 :UInt64;
+  # The dialling process.
+}
+
+struct Welcome {
+  # Accepts a hello.
+  epoch @0 :UInt64;
+  # The listening process.
+}
+
+struct Reconnect {
+  # Follows the welcome on its stream, and asks the dialling node to replace this connection.
+  generation @0 :UInt64;
+  # The generation of the listener's credentials that was replaced.
+}
+
+struct Refusal {
+  # Ends an exchange in place of an answer.
+  ground @0 :Ground;
+  # What the caller decides on.
+  subject @1 :Text;
+  # What was refused.
+  reason @2 :Text;
+  # Text for operators; only with FAILED and MALFORMED.
+}
+
+struct Process {
+  # One run of a node.
+  node @0 :Text;
+  # The stable name.
+  incarnation @1 :UInt64;
+  # Higher for a later run.
+}
+
+struct GossipDigest {
+  # How much is known of a process.
+  process @0 :Process;
+  # The process.
+  heartbeat @1 :UInt64;
+  # Its newest heartbeat.
+  version @2 :UInt64;
+  # The newest version of its keys.
+  base @3 :UInt64;
+  # Deletions up to this version are accounted for.
+}
+
+struct GossipEntry {
+  # One key of a process.
+  key @0 :Text;
+  # Its name.
+  value @1 :Text;
+  # Its value.
+  version @2 :UInt64;
+  # The version of its last change.
+  deleted @3 :Bool;
+  # Whether the entry is a tombstone.
+}
+
+struct GossipUpdate {
+  # What the receiver lacks of one process.
+  reached @0 :GossipDigest;
+  # What the receiver knows afterwards.
+  whole @1 :Bool;
+  # Whether the entries replace all that was known.
+  entries @2 :List(GossipEntry);
+  # Oldest version first.
+}
+
+struct Gossip {
+  # One half of a gossip exchange.
+  digests @0 :List(GossipDigest);
+  # What the sender knows.
+  updates @1 :List(GossipUpdate);
+  # What the receiver lacks.
+}
+
+struct GossipAnswer {
+  # The other half of a gossip exchange, or why there is none.
+  verdict @0 :GossipVerdict;
+  # Whether the exchange was taken.
+  gossip @1 :Gossip;
+  # Empty unless it was.
+}
+
+struct RaftMessage {
+  # One message of the consensus protocol.
+  encoded @0 :Data;
+  # The message in the encoding of the Raft library.
+}
+
+struct RaftMessages {
+  # Consensus messages for one member.
+  messages @0 :List(RaftMessage);
+  # In the order of sending.
+}
+
+struct RaftRoute {
+  # Opens an append stream.
+  leader @0 :UInt64;
+  # Member id of the sender.
+  follower @1 :UInt64;
+  # Member id of the receiver.
+}
+
+struct Chunk {
+  # A part of a transfer that only the owning protocol reads.
+  bytes @0 :Data;
+  # The next bytes.
+}
+
+struct Receipt {
+  # Confirms a complete transfer.
+  length @0 :UInt64;
+  # Number of bytes taken.
+}

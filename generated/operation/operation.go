@@ -1,0 +1,271 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+// Package operation holds the wire contract between nodes: what they may ask of each other, and with
+// which capacity. It sends nothing; package interconnect does.
+//
+// Main types: Operation, and its five forms Event, Request, Download, Duplex and Delivery.
+package operation
+
+import (
+	"time"
+
+	"nervix/generated/message"
+)
+
+// Fingerprint covers all operations, capacities and records. A peer with another one is refused.
+const Fingerprint = "4551b2a269e0880d87ff48bcac93e9f3882e4e907d049fb113efcdbfec6ba722"
+
+// Bounds and timers of the transport.
+const (
+	// MaxPeers is the number of other nodes that a node connects to.
+	MaxPeers = 64
+	// MaxHandshakes is the number of concurrent TLS handshakes, half for each direction.
+	MaxHandshakes = 32
+	// MaxOverlap is the number of inbound connections for one slot of a peer: the current one, one
+	// draining for a rotation at each end, and a bootstrap exchange.
+	MaxOverlap = 4
+	// StreamWindow is the HTTP/2 receive window of a stream in bytes.
+	StreamWindow = 65536
+	// ConnectionWindow is the HTTP/2 receive window of a connection in bytes.
+	ConnectionWindow = 262144
+	// MaxHeaderBytes is the size of the headers of a request or response.
+	MaxHeaderBytes = 16384
+	// MaxNoticeBytes is the size of an encoded hello, welcome, reconnect or refusal.
+	MaxNoticeBytes = 8192
+	// SetupDeadline is the time for name resolution, TCP, TLS, HTTP/2 and the hello together.
+	SetupDeadline = 5 * time.Second
+	// DrainDeadline is the time that a retired connection gives its streams.
+	DrainDeadline = 10 * time.Second
+	// PingInterval is the silence after which a connection sends a PING.
+	PingInterval = 15 * time.Second
+	// PingDeadline is the time to answer a PING.
+	PingDeadline = 10 * time.Second
+	// FirstBackoff is the pause after a connection failed. It doubles with each further failure.
+	FirstBackoff = 200 * time.Millisecond
+	// LastBackoff is the longest pause between connection attempts.
+	LastBackoff = 5 * time.Second
+	// WatchInterval is the time between two reads of the credential files.
+	WatchInterval = 1 * time.Second
+)
+
+// Crew names the workers that encode and decode for some classes.
+type Crew uint8
+
+// The crews.
+const (
+	CrewManagement Crew = 0
+	CrewCommands   Crew = 1
+	CrewRelay      Crew = 2
+	CrewBulk       Crew = 3
+)
+
+// Crews says how many jobs of each crew run, and how many more may wait.
+var Crews = [...]struct {
+	Name             string
+	Workers, Waiting int
+}{
+	CrewManagement: {Name: "management", Workers: 2, Waiting: 256},
+	CrewCommands:   {Name: "commands", Workers: 2, Waiting: 128},
+	CrewRelay:      {Name: "relay", Workers: 4, Waiting: 128},
+	CrewBulk:       {Name: "bulk", Workers: 2, Waiting: 32},
+}
+
+// Budget names a part of the memory of the transport. No budget borrows from another.
+type Budget uint8
+
+// The budgets.
+const (
+	BudgetManagement   Budget = 0
+	BudgetLiveness     Budget = 1
+	BudgetDiscovery    Budget = 2
+	BudgetAdmission    Budget = 3
+	BudgetTerminal     Budget = 4
+	BudgetCancellation Budget = 5
+	BudgetProgress     Budget = 6
+	BudgetCommands     Budget = 7
+	BudgetRelay        Budget = 8
+	BudgetBulk         Budget = 9
+)
+
+// Budgets says how large each budget is, and how many of its bytes are reserved for sending and answers.
+var Budgets = [...]struct {
+	Name           string
+	Bytes, Reserve int
+}{
+	BudgetManagement:   {Name: "management", Bytes: 8192 << 10},
+	BudgetLiveness:     {Name: "liveness", Bytes: 512 << 10},
+	BudgetDiscovery:    {Name: "discovery", Bytes: 2048 << 10},
+	BudgetAdmission:    {Name: "admission", Bytes: 2048 << 10},
+	BudgetTerminal:     {Name: "terminal", Bytes: 1536 << 10},
+	BudgetCancellation: {Name: "cancellation", Bytes: 512 << 10},
+	BudgetProgress:     {Name: "progress", Bytes: 1536 << 10},
+	BudgetCommands:     {Name: "commands", Bytes: 49152 << 10, Reserve: 8192 << 10},
+	BudgetRelay:        {Name: "relay", Bytes: 163840 << 10, Reserve: 1024 << 10},
+	BudgetBulk:         {Name: "bulk", Bytes: 32768 << 10, Reserve: 1024 << 10},
+}
+
+// Class is a kind of traffic. A connection has one class for life.
+type Class uint8
+
+// The classes.
+const (
+	ClassManagement  Class = 0
+	ClassCommands    Class = 1
+	ClassReplication Class = 2
+	ClassRelay       Class = 3
+	ClassBulk        Class = 4
+)
+
+// Classes says how many connections of each class a node opens to a peer.
+var Classes = [...]struct {
+	Name        string
+	Connections int
+	Crew        Crew
+	// OnDemand connections open at their first use.
+	OnDemand bool
+}{
+	ClassManagement:  {Name: "management", Connections: 1, Crew: CrewManagement},
+	ClassCommands:    {Name: "commands", Connections: 1, Crew: CrewCommands},
+	ClassReplication: {Name: "replication", Connections: 1, Crew: CrewCommands},
+	ClassRelay:       {Name: "relay", Connections: 2, Crew: CrewRelay},
+	ClassBulk:        {Name: "bulk", Connections: 1, Crew: CrewBulk, OnDemand: true},
+}
+
+// Quota names a reserved part of the streams of a class.
+type Quota uint8
+
+// The quotas.
+const (
+	QuotaManagement   Quota = 0
+	QuotaLiveness     Quota = 1
+	QuotaDiscovery    Quota = 2
+	QuotaAdmission    Quota = 3
+	QuotaTerminal     Quota = 4
+	QuotaCancellation Quota = 5
+	QuotaProgress     Quota = 6
+	QuotaCommands     Quota = 7
+	QuotaReplication  Quota = 8
+	QuotaAppend       Quota = 9
+	QuotaRelay        Quota = 10
+	QuotaBulk         Quota = 11
+	QuotaResource     Quota = 12
+	QuotaSnapshot     Quota = 13
+)
+
+// Quotas says how many streams each quota has on one connection, and how many exchanges the whole
+// node admits in each direction.
+var Quotas = [...]struct {
+	Name              string
+	Class             Class
+	Streams, Admitted int
+	Budget            Budget
+}{
+	QuotaManagement:   {Name: "management", Class: ClassManagement, Streams: 32, Admitted: 256, Budget: BudgetManagement},
+	QuotaLiveness:     {Name: "liveness", Class: ClassManagement, Streams: 4, Admitted: 192, Budget: BudgetLiveness},
+	QuotaDiscovery:    {Name: "discovery", Class: ClassManagement, Streams: 4, Admitted: 128, Budget: BudgetDiscovery},
+	QuotaAdmission:    {Name: "admission", Class: ClassManagement, Streams: 8, Admitted: 128, Budget: BudgetAdmission},
+	QuotaTerminal:     {Name: "terminal", Class: ClassManagement, Streams: 8, Admitted: 128, Budget: BudgetTerminal},
+	QuotaCancellation: {Name: "cancellation", Class: ClassManagement, Streams: 4, Admitted: 64, Budget: BudgetCancellation},
+	QuotaProgress:     {Name: "progress", Class: ClassManagement, Streams: 4, Admitted: 128, Budget: BudgetProgress},
+	QuotaCommands:     {Name: "commands", Class: ClassCommands, Streams: 16, Admitted: 128, Budget: BudgetCommands},
+	QuotaReplication:  {Name: "replication", Class: ClassReplication, Streams: 6, Admitted: 64, Budget: BudgetCommands},
+	QuotaAppend:       {Name: "append", Class: ClassReplication, Streams: 2, Admitted: 128, Budget: BudgetCommands},
+	QuotaRelay:        {Name: "relay", Class: ClassRelay, Streams: 32, Admitted: 512, Budget: BudgetRelay},
+	QuotaBulk:         {Name: "bulk", Class: ClassBulk, Streams: 1, Admitted: 8, Budget: BudgetBulk},
+	QuotaResource:     {Name: "resource", Class: ClassBulk, Streams: 2, Admitted: 16, Budget: BudgetBulk},
+	QuotaSnapshot:     {Name: "snapshot", Class: ClassBulk, Streams: 1, Admitted: 8, Budget: BudgetBulk},
+}
+
+// Class returns the class that the quota is a part of.
+func (q Quota) Class() Class { return Quotas[q].Class }
+
+// Operation is what the transport knows of an operation of any form.
+type Operation struct {
+	Name  string
+	Quota Quota
+	// Deadline bounds an event or a request, and the opening of any other form. Queueing counts.
+	Deadline time.Duration
+	// Progress bounds how long the bytes of a stream may stand still; 0 for events and requests.
+	Progress time.Duration
+	// Limit is the size of the largest encoded record or delivered body.
+	Limit int
+	// LiveTarget operations fail as soon as discovery does not count their node as live.
+	LiveTarget bool
+}
+
+// Record is a message with a canonical encoding.
+type Record interface{ Encode() ([]byte, error) }
+
+// Decoder validates and reads a record.
+type Decoder[R Record] func([]byte) (R, error)
+
+// Event is one record, confirmed once the receiver has accepted it.
+type Event[Q Record] struct {
+	Operation
+	Request Decoder[Q]
+}
+
+// Request is one record that is answered with another.
+type Request[Q, A Record] struct {
+	Operation
+	Request Decoder[Q]
+	Answer  Decoder[A]
+}
+
+// Download is one record that is answered with a stream of bytes of a declared length.
+type Download[Q Record] struct {
+	Operation
+	Request Decoder[Q]
+}
+
+// Duplex is one record that opens an ordered stream of frames one way, and of answers the other.
+type Duplex[Q, F, A Record] struct {
+	Operation
+	Request Decoder[Q]
+	Frame   Decoder[F]
+	Answer  Decoder[A]
+}
+
+// Delivery is one record that offers a body, which is sent only after the receiver has reserved room.
+type Delivery[Q, A Record] struct {
+	Operation
+	Request Decoder[Q]
+	Answer  Decoder[A]
+}
+
+// ApplicationHealth names the process that the caller expects, and is answered with the process
+// that runs.
+var ApplicationHealth = &Request[*message.Process, *message.Process]{
+	Operation: Operation{Name: "application_health", Quota: QuotaLiveness, Deadline: 1 * time.Second, Limit: 1 << 10},
+	Request:   message.DecodeProcess,
+	Answer:    message.DecodeProcess,
+}
+
+// GossipExchange trades digests and updates with a peer or a seed.
+var GossipExchange = &Request[*message.Gossip, *message.GossipAnswer]{
+	Operation: Operation{Name: "gossip_exchange", Quota: QuotaDiscovery, Deadline: 1 * time.Second, Limit: 64 << 10},
+	Request:   message.DecodeGossip,
+	Answer:    message.DecodeGossipAnswer,
+}
+
+// RaftControl carries heartbeats, votes and every other consensus message without log entries.
+var RaftControl = &Event[*message.RaftMessages]{
+	Operation: Operation{Name: "raft_control", Quota: QuotaLiveness, Deadline: 1 * time.Second, Limit: 16 << 10},
+	Request:   message.DecodeRaftMessages,
+}
+
+// RaftAppend carries log entries to one follower in order, and its answers back.
+var RaftAppend = &Duplex[*message.RaftRoute, *message.RaftMessage, *message.RaftMessage]{
+	Operation: Operation{Name: "raft_append", Quota: QuotaAppend, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 8192 << 10},
+	Request:   message.DecodeRaftRoute,
+	Frame:     message.DecodeRaftMessage,
+	Answer:    message.DecodeRaftMessage,
+}
+
+// RaftSnapshot carries a snapshot to one follower, which answers once it has all of it.
+var RaftSnapshot = &Duplex[*message.RaftMessage, *message.Chunk, *message.Receipt]{
+	Operation: Operation{Name: "raft_snapshot", Quota: QuotaSnapshot, Deadline: 30 * time.Second, Progress: 5 * time.Second, Limit: 1024 << 10},
+	Request:   message.DecodeRaftMessage,
+	Frame:     message.DecodeChunk,
+	Answer:    message.DecodeReceipt,
+}

@@ -1,0 +1,113 @@
+# The wire contract between nodes. Every change here, other than of a doc, changes the fingerprint.
+# The records are those of ../message.yaml. Hello, Welcome and Reconnect belong to the connection
+# itself: they travel in every class and count against no quota.
+
+# Raise it when the frames of runtime/interconnect change.
+framing: 1
+# Record packages that travel as opaque bytes, as in Raft entries. The fingerprint covers them too.
+carries: [record]
+
+bounds:
+  - {name: max_peers, value: 64, doc: The number of other nodes that a node connects to.}
+  - {name: max_handshakes, value: 32, doc: "The number of concurrent TLS handshakes, half for each direction."}
+  - {name: max_overlap, value: 4, doc: "The number of inbound connections for one slot of a peer: the current one, one draining for a rotation at each end, and a bootstrap exchange."}
+  - {name: stream_window, value: 65536, doc: The HTTP/2 receive window of a stream in bytes.}
+  - {name: connection_window, value: 262144, doc: The HTTP/2 receive window of a connection in bytes.}
+  - {name: max_header_bytes, value: 16384, doc: The size of the headers of a request or response.}
+  - {name: max_notice_bytes, value: 8192, doc: "The size of an encoded hello, welcome, reconnect or refusal."}
+
+timers:
+  - {name: setup_deadline, value: 5s, doc: "The time for name resolution, TCP, TLS, HTTP/2 and the hello together."}
+  - {name: drain_deadline, value: 10s, doc: The time that a retired connection gives its streams.}
+  - {name: ping_interval, value: 15s, doc: The silence after which a connection sends a PING.}
+  - {name: ping_deadline, value: 10s, doc: The time to answer a PING.}
+  - {name: first_backoff, value: 200ms, doc: The pause after a connection failed. It doubles with each further failure.}
+  - {name: last_backoff, value: 5s, doc: The longest pause between connection attempts.}
+  - {name: watch_interval, value: 1s, doc: The time between two reads of the credential files.}
+
+# A crew encodes and decodes. A job beyond workers + waiting is refused.
+crews:
+  - {name: management, workers: 2, waiting: 256}
+  - {name: commands, workers: 2, waiting: 128}
+  - {name: relay, workers: 4, waiting: 128}
+  - {name: bulk, workers: 2, waiting: 32}
+
+# 256 MiB in all. Incoming requests and frames cannot use the reserve, so that a full receiver can still answer.
+budgets:
+  - {name: management, kib: 8192}
+  - {name: liveness, kib: 512}
+  - {name: discovery, kib: 2048}
+  - {name: admission, kib: 2048}
+  - {name: terminal, kib: 1536}
+  - {name: cancellation, kib: 512}
+  - {name: progress, kib: 1536}
+  - {name: commands, kib: 49152, reserve_kib: 8192}
+  - {name: relay, kib: 163840, reserve_kib: 1024}
+  - {name: bulk, kib: 32768, reserve_kib: 1024}
+
+# Connections count for each peer and direction.
+classes:
+  - {name: management, connections: 1, crew: management, limit_kib: 1024}
+  - {name: commands, connections: 1, crew: commands, limit_kib: 8192}
+  - {name: replication, connections: 1, crew: commands, limit_kib: 8192}
+  - {name: relay, connections: 2, crew: relay, limit_kib: 32768}
+  - {name: bulk, connections: 1, crew: bulk, limit_kib: 8192, on_demand: true}
+
+# Streams count for each connection. Admitted exchanges count for the whole node, in each direction.
+quotas:
+  - {name: management, class: management, streams: 32, admitted: 256, budget: management}
+  - {name: liveness, class: management, streams: 4, admitted: 192, budget: liveness}
+  - {name: discovery, class: management, streams: 4, admitted: 128, budget: discovery}
+  - {name: admission, class: management, streams: 8, admitted: 128, budget: admission}
+  - {name: terminal, class: management, streams: 8, admitted: 128, budget: terminal}
+  - {name: cancellation, class: management, streams: 4, admitted: 64, budget: cancellation}
+  - {name: progress, class: management, streams: 4, admitted: 128, budget: progress}
+  - {name: commands, class: commands, streams: 16, admitted: 128, budget: commands}
+  - {name: replication, class: replication, streams: 6, admitted: 64, budget: commands}
+  - {name: append, class: replication, streams: 2, admitted: 128, budget: commands}
+  - {name: relay, class: relay, streams: 32, admitted: 512, budget: relay}
+  - {name: bulk, class: bulk, streams: 1, admitted: 8, budget: bulk}
+  - {name: resource, class: bulk, streams: 2, admitted: 16, budget: bulk}
+  - {name: snapshot, class: bulk, streams: 1, admitted: 8, budget: bulk}
+
+defaults: {deadline: 10s, progress: 5s}
+
+# Forms and their records: event (request), request (request, answer), download (request),
+# duplex (request, frame, answer), delivery (request, answer).
+# With live_target, an operation fails as soon as discovery does not count its node as live.
+operations:
+  - name: application_health
+    doc: Names the process that the caller expects, and is answered with the process that runs.
+    form: request
+    quota: liveness
+    deadline: 1s
+    limit_kib: 1
+    records: [Process, Process]
+  - name: gossip_exchange
+    doc: Trades digests and updates with a peer or a seed.
+    form: request
+    quota: discovery
+    deadline: 1s
+    limit_kib: 64
+    records: [Gossip, GossipAnswer]
+  - name: raft_control
+    doc: Carries heartbeats, votes and every other consensus message without log entries.
+    form: event
+    quota: liveness
+    deadline: 1s
+    limit_kib: 16
+    records: [RaftMessages]
+  - name: raft_append
+    doc: Carries log entries to one follower in order, and its answers back.
+    form: duplex
+    quota: append
+    deadline: 5s
+    limit_kib: 8192
+    records: [RaftRoute, RaftMessage, RaftMessage]
+  - name: raft_snapshot
+    doc: Carries a snapshot to one follower, which answers once it has all of it.
+    form: duplex
+    quota: snapshot
+    deadline: 30s
+    limit_kib: 1024
+    records: [RaftMessage, Chunk, Receipt]

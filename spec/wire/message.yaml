@@ -1,0 +1,100 @@
+package: message
+doc: |
+  What nodes send to each other. Nothing of it is stored. Package operation says which operation
+  carries which record.
+enums:
+  - name: Ground
+    doc: Why an exchange has no answer. The first four come from a handler, the others from the transport.
+    values:
+      - {name: FAILED, doc: The operation ran and failed.}
+      - {name: REJECTED, doc: The node does not serve the subject.}
+      - {name: UNAVAILABLE, doc: The subject does not exist there.}
+      - {name: NOT_READY, doc: The subject cannot answer yet.}
+      - {name: FULL, doc: The subject is a capacity that is used up.}
+      - {name: UNSERVED, doc: The connection does not serve the operation.}
+      - {name: MALFORMED, doc: The message breaks the wire contract.}
+  - name: GossipVerdict
+    doc: Whether a node took a gossip exchange.
+    values:
+      - {name: TAKEN, doc: The answer holds its half of the exchange.}
+      - {name: TOO_LARGE, doc: The message exceeds the gossip bound.}
+      - {name: UNREGISTERED, doc: The sender could not become an outbound peer.}
+      - {name: STOPPED, doc: The gossip receiver has shut down.}
+structs:
+  - name: Hello
+    doc: Binds a connection. The fingerprint travels in a header, because it must be compared before anything is decoded.
+    fields:
+      - {name: Node, type: string, doc: The dialling node.}
+      - {name: Class, type: u8, doc: The traffic class of the connection.}
+      - {name: Endpoint, type: string, doc: The host and port that the dialling node advertises.}
+      - {name: Epoch, type: u64, doc: The dialling process.}
+  - name: Welcome
+    doc: Accepts a hello.
+    fields:
+      - {name: Epoch, type: u64, doc: The listening process.}
+  - name: Reconnect
+    doc: Follows the welcome on its stream, and asks the dialling node to replace this connection.
+    fields:
+      - {name: Generation, type: u64, doc: The generation of the listener's credentials that was replaced.}
+  - name: Refusal
+    doc: Ends an exchange in place of an answer.
+    fields:
+      - {name: Ground, type: Ground, doc: What the caller decides on.}
+      - {name: Subject, type: string, doc: What was refused.}
+      - {name: Reason, type: string, doc: Text for operators; only with FAILED and MALFORMED.}
+  - name: Process
+    doc: One run of a node.
+    fields:
+      - {name: Node, type: string, doc: The stable name.}
+      - {name: Incarnation, type: u64, doc: Higher for a later run.}
+  - name: GossipDigest
+    doc: How much is known of a process.
+    fields:
+      - {name: Process, type: Process, doc: The process.}
+      - {name: Heartbeat, type: u64, doc: Its newest heartbeat.}
+      - {name: Version, type: u64, doc: The newest version of its keys.}
+      - {name: Base, type: u64, doc: Deletions up to this version are accounted for.}
+  - name: GossipEntry
+    doc: One key of a process.
+    fields:
+      - {name: Key, type: string, doc: Its name.}
+      - {name: Value, type: string, doc: Its value.}
+      - {name: Version, type: u64, doc: The version of its last change.}
+      - {name: Deleted, type: bool, doc: Whether the entry is a tombstone.}
+  - name: GossipUpdate
+    doc: What the receiver lacks of one process.
+    fields:
+      - {name: Reached, type: GossipDigest, doc: What the receiver knows afterwards.}
+      - {name: Whole, type: bool, doc: Whether the entries replace all that was known.}
+      - {name: Entries, type: "[]GossipEntry", doc: Oldest version first.}
+  - name: Gossip
+    doc: One half of a gossip exchange.
+    fields:
+      - {name: Digests, type: "[]GossipDigest", doc: What the sender knows.}
+      - {name: Updates, type: "[]GossipUpdate", doc: What the receiver lacks.}
+  - name: GossipAnswer
+    doc: The other half of a gossip exchange, or why there is none.
+    fields:
+      - {name: Verdict, type: GossipVerdict, doc: Whether the exchange was taken.}
+      - {name: Gossip, type: Gossip, doc: Empty unless it was.}
+  - name: RaftMessage
+    doc: One message of the consensus protocol.
+    fields:
+      - {name: Encoded, type: bytes, doc: The message in the encoding of the Raft library.}
+  - name: RaftMessages
+    doc: Consensus messages for one member.
+    fields:
+      - {name: Messages, type: "[]RaftMessage", doc: In the order of sending.}
+  - name: RaftRoute
+    doc: Opens an append stream.
+    fields:
+      - {name: Leader, type: u64, doc: Member id of the sender.}
+      - {name: Follower, type: u64, doc: Member id of the receiver.}
+  - name: Chunk
+    doc: A part of a transfer that only the owning protocol reads.
+    fields:
+      - {name: Bytes, type: bytes, doc: The next bytes.}
+  - name: Receipt
+    doc: Confirms a complete transfer.
+    fields:
+      - {name: Length, type: u64, doc: Number of bytes taken.}
