@@ -50,12 +50,12 @@ func (v *Process) Clone() *Process {
 }
 
 // Clone copies the record deeply; nil gives nil.
-func (v *GossipDigest) Clone() *GossipDigest {
+func (v *GossipSummary) Clone() *GossipSummary {
 	if v == nil {
 		return nil
 	}
 	c := *v
-	c.Process = *v.Process.Clone()
+	c.Of = *v.Of.Clone()
 	return &c
 }
 
@@ -69,12 +69,12 @@ func (v *GossipEntry) Clone() *GossipEntry {
 }
 
 // Clone copies the record deeply; nil gives nil.
-func (v *GossipUpdate) Clone() *GossipUpdate {
+func (v *GossipDelta) Clone() *GossipDelta {
 	if v == nil {
 		return nil
 	}
 	c := *v
-	c.Reached = *v.Reached.Clone()
+	c.Known = *v.Known.Clone()
 	c.Entries = slices.Clone(v.Entries)
 	for i := range c.Entries {
 		c.Entries[i] = *v.Entries[i].Clone()
@@ -88,13 +88,13 @@ func (v *Gossip) Clone() *Gossip {
 		return nil
 	}
 	c := *v
-	c.Digests = slices.Clone(v.Digests)
-	for i := range c.Digests {
-		c.Digests[i] = *v.Digests[i].Clone()
+	c.Summaries = slices.Clone(v.Summaries)
+	for i := range c.Summaries {
+		c.Summaries[i] = *v.Summaries[i].Clone()
 	}
-	c.Updates = slices.Clone(v.Updates)
-	for i := range c.Updates {
-		c.Updates[i] = *v.Updates[i].Clone()
+	c.Deltas = slices.Clone(v.Deltas)
+	for i := range c.Deltas {
+		c.Deltas[i] = *v.Deltas[i].Clone()
 	}
 	return &c
 }

@@ -103,21 +103,21 @@ func (v *Process) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *GossipDigest) Encode() ([]byte, error) {
-	return canonical.Encode("GossipDigest", messagewire.NewRootGossipDigest, v.ToWire)
+func (v *GossipSummary) Encode() ([]byte, error) {
+	return canonical.Encode("GossipSummary", messagewire.NewRootGossipSummary, v.ToWire)
 }
 
-// DecodeGossipDigest reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeGossipDigest(data []byte) (*GossipDigest, error) {
-	v := new(GossipDigest)
-	if err := canonical.Decode("GossipDigest", data, messagewire.ReadRootGossipDigest, v.FromWire, v.Encode); err != nil {
+// DecodeGossipSummary reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGossipSummary(data []byte) (*GossipSummary, error) {
+	v := new(GossipSummary)
+	if err := canonical.Decode("GossipSummary", data, messagewire.ReadRootGossipSummary, v.FromWire, v.Encode); err != nil {
 		return nil, err
 	}
 	return v, nil
 }
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *GossipDigest) Digest() ([32]byte, error) {
+func (v *GossipSummary) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -141,21 +141,21 @@ func (v *GossipEntry) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *GossipUpdate) Encode() ([]byte, error) {
-	return canonical.Encode("GossipUpdate", messagewire.NewRootGossipUpdate, v.ToWire)
+func (v *GossipDelta) Encode() ([]byte, error) {
+	return canonical.Encode("GossipDelta", messagewire.NewRootGossipDelta, v.ToWire)
 }
 
-// DecodeGossipUpdate reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeGossipUpdate(data []byte) (*GossipUpdate, error) {
-	v := new(GossipUpdate)
-	if err := canonical.Decode("GossipUpdate", data, messagewire.ReadRootGossipUpdate, v.FromWire, v.Encode); err != nil {
+// DecodeGossipDelta reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGossipDelta(data []byte) (*GossipDelta, error) {
+	v := new(GossipDelta)
+	if err := canonical.Decode("GossipDelta", data, messagewire.ReadRootGossipDelta, v.FromWire, v.Encode); err != nil {
 		return nil, err
 	}
 	return v, nil
 }
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *GossipUpdate) Digest() ([32]byte, error) {
+func (v *GossipDelta) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -55,13 +55,13 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Process).Equal,
 		})
 	})
-	t.Run("GossipDigest", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipDigest]{
-			Clone:  (*message.GossipDigest).Clone,
-			Decode: message.DecodeGossipDigest,
-			Draw:   messagetest.GossipDigest(),
-			Encode: (*message.GossipDigest).Encode,
-			Equal:  (*message.GossipDigest).Equal,
+	t.Run("GossipSummary", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipSummary]{
+			Clone:  (*message.GossipSummary).Clone,
+			Decode: message.DecodeGossipSummary,
+			Draw:   messagetest.GossipSummary(),
+			Encode: (*message.GossipSummary).Encode,
+			Equal:  (*message.GossipSummary).Equal,
 		})
 	})
 	t.Run("GossipEntry", func(t *testing.T) {
@@ -73,13 +73,13 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.GossipEntry).Equal,
 		})
 	})
-	t.Run("GossipUpdate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipUpdate]{
-			Clone:  (*message.GossipUpdate).Clone,
-			Decode: message.DecodeGossipUpdate,
-			Draw:   messagetest.GossipUpdate(),
-			Encode: (*message.GossipUpdate).Encode,
-			Equal:  (*message.GossipUpdate).Equal,
+	t.Run("GossipDelta", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipDelta]{
+			Clone:  (*message.GossipDelta).Clone,
+			Decode: message.DecodeGossipDelta,
+			Draw:   messagetest.GossipDelta(),
+			Encode: (*message.GossipDelta).Encode,
+			Equal:  (*message.GossipDelta).Equal,
 		})
 	})
 	t.Run("Gossip", func(t *testing.T) {

@@ -54,14 +54,14 @@ func (a *Process) Equal(b *Process) bool {
 }
 
 // Equal compares all fields deeply.
-func (a *GossipDigest) Equal(b *GossipDigest) bool {
+func (a *GossipSummary) Equal(b *GossipSummary) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Process.Equal(&b.Process) &&
+	return a.Of.Equal(&b.Of) &&
 		a.Heartbeat == b.Heartbeat &&
 		a.Version == b.Version &&
-		a.Base == b.Base
+		a.Floor == b.Floor
 }
 
 // Equal compares all fields deeply.
@@ -76,12 +76,13 @@ func (a *GossipEntry) Equal(b *GossipEntry) bool {
 }
 
 // Equal compares all fields deeply.
-func (a *GossipUpdate) Equal(b *GossipUpdate) bool {
+func (a *GossipDelta) Equal(b *GossipDelta) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Reached.Equal(&b.Reached) &&
-		a.Whole == b.Whole &&
+	return a.Known.Equal(&b.Known) &&
+		a.After == b.After &&
+		a.Through == b.Through &&
 		slices.EqualFunc(a.Entries, b.Entries, func(x, y GossipEntry) bool {
 			return x.Equal(&y)
 		})
@@ -92,10 +93,10 @@ func (a *Gossip) Equal(b *Gossip) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Digests, b.Digests, func(x, y GossipDigest) bool {
+	return slices.EqualFunc(a.Summaries, b.Summaries, func(x, y GossipSummary) bool {
 		return x.Equal(&y)
 	}) &&
-		slices.EqualFunc(a.Updates, b.Updates, func(x, y GossipUpdate) bool {
+		slices.EqualFunc(a.Deltas, b.Deltas, func(x, y GossipDelta) bool {
 			return x.Equal(&y)
 		})
 }

@@ -46,46 +46,49 @@ type Process struct {
 	Incarnation uint64
 }
 
-// GossipDigest: How much is known of a process.
-type GossipDigest struct {
-	// Process: The process.
-	Process Process
-	// Heartbeat: Its newest heartbeat.
+// GossipSummary: How much the sender knows of one process.
+type GossipSummary struct {
+	// Of: The process.
+	Of Process
+	// Heartbeat: Its rounds so far.
 	Heartbeat uint64
-	// Version: The newest version of its keys.
+	// Version: The sender has every change up to this one that still counts.
 	Version uint64
-	// Base: Deletions up to this version are accounted for.
-	Base uint64
+	// Floor: The sender may lack the tombstones up to this version and holds no key that they
+	// deleted.
+	Floor uint64
 }
 
-// GossipEntry: One key of a process.
+// GossipEntry: The last change of one key.
 type GossipEntry struct {
-	// Key: Its name.
+	// Key: The key.
 	Key string
 	// Value: Its value.
 	Value string
-	// Version: The version of its last change.
+	// Version: Number of the change among those of its process.
 	Version uint64
-	// Deleted: Whether the entry is a tombstone.
+	// Deleted: The entry is a tombstone.
 	Deleted bool
 }
 
-// GossipUpdate: What the receiver lacks of one process.
-type GossipUpdate struct {
-	// Reached: What the receiver knows afterwards.
-	Reached GossipDigest
-	// Whole: Whether the entries replace all that was known.
-	Whole bool
-	// Entries: Oldest version first.
+// GossipDelta: The entries of one process in a range of versions.
+type GossipDelta struct {
+	// Known: What the sender knows of the process.
+	Known GossipSummary
+	// After: The range begins behind this version.
+	After uint64
+	// Through: Its last version.
+	Through uint64
+	// Entries: Oldest first.
 	Entries []GossipEntry
 }
 
-// Gossip: One half of a gossip exchange.
+// Gossip: A request or an answer of an exchange.
 type Gossip struct {
-	// Digests: What the sender knows.
-	Digests []GossipDigest
-	// Updates: What the receiver lacks.
-	Updates []GossipUpdate
+	// Summaries: The processes that the sender speaks of; empty when it wants no answer.
+	Summaries []GossipSummary
+	// Deltas: What the receiver lacks.
+	Deltas []GossipDelta
 }
 
 // GossipAnswer: The other half of a gossip exchange, or why there is none.

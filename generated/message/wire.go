@@ -70,19 +70,19 @@ func (v *Process) FromWire(w messagewire.Process, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
-func (v *GossipDigest) ToWire(w messagewire.GossipDigest, e *canonical.Encoder) {
-	canonical.PutStruct(e, "process", w.NewProcess, v.Process.ToWire)
+func (v *GossipSummary) ToWire(w messagewire.GossipSummary, e *canonical.Encoder) {
+	canonical.PutStruct(e, "of", w.NewOf, v.Of.ToWire)
 	w.SetHeartbeat(v.Heartbeat)
 	w.SetVersion(v.Version)
-	w.SetBase(v.Base)
+	w.SetFloor(v.Floor)
 }
 
 // FromWire reads the wire form of the record.
-func (v *GossipDigest) FromWire(w messagewire.GossipDigest, d *canonical.Decoder) {
-	canonical.Struct(d, "process", w.Process, v.Process.FromWire)
+func (v *GossipSummary) FromWire(w messagewire.GossipSummary, d *canonical.Decoder) {
+	canonical.Struct(d, "of", w.Of, v.Of.FromWire)
 	v.Heartbeat = w.Heartbeat()
 	v.Version = w.Version()
-	v.Base = w.Base()
+	v.Floor = w.Floor()
 }
 
 // ToWire fills the wire form of the record.
@@ -102,29 +102,31 @@ func (v *GossipEntry) FromWire(w messagewire.GossipEntry, d *canonical.Decoder) 
 }
 
 // ToWire fills the wire form of the record.
-func (v *GossipUpdate) ToWire(w messagewire.GossipUpdate, e *canonical.Encoder) {
-	canonical.PutStruct(e, "reached", w.NewReached, v.Reached.ToWire)
-	w.SetWhole(v.Whole)
+func (v *GossipDelta) ToWire(w messagewire.GossipDelta, e *canonical.Encoder) {
+	canonical.PutStruct(e, "known", w.NewKnown, v.Known.ToWire)
+	w.SetAfter(v.After)
+	w.SetThrough(v.Through)
 	canonical.PutStructs(e, "entries", v.Entries, w.NewEntries, (*GossipEntry).ToWire)
 }
 
 // FromWire reads the wire form of the record.
-func (v *GossipUpdate) FromWire(w messagewire.GossipUpdate, d *canonical.Decoder) {
-	canonical.Struct(d, "reached", w.Reached, v.Reached.FromWire)
-	v.Whole = w.Whole()
+func (v *GossipDelta) FromWire(w messagewire.GossipDelta, d *canonical.Decoder) {
+	canonical.Struct(d, "known", w.Known, v.Known.FromWire)
+	v.After = w.After()
+	v.Through = w.Through()
 	v.Entries = canonical.Structs(d, "entries", w.Entries, (*GossipEntry).FromWire)
 }
 
 // ToWire fills the wire form of the record.
 func (v *Gossip) ToWire(w messagewire.Gossip, e *canonical.Encoder) {
-	canonical.PutStructs(e, "digests", v.Digests, w.NewDigests, (*GossipDigest).ToWire)
-	canonical.PutStructs(e, "updates", v.Updates, w.NewUpdates, (*GossipUpdate).ToWire)
+	canonical.PutStructs(e, "summaries", v.Summaries, w.NewSummaries, (*GossipSummary).ToWire)
+	canonical.PutStructs(e, "deltas", v.Deltas, w.NewDeltas, (*GossipDelta).ToWire)
 }
 
 // FromWire reads the wire form of the record.
 func (v *Gossip) FromWire(w messagewire.Gossip, d *canonical.Decoder) {
-	v.Digests = canonical.Structs(d, "digests", w.Digests, (*GossipDigest).FromWire)
-	v.Updates = canonical.Structs(d, "updates", w.Updates, (*GossipUpdate).FromWire)
+	v.Summaries = canonical.Structs(d, "summaries", w.Summaries, (*GossipSummary).FromWire)
+	v.Deltas = canonical.Structs(d, "deltas", w.Deltas, (*GossipDelta).FromWire)
 }
 
 // ToWire fills the wire form of the record.

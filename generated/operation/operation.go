@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "4551b2a269e0880d87ff48bcac93e9f3882e4e907d049fb113efcdbfec6ba722"
+const Fingerprint = "0a69881b04bde989911c0575ac943d4285f0f315900d867d8ebc2e3847737ce6"
 
 // Bounds and timers of the transport.
 const (

@@ -47,31 +47,32 @@ structs:
     fields:
       - {name: Node, type: string, doc: The stable name.}
       - {name: Incarnation, type: u64, doc: Higher for a later run.}
-  - name: GossipDigest
-    doc: How much is known of a process.
+  - name: GossipSummary
+    doc: How much the sender knows of one process.
     fields:
-      - {name: Process, type: Process, doc: The process.}
-      - {name: Heartbeat, type: u64, doc: Its newest heartbeat.}
-      - {name: Version, type: u64, doc: The newest version of its keys.}
-      - {name: Base, type: u64, doc: Deletions up to this version are accounted for.}
+      - {name: Of, type: Process, doc: The process.}
+      - {name: Heartbeat, type: u64, doc: Its rounds so far.}
+      - {name: Version, type: u64, doc: The sender has every change up to this one that still counts.}
+      - {name: Floor, type: u64, doc: The sender may lack the tombstones up to this version and holds no key that they deleted.}
   - name: GossipEntry
-    doc: One key of a process.
+    doc: The last change of one key.
     fields:
-      - {name: Key, type: string, doc: Its name.}
+      - {name: Key, type: string, doc: The key.}
       - {name: Value, type: string, doc: Its value.}
-      - {name: Version, type: u64, doc: The version of its last change.}
-      - {name: Deleted, type: bool, doc: Whether the entry is a tombstone.}
-  - name: GossipUpdate
-    doc: What the receiver lacks of one process.
+      - {name: Version, type: u64, doc: Number of the change among those of its process.}
+      - {name: Deleted, type: bool, doc: The entry is a tombstone.}
+  - name: GossipDelta
+    doc: The entries of one process in a range of versions.
     fields:
-      - {name: Reached, type: GossipDigest, doc: What the receiver knows afterwards.}
-      - {name: Whole, type: bool, doc: Whether the entries replace all that was known.}
-      - {name: Entries, type: "[]GossipEntry", doc: Oldest version first.}
+      - {name: Known, type: GossipSummary, doc: What the sender knows of the process.}
+      - {name: After, type: u64, doc: The range begins behind this version.}
+      - {name: Through, type: u64, doc: Its last version.}
+      - {name: Entries, type: "[]GossipEntry", doc: Oldest first.}
   - name: Gossip
-    doc: One half of a gossip exchange.
+    doc: A request or an answer of an exchange.
     fields:
-      - {name: Digests, type: "[]GossipDigest", doc: What the sender knows.}
-      - {name: Updates, type: "[]GossipUpdate", doc: What the receiver lacks.}
+      - {name: Summaries, type: "[]GossipSummary", doc: The processes that the sender speaks of; empty when it wants no answer.}
+      - {name: Deltas, type: "[]GossipDelta", doc: What the receiver lacks.}
   - name: GossipAnswer
     doc: The other half of a gossip exchange, or why there is none.
     fields:

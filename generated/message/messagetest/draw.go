@@ -84,20 +84,20 @@ func DrawProcess(t *rapid.T, _ int) *message.Process {
 	}
 }
 
-// GossipDigest draws values of any shape.
-func GossipDigest() *rapid.Generator[*message.GossipDigest] {
-	return rapid.Custom(func(t *rapid.T) *message.GossipDigest {
-		return DrawGossipDigest(t, canonicaltest.Depth)
+// GossipSummary draws values of any shape.
+func GossipSummary() *rapid.Generator[*message.GossipSummary] {
+	return rapid.Custom(func(t *rapid.T) *message.GossipSummary {
+		return DrawGossipSummary(t, canonicaltest.Depth)
 	})
 }
 
-// DrawGossipDigest draws a value that nests freely for depth levels.
-func DrawGossipDigest(t *rapid.T, depth int) *message.GossipDigest {
-	return &message.GossipDigest{
-		Process:   *DrawProcess(t, depth-1),
+// DrawGossipSummary draws a value that nests freely for depth levels.
+func DrawGossipSummary(t *rapid.T, depth int) *message.GossipSummary {
+	return &message.GossipSummary{
+		Of:        *DrawProcess(t, depth-1),
 		Heartbeat: rapid.Uint64().Draw(t, "Heartbeat"),
 		Version:   rapid.Uint64().Draw(t, "Version"),
-		Base:      rapid.Uint64().Draw(t, "Base"),
+		Floor:     rapid.Uint64().Draw(t, "Floor"),
 	}
 }
 
@@ -118,18 +118,19 @@ func DrawGossipEntry(t *rapid.T, _ int) *message.GossipEntry {
 	}
 }
 
-// GossipUpdate draws values of any shape.
-func GossipUpdate() *rapid.Generator[*message.GossipUpdate] {
-	return rapid.Custom(func(t *rapid.T) *message.GossipUpdate {
-		return DrawGossipUpdate(t, canonicaltest.Depth)
+// GossipDelta draws values of any shape.
+func GossipDelta() *rapid.Generator[*message.GossipDelta] {
+	return rapid.Custom(func(t *rapid.T) *message.GossipDelta {
+		return DrawGossipDelta(t, canonicaltest.Depth)
 	})
 }
 
-// DrawGossipUpdate draws a value that nests freely for depth levels.
-func DrawGossipUpdate(t *rapid.T, depth int) *message.GossipUpdate {
-	return &message.GossipUpdate{
-		Reached: *DrawGossipDigest(t, depth-1),
-		Whole:   rapid.Bool().Draw(t, "Whole"),
+// DrawGossipDelta draws a value that nests freely for depth levels.
+func DrawGossipDelta(t *rapid.T, depth int) *message.GossipDelta {
+	return &message.GossipDelta{
+		Known:   *DrawGossipSummary(t, depth-1),
+		After:   rapid.Uint64().Draw(t, "After"),
+		Through: rapid.Uint64().Draw(t, "Through"),
 		Entries: canonicaltest.List(t, "Entries", 0, max(0, min(3, depth)), func() message.GossipEntry {
 			return *DrawGossipEntry(t, depth-1)
 		}),
@@ -146,11 +147,11 @@ func Gossip() *rapid.Generator[*message.Gossip] {
 // DrawGossip draws a value that nests freely for depth levels.
 func DrawGossip(t *rapid.T, depth int) *message.Gossip {
 	return &message.Gossip{
-		Digests: canonicaltest.List(t, "Digests", 0, max(0, min(3, depth)), func() message.GossipDigest {
-			return *DrawGossipDigest(t, depth-1)
+		Summaries: canonicaltest.List(t, "Summaries", 0, max(0, min(3, depth)), func() message.GossipSummary {
+			return *DrawGossipSummary(t, depth-1)
 		}),
-		Updates: canonicaltest.List(t, "Updates", 0, max(0, min(3, depth)), func() message.GossipUpdate {
-			return *DrawGossipUpdate(t, depth-1)
+		Deltas: canonicaltest.List(t, "Deltas", 0, max(0, min(3, depth)), func() message.GossipDelta {
+			return *DrawGossipDelta(t, depth-1)
 		}),
 	}
 }

@@ -81,45 +81,47 @@ struct Process {
   # Higher for a later run.
 }
 
-struct GossipDigest {
-  # How much is known of a process.
-  process @0 :Process;
+struct GossipSummary {
+  # How much the sender knows of one process.
+  of @0 :Process;
   # The process.
   heartbeat @1 :UInt64;
-  # Its newest heartbeat.
+  # Its rounds so far.
   version @2 :UInt64;
-  # The newest version of its keys.
-  base @3 :UInt64;
-  # Deletions up to this version are accounted for.
+  # The sender has every change up to this one that still counts.
+  floor @3 :UInt64;
+  # The sender may lack the tombstones up to this version and holds no key that they deleted.
 }
 
 struct GossipEntry {
-  # One key of a process.
+  # The last change of one key.
   key @0 :Text;
-  # Its name.
+  # The key.
   value @1 :Text;
   # Its value.
   version @2 :UInt64;
-  # The version of its last change.
+  # Number of the change among those of its process.
   deleted @3 :Bool;
-  # Whether the entry is a tombstone.
+  # The entry is a tombstone.
 }
 
-struct GossipUpdate {
-  # What the receiver lacks of one process.
-  reached @0 :GossipDigest;
-  # What the receiver knows afterwards.
-  whole @1 :Bool;
-  # Whether the entries replace all that was known.
-  entries @2 :List(GossipEntry);
-  # Oldest version first.
+struct GossipDelta {
+  # The entries of one process in a range of versions.
+  known @0 :GossipSummary;
+  # What the sender knows of the process.
+  after @1 :UInt64;
+  # The range begins behind this version.
+  through @2 :UInt64;
+  # Its last version.
+  entries @3 :List(GossipEntry);
+  # Oldest first.
 }
 
 struct Gossip {
-  # One half of a gossip exchange.
-  digests @0 :List(GossipDigest);
-  # What the sender knows.
-  updates @1 :List(GossipUpdate);
+  # A request or an answer of an exchange.
+  summaries @0 :List(GossipSummary);
+  # The processes that the sender speaks of; empty when it wants no answer.
+  deltas @1 :List(GossipDelta);
   # What the receiver lacks.
 }
 

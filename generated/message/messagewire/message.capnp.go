@@ -522,64 +522,64 @@ func NewProcess_List(s *capnp.Segment, sz int32) (Process_List, error) {
 	return capnp.StructList[Process](l), err
 }
 
-type GossipDigest capnp.Struct
+type GossipSummary capnp.Struct
 
-// GossipDigest_TypeID is the unique identifier for the type GossipDigest.
-const GossipDigest_TypeID = 0xe14c55b8bc302815
+// GossipSummary_TypeID is the unique identifier for the type GossipSummary.
+const GossipSummary_TypeID = 0x9163bfb4b123666d
 
-func NewGossipDigest(s *capnp.Segment) (GossipDigest, error) {
+func NewGossipSummary(s *capnp.Segment) (GossipSummary, error) {
 	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
-	return GossipDigest(st), err
+	return GossipSummary(st), err
 }
 
-func NewRootGossipDigest(s *capnp.Segment) (GossipDigest, error) {
+func NewRootGossipSummary(s *capnp.Segment) (GossipSummary, error) {
 	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
-	return GossipDigest(st), err
+	return GossipSummary(st), err
 }
 
-func ReadRootGossipDigest(msg *capnp.Message) (GossipDigest, error) {
+func ReadRootGossipSummary(msg *capnp.Message) (GossipSummary, error) {
 	root, err := msg.Root()
-	return GossipDigest(root.Struct()), err
+	return GossipSummary(root.Struct()), err
 }
 
-func (s GossipDigest) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+func (s GossipSummary) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
 	return capnp.Struct(s).EncodeAsPtr(seg)
 }
 
-func (GossipDigest) DecodeFromPtr(p capnp.Ptr) GossipDigest {
-	return GossipDigest(capnp.Struct{}.DecodeFromPtr(p))
+func (GossipSummary) DecodeFromPtr(p capnp.Ptr) GossipSummary {
+	return GossipSummary(capnp.Struct{}.DecodeFromPtr(p))
 }
 
-func (s GossipDigest) ToPtr() capnp.Ptr {
+func (s GossipSummary) ToPtr() capnp.Ptr {
 	return capnp.Struct(s).ToPtr()
 }
-func (s GossipDigest) IsValid() bool {
+func (s GossipSummary) IsValid() bool {
 	return capnp.Struct(s).IsValid()
 }
 
-func (s GossipDigest) Message() *capnp.Message {
+func (s GossipSummary) Message() *capnp.Message {
 	return capnp.Struct(s).Message()
 }
 
-func (s GossipDigest) Segment() *capnp.Segment {
+func (s GossipSummary) Segment() *capnp.Segment {
 	return capnp.Struct(s).Segment()
 }
-func (s GossipDigest) Process() (Process, error) {
+func (s GossipSummary) Of() (Process, error) {
 	p, err := capnp.Struct(s).Ptr(0)
 	return Process(p.Struct()), err
 }
 
-func (s GossipDigest) HasProcess() bool {
+func (s GossipSummary) HasOf() bool {
 	return capnp.Struct(s).HasPtr(0)
 }
 
-func (s GossipDigest) SetProcess(v Process) error {
+func (s GossipSummary) SetOf(v Process) error {
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
-// NewProcess sets the process field to a newly
+// NewOf sets the of field to a newly
 // allocated Process struct, preferring placement in s's segment.
-func (s GossipDigest) NewProcess() (Process, error) {
+func (s GossipSummary) NewOf() (Process, error) {
 	ss, err := NewProcess(capnp.Struct(s).Segment())
 	if err != nil {
 		return Process{}, err
@@ -588,37 +588,37 @@ func (s GossipDigest) NewProcess() (Process, error) {
 	return ss, err
 }
 
-func (s GossipDigest) Heartbeat() uint64 {
+func (s GossipSummary) Heartbeat() uint64 {
 	return capnp.Struct(s).Uint64(0)
 }
 
-func (s GossipDigest) SetHeartbeat(v uint64) {
+func (s GossipSummary) SetHeartbeat(v uint64) {
 	capnp.Struct(s).SetUint64(0, v)
 }
 
-func (s GossipDigest) Version() uint64 {
+func (s GossipSummary) Version() uint64 {
 	return capnp.Struct(s).Uint64(8)
 }
 
-func (s GossipDigest) SetVersion(v uint64) {
+func (s GossipSummary) SetVersion(v uint64) {
 	capnp.Struct(s).SetUint64(8, v)
 }
 
-func (s GossipDigest) Base() uint64 {
+func (s GossipSummary) Floor() uint64 {
 	return capnp.Struct(s).Uint64(16)
 }
 
-func (s GossipDigest) SetBase(v uint64) {
+func (s GossipSummary) SetFloor(v uint64) {
 	capnp.Struct(s).SetUint64(16, v)
 }
 
-// GossipDigest_List is a list of GossipDigest.
-type GossipDigest_List = capnp.StructList[GossipDigest]
+// GossipSummary_List is a list of GossipSummary.
+type GossipSummary_List = capnp.StructList[GossipSummary]
 
-// NewGossipDigest creates a new list of GossipDigest.
-func NewGossipDigest_List(s *capnp.Segment, sz int32) (GossipDigest_List, error) {
+// NewGossipSummary creates a new list of GossipSummary.
+func NewGossipSummary_List(s *capnp.Segment, sz int32) (GossipSummary_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1}, sz)
-	return capnp.StructList[GossipDigest](l), err
+	return capnp.StructList[GossipSummary](l), err
 }
 
 type GossipEntry capnp.Struct
@@ -724,96 +724,104 @@ func NewGossipEntry_List(s *capnp.Segment, sz int32) (GossipEntry_List, error) {
 	return capnp.StructList[GossipEntry](l), err
 }
 
-type GossipUpdate capnp.Struct
+type GossipDelta capnp.Struct
 
-// GossipUpdate_TypeID is the unique identifier for the type GossipUpdate.
-const GossipUpdate_TypeID = 0xcbe4369b0bb93578
+// GossipDelta_TypeID is the unique identifier for the type GossipDelta.
+const GossipDelta_TypeID = 0xf1c186f64a70bd40
 
-func NewGossipUpdate(s *capnp.Segment) (GossipUpdate, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
-	return GossipUpdate(st), err
+func NewGossipDelta(s *capnp.Segment) (GossipDelta, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return GossipDelta(st), err
 }
 
-func NewRootGossipUpdate(s *capnp.Segment) (GossipUpdate, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
-	return GossipUpdate(st), err
+func NewRootGossipDelta(s *capnp.Segment) (GossipDelta, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return GossipDelta(st), err
 }
 
-func ReadRootGossipUpdate(msg *capnp.Message) (GossipUpdate, error) {
+func ReadRootGossipDelta(msg *capnp.Message) (GossipDelta, error) {
 	root, err := msg.Root()
-	return GossipUpdate(root.Struct()), err
+	return GossipDelta(root.Struct()), err
 }
 
-func (s GossipUpdate) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+func (s GossipDelta) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
 	return capnp.Struct(s).EncodeAsPtr(seg)
 }
 
-func (GossipUpdate) DecodeFromPtr(p capnp.Ptr) GossipUpdate {
-	return GossipUpdate(capnp.Struct{}.DecodeFromPtr(p))
+func (GossipDelta) DecodeFromPtr(p capnp.Ptr) GossipDelta {
+	return GossipDelta(capnp.Struct{}.DecodeFromPtr(p))
 }
 
-func (s GossipUpdate) ToPtr() capnp.Ptr {
+func (s GossipDelta) ToPtr() capnp.Ptr {
 	return capnp.Struct(s).ToPtr()
 }
-func (s GossipUpdate) IsValid() bool {
+func (s GossipDelta) IsValid() bool {
 	return capnp.Struct(s).IsValid()
 }
 
-func (s GossipUpdate) Message() *capnp.Message {
+func (s GossipDelta) Message() *capnp.Message {
 	return capnp.Struct(s).Message()
 }
 
-func (s GossipUpdate) Segment() *capnp.Segment {
+func (s GossipDelta) Segment() *capnp.Segment {
 	return capnp.Struct(s).Segment()
 }
-func (s GossipUpdate) Reached() (GossipDigest, error) {
+func (s GossipDelta) Known() (GossipSummary, error) {
 	p, err := capnp.Struct(s).Ptr(0)
-	return GossipDigest(p.Struct()), err
+	return GossipSummary(p.Struct()), err
 }
 
-func (s GossipUpdate) HasReached() bool {
+func (s GossipDelta) HasKnown() bool {
 	return capnp.Struct(s).HasPtr(0)
 }
 
-func (s GossipUpdate) SetReached(v GossipDigest) error {
+func (s GossipDelta) SetKnown(v GossipSummary) error {
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
-// NewReached sets the reached field to a newly
-// allocated GossipDigest struct, preferring placement in s's segment.
-func (s GossipUpdate) NewReached() (GossipDigest, error) {
-	ss, err := NewGossipDigest(capnp.Struct(s).Segment())
+// NewKnown sets the known field to a newly
+// allocated GossipSummary struct, preferring placement in s's segment.
+func (s GossipDelta) NewKnown() (GossipSummary, error) {
+	ss, err := NewGossipSummary(capnp.Struct(s).Segment())
 	if err != nil {
-		return GossipDigest{}, err
+		return GossipSummary{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
 }
 
-func (s GossipUpdate) Whole() bool {
-	return capnp.Struct(s).Bit(0)
+func (s GossipDelta) After() uint64 {
+	return capnp.Struct(s).Uint64(0)
 }
 
-func (s GossipUpdate) SetWhole(v bool) {
-	capnp.Struct(s).SetBit(0, v)
+func (s GossipDelta) SetAfter(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
 }
 
-func (s GossipUpdate) Entries() (GossipEntry_List, error) {
+func (s GossipDelta) Through() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s GossipDelta) SetThrough(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s GossipDelta) Entries() (GossipEntry_List, error) {
 	p, err := capnp.Struct(s).Ptr(1)
 	return GossipEntry_List(p.List()), err
 }
 
-func (s GossipUpdate) HasEntries() bool {
+func (s GossipDelta) HasEntries() bool {
 	return capnp.Struct(s).HasPtr(1)
 }
 
-func (s GossipUpdate) SetEntries(v GossipEntry_List) error {
+func (s GossipDelta) SetEntries(v GossipEntry_List) error {
 	return capnp.Struct(s).SetPtr(1, v.ToPtr())
 }
 
 // NewEntries sets the entries field to a newly
 // allocated GossipEntry_List, preferring placement in s's segment.
-func (s GossipUpdate) NewEntries(n int32) (GossipEntry_List, error) {
+func (s GossipDelta) NewEntries(n int32) (GossipEntry_List, error) {
 	l, err := NewGossipEntry_List(capnp.Struct(s).Segment(), n)
 	if err != nil {
 		return GossipEntry_List{}, err
@@ -822,13 +830,13 @@ func (s GossipUpdate) NewEntries(n int32) (GossipEntry_List, error) {
 	return l, err
 }
 
-// GossipUpdate_List is a list of GossipUpdate.
-type GossipUpdate_List = capnp.StructList[GossipUpdate]
+// GossipDelta_List is a list of GossipDelta.
+type GossipDelta_List = capnp.StructList[GossipDelta]
 
-// NewGossipUpdate creates a new list of GossipUpdate.
-func NewGossipUpdate_List(s *capnp.Segment, sz int32) (GossipUpdate_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
-	return capnp.StructList[GossipUpdate](l), err
+// NewGossipDelta creates a new list of GossipDelta.
+func NewGossipDelta_List(s *capnp.Segment, sz int32) (GossipDelta_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[GossipDelta](l), err
 }
 
 type Gossip capnp.Struct
@@ -873,48 +881,48 @@ func (s Gossip) Message() *capnp.Message {
 func (s Gossip) Segment() *capnp.Segment {
 	return capnp.Struct(s).Segment()
 }
-func (s Gossip) Digests() (GossipDigest_List, error) {
+func (s Gossip) Summaries() (GossipSummary_List, error) {
 	p, err := capnp.Struct(s).Ptr(0)
-	return GossipDigest_List(p.List()), err
+	return GossipSummary_List(p.List()), err
 }
 
-func (s Gossip) HasDigests() bool {
+func (s Gossip) HasSummaries() bool {
 	return capnp.Struct(s).HasPtr(0)
 }
 
-func (s Gossip) SetDigests(v GossipDigest_List) error {
+func (s Gossip) SetSummaries(v GossipSummary_List) error {
 	return capnp.Struct(s).SetPtr(0, v.ToPtr())
 }
 
-// NewDigests sets the digests field to a newly
-// allocated GossipDigest_List, preferring placement in s's segment.
-func (s Gossip) NewDigests(n int32) (GossipDigest_List, error) {
-	l, err := NewGossipDigest_List(capnp.Struct(s).Segment(), n)
+// NewSummaries sets the summaries field to a newly
+// allocated GossipSummary_List, preferring placement in s's segment.
+func (s Gossip) NewSummaries(n int32) (GossipSummary_List, error) {
+	l, err := NewGossipSummary_List(capnp.Struct(s).Segment(), n)
 	if err != nil {
-		return GossipDigest_List{}, err
+		return GossipSummary_List{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
 	return l, err
 }
-func (s Gossip) Updates() (GossipUpdate_List, error) {
+func (s Gossip) Deltas() (GossipDelta_List, error) {
 	p, err := capnp.Struct(s).Ptr(1)
-	return GossipUpdate_List(p.List()), err
+	return GossipDelta_List(p.List()), err
 }
 
-func (s Gossip) HasUpdates() bool {
+func (s Gossip) HasDeltas() bool {
 	return capnp.Struct(s).HasPtr(1)
 }
 
-func (s Gossip) SetUpdates(v GossipUpdate_List) error {
+func (s Gossip) SetDeltas(v GossipDelta_List) error {
 	return capnp.Struct(s).SetPtr(1, v.ToPtr())
 }
 
-// NewUpdates sets the updates field to a newly
-// allocated GossipUpdate_List, preferring placement in s's segment.
-func (s Gossip) NewUpdates(n int32) (GossipUpdate_List, error) {
-	l, err := NewGossipUpdate_List(capnp.Struct(s).Segment(), n)
+// NewDeltas sets the deltas field to a newly
+// allocated GossipDelta_List, preferring placement in s's segment.
+func (s Gossip) NewDeltas(n int32) (GossipDelta_List, error) {
+	l, err := NewGossipDelta_List(capnp.Struct(s).Segment(), n)
 	if err != nil {
-		return GossipUpdate_List{}, err
+		return GossipDelta_List{}, err
 	}
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
