@@ -752,6 +752,62 @@ func (f *PayloadTooDeep) WithCause(cause error) *PayloadTooDeep {
 	return f
 }
 
+// TooManyValues reports: the tree that a jaq program would get is above its bound.
+//
+// Code too_many_values, class Row.
+type TooManyValues struct {
+	Limit int
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *TooManyValues) Message() string {
+	return "the payload has too many values: parsing it would take more than " + strconv.Itoa(f.Limit) + " MiB; split it into smaller records"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TooManyValues) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives too_many_values.
+func (f *TooManyValues) Code() Code {
+	return CodeTooManyValues
+}
+
+// Class gives Row.
+func (f *TooManyValues) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *TooManyValues) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TooManyValues) Fields() []Field {
+	return []Field{
+		{"Limit", strconv.Itoa(f.Limit)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TooManyValues) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TooManyValues) Is(target error) bool {
+	return target == CodeTooManyValues || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TooManyValues) WithCause(cause error) *TooManyValues {
+	f.cause = cause
+	return f
+}
+
 // NotRepresentable reports: the value that a jaq program gave cannot be written in the format of
 // its codec.
 //

@@ -44,6 +44,7 @@ const (
 	CodeNonFiniteNumber      Code = "non_finite_number"
 	CodePayloadTooLarge      Code = "payload_too_large"
 	CodePayloadTooDeep       Code = "payload_too_deep"
+	CodeTooManyValues        Code = "too_many_values"
 	CodeNotRepresentable     Code = "not_representable"
 	CodeTransformationFailed Code = "transformation_failed"
 	CodeCodecMismatch        Code = "codec_mismatch"
@@ -719,6 +720,16 @@ func All() []Description {
 			Name:    "PayloadTooDeep",
 			New: func() Failure {
 				return &PayloadTooDeep{}
+			},
+		},
+		{
+			Area:    "codec",
+			Class:   ClassRow,
+			Code:    CodeTooManyValues,
+			Message: "the payload has too many values: parsing it would take more than {Limit} MiB; split it into smaller records",
+			Name:    "TooManyValues",
+			New: func() Failure {
+				return &TooManyValues{}
 			},
 		},
 		{

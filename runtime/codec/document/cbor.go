@@ -75,6 +75,9 @@ func cborValue(value any, depth int) (any, error) {
 	case int64:
 		return integer(big.NewInt(value)), nil
 	case *big.Int:
+		if value.BitLen() > LongestInteger && value.CmpAbs(leastTooLong()) >= 0 {
+			return nil, malformed(cborFormat, 0, longInteger)
+		}
 		return integer(value), nil
 	case []byte:
 		return base64.RawURLEncoding.EncodeToString(value), nil

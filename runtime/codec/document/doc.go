@@ -11,6 +11,8 @@
 // tag name t, its attributes a when it has some, and its children c when it has some: elements and
 // texts. Declarations, comments and processing instructions are left out.
 //
+// A tree can take a hundred times the memory of its document. Weigh estimates it before Read builds it.
+//
 // Text is UTF-8, or UTF-16 behind a byte order mark; XML may declare another encoding.
 //
 // The package knows no schema and runs no program. Failures hold positions, never values.

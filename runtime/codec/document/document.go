@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/big"
 	"strconv"
+	"sync"
 	"unicode/utf8"
 
 	"nervix/generated/failure"
@@ -13,7 +14,7 @@ import (
 )
 
 // Read returns the value of one document. The failures are MalformedPayload, within an InPayload if
-// its line is known, and PayloadTooDeep.
+// its line is known, PayloadTooDeep and TooManyValues.
 func Read(format revision.DocumentFormat, payload []byte) (any, error) {
 	if format == revision.DocumentFormatCbor {
 		return readCBOR(payload)
@@ -127,6 +128,14 @@ func unsigned(value uint64) any {
 	}
 	return new(big.Int).SetUint64(value)
 }
+
+// LongestInteger bounds the digits of every integer: printing or multiplying one takes more than linear time.
+const LongestInteger = 100_000
+
+const longInteger = "an integer has more than 100,000 digits"
+
+// leastTooLong returns the first integer beyond LongestInteger.
+var leastTooLong = sync.OnceValue(func() *big.Int { return new(big.Int).Exp(big.NewInt(10), big.NewInt(LongestInteger), nil) })
 
 // maximumDigits bounds decimal integers: reading them takes more time than they have digits, and
 // none with more digits has a float64.

@@ -50,7 +50,7 @@ func behindString(payload []byte, at int) int {
 		for at += 3; at < len(payload); at++ {
 			if payload[at] == '\\' && quote == '"' {
 				at++
-			} else if bytes.HasPrefix(payload[at:], long) {
+			} else if bytes.HasPrefix(payload[at:], long) && !bytes.HasPrefix(payload[at+1:], long) { // the text may end in quotes
 				return at + 3
 			}
 		}

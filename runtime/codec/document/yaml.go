@@ -30,13 +30,15 @@ func readYAML(payload []byte) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &yamlReader{left: aliasFactor*len(payload) + aliasFactor, text: aliasFactor*len(payload) + aliasText}
+	r := &yamlReader{size: len(payload), left: aliasFactor*len(payload) + aliasFactor, text: aliasFactor*len(payload) + aliasText}
 	return r.value(root, 0)
 }
 
 type yamlReader struct {
-	text int // bytes of scalars that may still be read
-	left int // nodes that the document may still stand for
+	text   int // bytes of scalars that may still be read
+	left   int // nodes that the document may still stand for
+	size   int // of the payload
+	weight int // of the values so far
 }
 
 func (r *yamlReader) value(node *yaml.Node, depth int) (any, error) {
@@ -45,6 +47,9 @@ func (r *yamlReader) value(node *yaml.Node, depth int) (any, error) {
 	}
 	if r.left, r.text = r.left-1, r.text-len(node.Value); r.left < 0 || r.text < 0 {
 		return nil, malformedNode(node, "aliases make the document too large")
+	}
+	if r.weight += itemBytes; r.weight > yamlValues(r.size) {
+		return nil, TooHeavy(r.size)
 	}
 	switch node.Kind {
 	case yaml.DocumentNode:
@@ -62,6 +67,7 @@ func (r *yamlReader) value(node *yaml.Node, depth int) (any, error) {
 		}
 		return list, nil
 	case yaml.MappingNode:
+		r.weight += max(objectBytes, len(node.Content)/2*memberBytes)
 		object := map[string]any{}
 		return object, r.mapping(object, node, depth)
 	}
@@ -127,6 +133,11 @@ func (r *yamlReader) merge(object map[string]any, source *yaml.Node, depth int) 
 }
 
 func (r *yamlReader) scalar(node *yaml.Node) (any, error) {
+	if len(node.Value) > LongestInteger && node.Style == 0 {
+		if digits := strings.TrimLeft(node.Value, "+-"); len(digits) > LongestInteger && strings.Trim(digits, "0123456789") == "" {
+			return nil, malformedNode(node, longInteger)
+		}
+	}
 	switch node.ShortTag() {
 	case "!!null":
 		return nil, nil

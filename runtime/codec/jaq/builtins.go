@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/runtime/codec/document"
+
 	"github.com/itchyny/gojq"
 )
 
@@ -15,7 +17,7 @@ const (
 	// maximumPairs bounds the bytes that a call compares when it takes each part of a value with each of another.
 	maximumPairs = 1 << 34
 	// maximumDigits bounds integers, whose products and texts take more than linear time.
-	maximumDigits = 100_000
+	maximumDigits = document.LongestInteger
 )
 
 var (

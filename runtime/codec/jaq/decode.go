@@ -83,12 +83,20 @@ func (d *Decoder) AppendLines(body []byte, onError func(record int, err error)) 
 
 // Append implements codec.Decoder.
 func (d *Decoder) Append(payload []byte) error {
+	if weight := d.form.Weigh(payload); weight >= largeTree {
+		return d.appendLarge(payload, weight)
+	}
+	return d.append(payload, len(payload))
+}
+
+// append decodes a record whose value takes about weight bytes.
+func (d *Decoder) append(payload []byte, weight int) error {
 	value, err := d.form.Read(payload)
 	if err != nil {
 		return err
 	}
 	swelling := d.Swelling()
-	value, size, err := d.program.run(&swelling.Work, value, len(payload))
+	value, size, err := d.program.run(&swelling.Work, value, weight)
 	if err != nil {
 		return err
 	}

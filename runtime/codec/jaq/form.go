@@ -10,6 +10,8 @@ import (
 type Form interface {
 	// Name is the form in failures.
 	Name() string
+	// Weigh returns an estimate of the bytes that Read needs; it may be 0 if they are few.
+	Weigh(payload []byte) int
 	// Read returns the value of one payload.
 	Read(payload []byte) (any, error)
 	// Append writes a value as one payload behind what is there.
@@ -20,6 +22,10 @@ type Form interface {
 type documents revision.DocumentFormat
 
 func (d documents) Name() string { return revision.DocumentFormat(d).String() }
+
+func (d documents) Weigh(payload []byte) int {
+	return document.Weigh(revision.DocumentFormat(d), payload)
+}
 
 func (d documents) Read(payload []byte) (any, error) {
 	return document.Read(revision.DocumentFormat(d), payload)

@@ -31,6 +31,8 @@ type schema struct {
 	message protoreflect.MessageDescriptor
 	// types resolves extensions, and the content of google.protobuf.Any.
 	types *dynamicpb.Types
+	// small is the size up to which a payload is not weighed.
+	small int
 }
 
 // Compile finds the message of a codec and whatever its values may consist of. It fails like
@@ -99,7 +101,7 @@ func compileFrom(wire *revision.ProtobufWire, files content.Files, read reader) 
 	}
 	found, err := registry.FindDescriptorByName(protoreflect.FullName(wire.Message))
 	if message, is := found.(protoreflect.MessageDescriptor); err == nil && is {
-		return &schema{message, dynamicpb.NewTypes(registry)}, nil
+		return &schema{message, dynamicpb.NewTypes(registry), smallPayload(message)}, nil
 	}
 	return nil, &failure.UnknownMessage{Symbol: wire.Message}
 }
