@@ -12,7 +12,8 @@ import (
 
 // Config says how a Node runs. Zero values of Limits, Timing, FS, Clock and Events take defaults.
 type Config struct {
-	// Self describes this member. Its ID owns the database for good.
+	// Self describes this member. Its ID owns the database for good. With ID 0 a new database draws
+	// an id and an existing one keeps its own, so a node that lost its disk cannot vote twice in a term.
 	Self Member
 	// Dir is the directory of the dedicated database, `<db-path>/consensus` (CP-026).
 	Dir string
@@ -186,8 +187,8 @@ const (
 
 func (c *Config) prepare() error {
 	switch {
-	case c.Self.ID == 0:
-		return invalid("Self.ID is 0")
+	case c.Self.ID == 0 && c.Self.Node == "":
+		return invalid("Self has neither an id nor a name")
 	case len(c.Self.Node) > maxMemberBytes || len(c.Self.Address) > maxMemberBytes:
 		return invalid("node name or address exceeds %d bytes", maxMemberBytes)
 	case c.Dir == "":

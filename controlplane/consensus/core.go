@@ -107,7 +107,7 @@ func (c *core) recover(cfg *Config) error {
 			return err
 		}
 	}
-	if cfg.Bootstrap && c.applied == (Position{}) && c.log.last() == (Position{}) && c.log.hard == (hardState{}) {
+	if cfg.Bootstrap && c.empty() {
 		if err := c.bootstrap(cfg.Self); err != nil {
 			return err
 		}
@@ -132,6 +132,11 @@ func (c *core) recover(cfg *Config) error {
 	return nil
 }
 
+// empty reports whether the member has never heard of a cluster.
+func (c *core) empty() bool {
+	return c.applied == (Position{}) && c.log.last() == (Position{}) && c.log.hard == (hardState{})
+}
+
 // bootstrap writes the first entry of a new cluster: a change that makes self the only voter.
 func (c *core) bootstrap(self Member) error {
 	change := &raftpb.ConfChangeV2{
@@ -139,7 +144,7 @@ func (c *core) bootstrap(self Member) error {
 			Type:   raftpb.ConfChangeType_ConfChangeAddNode.Enum(),
 			NodeId: ptr(uint64(self.ID)),
 		}},
-		Context: encodeChangeContext(proposalID{}, []Member{self}),
+		Context: encodeChangeContext(proposalID{}, changeNote{described: []Member{self}}),
 	}
 	kind, data, err := raftpb.MarshalConfChange(change)
 	if err != nil {
@@ -315,14 +320,14 @@ func (c *core) prepareApply(m *raftpb.Message) (*applyBatch, error) {
 }
 
 func (c *core) changeMembership(e *raftpb.Entry, entry *Entry) (id proposalID, refused, err error) {
-	change, id, described, err := decodeChange(e.GetData())
+	change, id, note, err := decodeChange(e.GetData())
 	if err != nil {
 		return id, nil, err
 	}
 	if refused := c.membership.check(change); refused != nil {
 		return id, refused, nil
 	}
-	c.membership = c.membership.apply(c.raw.ApplyConfChange(change), described)
+	c.membership = c.membership.apply(c.raw.ApplyConfChange(change), note)
 	entry.Kind, entry.Membership = EntryMembership, c.membership
 	if c.events.MembershipChanged != nil {
 		c.events.MembershipChanged(c.membership)

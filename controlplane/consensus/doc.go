@@ -31,7 +31,7 @@
 // # Use
 //
 //	node, err := consensus.Open(ctx, consensus.Config{
-//		Self:         consensus.Member{ID: consensus.MemberIDOf(name), Node: name, Address: endpoint},
+//		Self:         consensus.Member{Node: name, Address: endpoint},
 //		Dir:          filepath.Join(dbPath, "consensus"),
 //		StateMachine: machine,
 //		Bootstrap:    true, // the first node of a cluster
@@ -57,13 +57,13 @@
 //	}
 //
 // Another node joins with Bootstrap false: the leader adds it with ChangeAddLearner, waits until it
-// has caught up, and then with ChangeAddVoter.
+// has caught up, and then with ChangeAddVoter. Package cluster does that, and keeps its Lineage here.
 //
 // # Types
 //
 //   - Node is a running member; Config, Limits, Timing, Clock and Events shape it.
 //   - StateMachine, Entry, Position, Membership and SnapshotSource are the contract with the state.
-//   - Transport, Node.Step and SnapshotReceiver are the contract with the network.
+//   - Transport, Node.Step, Node.StepDurably and SnapshotReceiver are the contract with the network.
 //   - Status, Leadership and Observations are what operators and metrics read.
 //   - core is the member without goroutines, logStore its database; both are driven directly by the
 //     simulation.

@@ -1,6 +1,7 @@
 package consensus
 
 import (
+	"crypto/rand"
 	"encoding/binary"
 	"fmt"
 	"hash/fnv"
@@ -24,12 +25,21 @@ type MemberID uint64
 // String renders the id as the 16 hexadecimal digits that logs use.
 func (id MemberID) String() string { return fmt.Sprintf("%016x", uint64(id)) }
 
-// MemberIDOf derives the id of the node with this stable name. Two names of one cluster that
-// collide are refused when the second one is added.
+// MemberIDOf returns an id that depends on the name alone. It suits only a cluster of one, because
+// the node would have the same id after it lost its store.
 func MemberIDOf(node string) MemberID {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(node))
-	id := h.Sum64()
+	return usableID(h.Sum64())
+}
+
+func drawMemberID() MemberID {
+	var b [8]byte
+	_, _ = rand.Read(b[:]) // never fails
+	return usableID(binary.BigEndian.Uint64(b[:]))
+}
+
+func usableID(id uint64) MemberID {
 	// 0 and the two highest values are reserved by the algorithm for "nobody" and local threads.
 	if id == 0 || id >= math.MaxUint64-1 {
 		return 1
@@ -60,6 +70,8 @@ type Membership struct {
 	AutoLeave bool
 	// Members describes every id that occurs above, ascending by id.
 	Members []Member
+	// Lineage outlives the members.
+	Lineage
 }
 
 // Member returns the description of id.
@@ -102,7 +114,7 @@ func (m Membership) encode() []byte {
 		autoLeave = 1
 	}
 	b = append(b, autoLeave)
-	return appendMembers(b, m.Members)
+	return appendLineage(appendMembers(b, m.Members), m.Lineage)
 }
 
 // UnmarshalBinary decodes what MarshalBinary wrote. It fails with CorruptRecord.
@@ -122,7 +134,7 @@ func (m *Membership) UnmarshalBinary(data []byte) error {
 	default:
 		d.fail("auto-leave flag is neither 0 nor 1")
 	}
-	out.Members = d.members()
+	out.Members, out.Lineage = d.members(), d.lineage()
 	if err := d.end(); err != nil {
 		return err
 	}
@@ -144,16 +156,17 @@ func (m Membership) confState() *raftpb.ConfState {
 
 // apply returns the membership that a committed configuration state and the descriptions carried by
 // its entry lead to. Descriptions of ids that no longer occur are dropped.
-func (m Membership) apply(state *raftpb.ConfState, described []Member) Membership {
+func (m Membership) apply(state *raftpb.ConfState, note changeNote) Membership {
 	next := Membership{
 		Voters:       memberIDs(state.GetVoters()),
 		Learners:     memberIDs(state.GetLearners()),
 		Outgoing:     memberIDs(state.GetVotersOutgoing()),
 		LearnersNext: memberIDs(state.GetLearnersNext()),
 		AutoLeave:    state.GetAutoLeave(),
+		Lineage:      m.extended(note.lineage),
 	}
 	known := make(map[MemberID]Member)
-	for _, member := range slices.Concat(m.Members, described) {
+	for _, member := range slices.Concat(m.Members, note.described) {
 		known[member.ID] = member
 	}
 	ids := slices.Concat(next.Voters, next.Learners, next.Outgoing, next.LearnersNext)

@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 
 	"go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
 
 	"nervix/generated/failure"
 )
@@ -98,6 +99,9 @@ func (n *Node) openStorage() error {
 	if err != nil {
 		return err
 	}
+	if err := n.adopt(log.owner); err != nil {
+		return errors.Join(err, log.close())
+	}
 	if err := removeStaged(n.cfg.FS, n.cfg.Dir); err != nil {
 		return errors.Join(err, log.close())
 	}
@@ -108,6 +112,52 @@ func (n *Node) openStorage() error {
 	}
 	n.core.install = n.install
 	return nil
+}
+
+// adopt takes the id of the store, unless the state knows that id under another name.
+func (n *Node) adopt(owner MemberID) error {
+	_, membership := n.cfg.StateMachine.Applied()
+	if m, known := membership.Member(owner); n.cfg.Self.ID == 0 && known && m.Node != n.cfg.Self.Node {
+		return mismatch("the database belongs to node '%s', not '%s'", m.Node, n.cfg.Self.Node)
+	}
+	n.cfg.Self.ID = owner
+	return nil
+}
+
+// Found does what Config.Bootstrap does, for a node that first had to ask whether a cluster exists.
+// It fails with MembershipRefused unless the store is empty.
+func (n *Node) Found(ctx context.Context) error {
+	var refused error
+	err := n.do(ctx, func() error {
+		if !n.core.empty() {
+			refused = membershipRefused("the store already belongs to a cluster")
+			return nil
+		}
+		cfg := n.cfg
+		cfg.Bootstrap = true
+		founded, err := newCore(&cfg, n.core.log)
+		if refused = err; err == nil {
+			founded.install, n.core = n.install, founded
+		}
+		return err
+	})
+	return errors.Join(err, refused)
+}
+
+// Following returns the members to which this leader's appends flow, and which lack at most lag
+// committed entries. It returns none on any other node.
+func (n *Node) Following(ctx context.Context, lag uint64) ([]MemberID, error) {
+	var ids []uint64
+	err := n.do(ctx, func() error {
+		status := n.core.raw.Status()
+		for id, p := range status.Progress {
+			if p.RecentActive && p.State == tracker.StateReplicate && p.Match+lag >= status.GetCommit() {
+				ids = append(ids, id)
+			}
+		}
+		return nil
+	})
+	return memberIDs(ids), err
 }
 
 // Propose appends a command to the replicated log and returns once it is committed and durably
@@ -129,6 +179,8 @@ type MembershipChange struct {
 	Kind ChangeKind
 	// Member is the member. Removal reads only its ID.
 	Member Member
+	// Lineage is added to that of the membership in the same entry.
+	Lineage Lineage
 }
 
 // ChangeKind says what a MembershipChange does.
@@ -169,23 +221,25 @@ func encodeChange(id proposalID, changes []MembershipChange) (*raftpb.ConfChange
 		ChangeDescribe:   raftpb.ConfChangeType_ConfChangeUpdateNode,
 	}
 	var described []Member
+	var lineage Lineage
 	change := new(raftpb.ConfChangeV2)
 	for _, c := range changes {
 		kind, ok := kinds[c.Kind]
 		if !ok || c.Member.ID == 0 {
 			return nil, membershipRefused("unknown change or no member")
 		}
-		if len(c.Member.Node) > maxMemberBytes || len(c.Member.Address) > maxMemberBytes {
+		if len(c.Member.Node) > maxMemberBytes || len(c.Member.Address) > maxMemberBytes || !c.Lineage.fits() {
 			return nil, membershipRefused("node name or address exceeds %d bytes", maxMemberBytes)
 		}
 		change.Changes = append(change.Changes, &raftpb.ConfChangeSingle{
 			Type: kind.Enum(), NodeId: ptr(uint64(c.Member.ID)),
 		})
+		lineage = lineage.extended(c.Lineage)
 		if c.Kind != ChangeRemove {
 			described = append(described, c.Member)
 		}
 	}
-	change.Context = encodeChangeContext(id, sortMembers(described))
+	change.Context = encodeChangeContext(id, changeNote{sortMembers(described), lineage})
 	return change, nil
 }
 
@@ -218,11 +272,8 @@ func (n *Node) TransferLeadership(ctx context.Context, to MemberID) error {
 // Step accepts one message from another member. It blocks while Limits.Inbound messages wait, which
 // is how a slow member slows its sender. Snapshots enter through BeginSnapshot instead.
 func (n *Node) Step(ctx context.Context, m *raftpb.Message) error {
-	switch {
-	case m.GetTo() != uint64(n.cfg.Self.ID):
-		return &failure.MessageRefused{Reason: "it is for member " + MemberID(m.GetTo()).String()}
-	case !isPeerMessage(m.GetType()):
-		return &failure.MessageRefused{Reason: "members do not exchange " + m.GetType().String()}
+	if err := n.acceptable(m); err != nil {
+		return err
 	}
 	select {
 	case <-n.ctx.Done():
@@ -237,6 +288,35 @@ func (n *Node) Step(ctx context.Context, m *raftpb.Message) error {
 	case <-n.ctx.Done():
 		return stopped()
 	}
+}
+
+// StepDurably accepts messages in order, and returns once their entries are synced and their answers
+// are with the Transport. They share one sync and take no room from heartbeats in Step (IC-387).
+func (n *Node) StepDurably(ctx context.Context, messages ...*raftpb.Message) error {
+	for _, m := range messages {
+		if err := n.acceptable(m); err != nil {
+			return err
+		}
+	}
+	var fault error
+	err := n.do(ctx, func() error {
+		for _, m := range messages {
+			n.step(m)
+		}
+		fault = n.work()
+		return fault
+	})
+	return errors.Join(err, fault)
+}
+
+func (n *Node) acceptable(m *raftpb.Message) error {
+	switch {
+	case m.GetTo() != uint64(n.cfg.Self.ID):
+		return &failure.MessageRefused{Reason: "it is for member " + MemberID(m.GetTo()).String()}
+	case !isPeerMessage(m.GetType()):
+		return &failure.MessageRefused{Reason: "members do not exchange " + m.GetType().String()}
+	}
+	return nil
 }
 
 // ReportUnreachable tells the leader's flow control that a message to the member was lost.

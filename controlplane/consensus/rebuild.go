@@ -28,6 +28,9 @@ func RebuildLog(cfg Config) (aside string, err error) {
 		return "", err
 	}
 	applied, membership := cfg.StateMachine.Applied()
+	if m := membership.Members; cfg.Self.ID == 0 && len(m) == 1 && m[0].Node == cfg.Self.Node {
+		cfg.Self.ID = m[0].ID
+	}
 	if err := rebuildable(cfg.Self, membership); err != nil {
 		return "", err
 	}

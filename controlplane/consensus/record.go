@@ -145,37 +145,43 @@ func decodeCommand(data []byte) (proposalID, []byte, error) {
 	return id, d.rest, d.err
 }
 
+// changeNote is what a membership entry says beside the ids that the algorithm reads.
+type changeNote struct {
+	described []Member
+	lineage   Lineage
+}
+
 // encodeChangeContext frames what a configuration change says beyond the algorithm's own fields.
-func encodeChangeContext(id proposalID, described []Member) []byte {
-	return appendMembers(encodeCommand(id, nil), described)
+func encodeChangeContext(id proposalID, note changeNote) []byte {
+	return appendLineage(appendMembers(encodeCommand(id, nil), note.described), note.lineage)
 }
 
 // decodeChangeContext decodes it; the empty context of a change that completes a joint one is valid.
-func decodeChangeContext(data []byte) (proposalID, []Member, error) {
+func decodeChangeContext(data []byte) (proposalID, changeNote, error) {
 	if len(data) == 0 {
-		return proposalID{}, nil, nil
+		return proposalID{}, changeNote{}, nil
 	}
 	d := decoder{record: "membership change", rest: data}
 	id := proposalID{node: d.uint64(), seq: d.uint64()}
-	described := d.members()
-	return id, described, d.end()
+	note := changeNote{d.members(), d.lineage()}
+	return id, note, d.end()
 }
 
 // decodeChange decodes the data of a membership entry.
-func decodeChange(data []byte) (*raftpb.ConfChangeV2, proposalID, []Member, error) {
+func decodeChange(data []byte) (*raftpb.ConfChangeV2, proposalID, changeNote, error) {
 	change := new(raftpb.ConfChangeV2)
 	if err := proto.Unmarshal(data, change); err != nil {
-		return nil, proposalID{}, nil, corrupt("membership change", "%v", err)
+		return nil, proposalID{}, changeNote{}, corrupt("membership change", "%v", err)
 	}
 	switch change.GetTransition() {
 	case raftpb.ConfChangeTransition_ConfChangeTransitionAuto,
 		raftpb.ConfChangeTransition_ConfChangeTransitionJointImplicit,
 		raftpb.ConfChangeTransition_ConfChangeTransitionJointExplicit:
 	default:
-		return nil, proposalID{}, nil, corrupt("membership change", "unknown transition")
+		return nil, proposalID{}, changeNote{}, corrupt("membership change", "unknown transition")
 	}
-	id, described, err := decodeChangeContext(change.GetContext())
-	return change, id, described, err
+	id, note, err := decodeChangeContext(change.GetContext())
+	return change, id, note, err
 }
 
 // decoder reads one record. Its first failure sticks and every later read returns a zero value, so

@@ -50,6 +50,7 @@ type entryMeta struct {
 // write stores it beside the applied position; a second copy could only contradict the first.
 type logStore struct {
 	db        *database.DB
+	owner     MemberID
 	readLimit uint64 // of one read, in bytes
 	hard      hardState
 	start     Position    // the entry before the first stored one
@@ -62,6 +63,7 @@ type logStore struct {
 }
 
 // openLogStore opens or creates the database in dir and checks every stored entry.
+// Self 0 accepts any owner, and draws one for a new database.
 func openLogStore(fs vfs.FS, env *database.Environment, dir string, self MemberID, readLimit uint64) (*logStore, error) {
 	db, err := database.Open(database.Config{
 		FS: fs, Dir: dir, MemTableSize: storeMemTableBytes, OpenFiles: storeOpenFiles, Subject: logSubject, Remedy: logRemedy,
@@ -82,9 +84,12 @@ func (s *logStore) load(self MemberID) error {
 		return err
 	}
 	if !found {
-		return s.db.Set(keyIdentity, encodeIdentity(self))
+		if s.owner = self; self == 0 {
+			s.owner = drawMemberID()
+		}
+		return s.db.Set(keyIdentity, encodeIdentity(s.owner))
 	}
-	if owner != self {
+	if s.owner = owner; self != 0 && owner != self {
 		return mismatch("the database belongs to member %s, not %s", owner, self)
 	}
 	if s.hard, _, err = loadRecord(s.db, keyHardState, decodeHardState); err != nil {
