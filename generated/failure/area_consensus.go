@@ -290,6 +290,120 @@ func (f *MembershipRefused) WithCause(cause error) *MembershipRefused {
 	return f
 }
 
+// ForeignCluster reports: two clusters share a name and a CA. They exchange nothing; a node
+// changes sides only with an empty store.
+//
+// Code foreign_cluster, class Configuration.
+type ForeignCluster struct {
+	Node  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ForeignCluster) Message() string {
+	return "node '" + f.Node + "' belongs to a cluster that was founded separately"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ForeignCluster) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives foreign_cluster.
+func (f *ForeignCluster) Code() Code {
+	return CodeForeignCluster
+}
+
+// Class gives Configuration.
+func (f *ForeignCluster) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *ForeignCluster) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ForeignCluster) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ForeignCluster) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ForeignCluster) Is(target error) bool {
+	return target == CodeForeignCluster || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ForeignCluster) WithCause(cause error) *ForeignCluster {
+	f.cause = cause
+	return f
+}
+
+// ProcessReplaced reports: two processes share a node name, or the clock went back between two
+// starts. The one with the earlier start time ends.
+//
+// Code process_replaced, class Configuration.
+type ProcessReplaced struct {
+	Node  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ProcessReplaced) Message() string {
+	return "a process that started later also runs as node '" + f.Node + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ProcessReplaced) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives process_replaced.
+func (f *ProcessReplaced) Code() Code {
+	return CodeProcessReplaced
+}
+
+// Class gives Configuration.
+func (f *ProcessReplaced) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *ProcessReplaced) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ProcessReplaced) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ProcessReplaced) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ProcessReplaced) Is(target error) bool {
+	return target == CodeProcessReplaced || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ProcessReplaced) WithCause(cause error) *ProcessReplaced {
+	f.cause = cause
+	return f
+}
+
 // SnapshotRefused reports: an inbound snapshot is damaged, superseded or for another member.
 //
 // Code consensus_snapshot_refused, class Protocol. Basis: IC-378.

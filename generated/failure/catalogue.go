@@ -100,6 +100,8 @@ const (
 	CodeConsensusOverloaded    Code = "consensus_overloaded"
 	CodeReadInterrupted        Code = "consensus_read_interrupted"
 	CodeMembershipRefused      Code = "membership_refused"
+	CodeForeignCluster         Code = "foreign_cluster"
+	CodeProcessReplaced        Code = "process_replaced"
 	CodeSnapshotRefused        Code = "consensus_snapshot_refused"
 	CodeMessageRefused         Code = "consensus_message_refused"
 	CodeConsensusMismatch      Code = "consensus_mismatch"
@@ -1233,6 +1235,26 @@ func All() []Description {
 			Name:    "MembershipRefused",
 			New: func() Failure {
 				return &MembershipRefused{}
+			},
+		},
+		{
+			Area:    "consensus",
+			Class:   ClassConfiguration,
+			Code:    CodeForeignCluster,
+			Message: "node '{Node}' belongs to a cluster that was founded separately",
+			Name:    "ForeignCluster",
+			New: func() Failure {
+				return &ForeignCluster{}
+			},
+		},
+		{
+			Area:    "consensus",
+			Class:   ClassConfiguration,
+			Code:    CodeProcessReplaced,
+			Message: "a process that started later also runs as node '{Node}'",
+			Name:    "ProcessReplaced",
+			New: func() Failure {
+				return &ProcessReplaced{}
 			},
 		},
 		{

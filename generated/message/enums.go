@@ -92,22 +92,26 @@ const (
 	GossipVerdictUnregistered
 	// The gossip receiver has shut down.
 	GossipVerdictStopped
+	// The two nodes belong to clusters of different births.
+	GossipVerdictForeign
 )
 
 // gossipVerdictTotal is the number of values of GossipVerdict.
-const gossipVerdictTotal = 4
+const gossipVerdictTotal = 5
 
 var gossipVerdictNames = [gossipVerdictTotal]string{
 	"TAKEN",
 	"TOO_LARGE",
 	"UNREGISTERED",
 	"STOPPED",
+	"FOREIGN",
 }
 var gossipVerdictTexts = [gossipVerdictTotal]string{
 	"TAKEN",
 	"TOO_LARGE",
 	"UNREGISTERED",
 	"STOPPED",
+	"FOREIGN",
 }
 
 // Valid tells whether v is a declared value.

@@ -98,7 +98,8 @@ func (a *Gossip) Equal(b *Gossip) bool {
 	}) &&
 		slices.EqualFunc(a.Deltas, b.Deltas, func(x, y GossipDelta) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Birth == b.Birth
 }
 
 // Equal compares all fields deeply.

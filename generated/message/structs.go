@@ -89,6 +89,8 @@ type Gossip struct {
 	Summaries []GossipSummary
 	// Deltas: What the receiver lacks.
 	Deltas []GossipDelta
+	// Birth: The cluster that the sender belongs to; 0 while it knows none.
+	Birth uint64
 }
 
 // GossipAnswer: The other half of a gossip exchange, or why there is none.

@@ -121,12 +121,14 @@ func (v *GossipDelta) FromWire(w messagewire.GossipDelta, d *canonical.Decoder) 
 func (v *Gossip) ToWire(w messagewire.Gossip, e *canonical.Encoder) {
 	canonical.PutStructs(e, "summaries", v.Summaries, w.NewSummaries, (*GossipSummary).ToWire)
 	canonical.PutStructs(e, "deltas", v.Deltas, w.NewDeltas, (*GossipDelta).ToWire)
+	w.SetBirth(v.Birth)
 }
 
 // FromWire reads the wire form of the record.
 func (v *Gossip) FromWire(w messagewire.Gossip, d *canonical.Decoder) {
 	v.Summaries = canonical.Structs(d, "summaries", w.Summaries, (*GossipSummary).FromWire)
 	v.Deltas = canonical.Structs(d, "deltas", w.Deltas, (*GossipDelta).FromWire)
+	v.Birth = w.Birth()
 }
 
 // ToWire fills the wire form of the record.

@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "0a69881b04bde989911c0575ac943d4285f0f315900d867d8ebc2e3847737ce6"
+const Fingerprint = "0d859d48344fecf51466b06258b13483a5feb06e896d35377d288022c8e38deb"
 
 // Bounds and timers of the transport.
 const (

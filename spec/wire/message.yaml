@@ -20,6 +20,7 @@ enums:
       - {name: TOO_LARGE, doc: The message exceeds the gossip bound.}
       - {name: UNREGISTERED, doc: The sender could not become an outbound peer.}
       - {name: STOPPED, doc: The gossip receiver has shut down.}
+      - {name: FOREIGN, doc: The two nodes belong to clusters of different births.}
 structs:
   - name: Hello
     doc: Binds a connection. The fingerprint travels in a header, because it must be compared before anything is decoded.
@@ -73,6 +74,7 @@ structs:
     fields:
       - {name: Summaries, type: "[]GossipSummary", doc: The processes that the sender speaks of; empty when it wants no answer.}
       - {name: Deltas, type: "[]GossipDelta", doc: What the receiver lacks.}
+      - {name: Birth, type: u64, doc: The cluster that the sender belongs to; 0 while it knows none.}
   - name: GossipAnswer
     doc: The other half of a gossip exchange, or why there is none.
     fields:

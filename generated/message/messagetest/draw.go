@@ -153,6 +153,7 @@ func DrawGossip(t *rapid.T, depth int) *message.Gossip {
 		Deltas: canonicaltest.List(t, "Deltas", 0, max(0, min(3, depth)), func() message.GossipDelta {
 			return *DrawGossipDelta(t, depth-1)
 		}),
+		Birth: rapid.Uint64().Draw(t, "Birth"),
 	}
 }
 
@@ -166,7 +167,7 @@ func GossipAnswer() *rapid.Generator[*message.GossipAnswer] {
 // DrawGossipAnswer draws a value that nests freely for depth levels.
 func DrawGossipAnswer(t *rapid.T, depth int) *message.GossipAnswer {
 	return &message.GossipAnswer{
-		Verdict: message.GossipVerdict(rapid.Uint8Range(0, 3).Draw(t, "Verdict")),
+		Verdict: message.GossipVerdict(rapid.Uint8Range(0, 4).Draw(t, "Verdict")),
 		Gossip:  *DrawGossip(t, depth-1),
 	}
 }

@@ -36,6 +36,8 @@ enum GossipVerdict {
   # The sender could not become an outbound peer.
   stopped @3;
   # The gossip receiver has shut down.
+  foreign @4;
+  # The two nodes belong to clusters of different births.
 }
 
 struct Hello {
@@ -123,6 +125,8 @@ struct Gossip {
   # The processes that the sender speaks of; empty when it wants no answer.
   deltas @1 :List(GossipDelta);
   # What the receiver lacks.
+  birth @2 :UInt64;
+  # The cluster that the sender belongs to; 0 while it knows none.
 }
 
 struct GossipAnswer {

@@ -86,6 +86,7 @@ const (
 	GossipVerdict_tooLarge     GossipVerdict = 1
 	GossipVerdict_unregistered GossipVerdict = 2
 	GossipVerdict_stopped      GossipVerdict = 3
+	GossipVerdict_foreign      GossipVerdict = 4
 )
 
 // String returns the enum's constant name.
@@ -99,6 +100,8 @@ func (c GossipVerdict) String() string {
 		return "unregistered"
 	case GossipVerdict_stopped:
 		return "stopped"
+	case GossipVerdict_foreign:
+		return "foreign"
 
 	default:
 		return ""
@@ -117,6 +120,8 @@ func GossipVerdictFromString(c string) GossipVerdict {
 		return GossipVerdict_unregistered
 	case "stopped":
 		return GossipVerdict_stopped
+	case "foreign":
+		return GossipVerdict_foreign
 
 	default:
 		return 0
@@ -845,12 +850,12 @@ type Gossip capnp.Struct
 const Gossip_TypeID = 0xe7d94a6c00f07c46
 
 func NewGossip(s *capnp.Segment) (Gossip, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Gossip(st), err
 }
 
 func NewRootGossip(s *capnp.Segment) (Gossip, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Gossip(st), err
 }
 
@@ -927,13 +932,20 @@ func (s Gossip) NewDeltas(n int32) (GossipDelta_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s Gossip) Birth() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Gossip) SetBirth(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
 
 // Gossip_List is a list of Gossip.
 type Gossip_List = capnp.StructList[Gossip]
 
 // NewGossip creates a new list of Gossip.
 func NewGossip_List(s *capnp.Segment, sz int32) (Gossip_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[Gossip](l), err
 }
 

@@ -1,0 +1,143 @@
+package cluster
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"time"
+
+	"nervix/controlplane/consensus"
+	"nervix/generated/failure"
+)
+
+const (
+	admissionInterval = 200 * time.Millisecond
+	// promotionLag is how many committed entries a learner may lack when it becomes a voter.
+	promotionLag = 64
+)
+
+// change is committed as one entry.
+type change = []consensus.MembershipChange
+
+type removal struct {
+	node    string
+	outcome chan error // capacity 1
+}
+
+// admit makes all changes of the membership. It waits for the end of each without a deadline, so that
+// none is planned on a membership that an earlier one still alters. A leader without a quorum steps down.
+func (c *Cluster) admit() {
+	for {
+		select {
+		case <-time.After(admissionInterval):
+			if err := c.reconcile(); err != nil {
+				c.config.Logger.Debug("membership change failed", "error", err)
+			}
+		case r := <-c.removals:
+			r.outcome <- c.remove(r.node)
+		case <-c.life.Done():
+			return
+		}
+	}
+}
+
+func (c *Cluster) reconcile() error {
+	status := c.node.Status()
+	if !status.Established || len(status.Membership.Outgoing) > 0 {
+		return nil
+	}
+	if status.Membership.Birth == 0 {
+		self, _ := status.Membership.Member(status.Self)
+		return c.commit(change{{Kind: consensus.ChangeDescribe, Member: self, Lineage: consensus.Lineage{Birth: c.drawBirth()}}})
+	}
+	following, err := c.node.Following(c.life, promotionLag)
+	if err != nil {
+		return err
+	}
+	for _, p := range c.Peers() {
+		if next := plan(status.Membership, p, slices.Contains(following, p.Member)); next != nil {
+			return c.commit(next)
+		}
+	}
+	return nil
+}
+
+func (c *Cluster) commit(next change) error {
+	_, err := c.node.ChangeMembership(c.life, next...)
+	return err
+}
+
+// plan returns the next step towards a process being the only member of its node and a voter, or nil.
+func plan(m consensus.Membership, p Peer, caughtUp bool) change {
+	if host, _, _ := net.SplitHostPort(p.Endpoint); host == "" || !p.Live || p.Member == 0 || m.Excludes(p.Node, p.Incarnation) {
+		return nil
+	}
+	var replaced change
+	for _, former := range m.Members {
+		if former.Node != p.Node || former.ID == p.Member {
+			continue
+		}
+		step := consensus.MembershipChange{Kind: consensus.ChangeRemove, Member: former}
+		if !m.IsVoter(former.ID) {
+			return change{step}
+		}
+		replaced = append(replaced, step)
+	}
+	wanted := consensus.Member{ID: p.Member, Node: p.Node, Address: p.Endpoint}
+	switch recorded, isMember := m.Member(p.Member); {
+	case !isMember:
+		return change{{Kind: consensus.ChangeAddLearner, Member: wanted}}
+	case recorded.Node != p.Node:
+		return nil
+	case recorded != wanted:
+		return change{{Kind: consensus.ChangeDescribe, Member: wanted}}
+	case !m.IsVoter(p.Member) && caughtUp:
+		return append(replaced, consensus.MembershipChange{Kind: consensus.ChangeAddVoter, Member: wanted})
+	}
+	return nil
+}
+
+// Remove takes an unavailable node out of the membership, and keeps its known processes out for good.
+// It is for the leader, and fails like consensus.Node.ChangeMembership.
+func (c *Cluster) Remove(ctx context.Context, node string) error {
+	r := removal{node, make(chan error, 1)}
+	select {
+	case c.removals <- r:
+	case <-ctx.Done():
+		return ctx.Err()
+	case <-c.life.Done():
+		return &failure.ConsensusStopped{}
+	}
+	select {
+	case err := <-r.outcome:
+		return err
+	case <-ctx.Done():
+		return new(failure.ProposalOutcomeUnknown).WithCause(ctx.Err())
+	}
+}
+
+func (c *Cluster) remove(node string) error {
+	// A node that was never heard of has been away since this process started.
+	fence := consensus.Removal{Node: node, Incarnation: c.self.Incarnation}
+	for _, p := range c.Peers() {
+		if p.Node != node {
+			continue
+		}
+		if p.Available {
+			return &failure.MembershipRefused{Reason: fmt.Sprintf("node '%s' is available", node)}
+		}
+		fence.Incarnation = p.Incarnation
+	}
+	var steps change
+	for _, m := range c.node.Status().Membership.Members {
+		if m.Node == node {
+			steps = append(steps, consensus.MembershipChange{Kind: consensus.ChangeRemove, Member: m})
+		}
+	}
+	if steps == nil {
+		return &failure.MembershipRefused{Reason: fmt.Sprintf("node '%s' is no member", node)}
+	}
+	steps[0].Lineage.Removals = []consensus.Removal{fence}
+	return c.commit(steps)
+}

@@ -1,0 +1,97 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/generated/message"
+	"nervix/generated/operation"
+	"nervix/runtime/interconnect"
+)
+
+const (
+	probeInterval = time.Second
+	maxProbes     = 32
+)
+
+// Outcome is what a probe found.
+type Outcome uint8
+
+const (
+	// Unobserved says that no probe has ended.
+	Unobserved Outcome = iota
+	// Healthy says that the expected process answered in time.
+	Healthy
+	// Failed says that it did not.
+	Failed
+	// Exhausted says that this node had no capacity for the probe.
+	Exhausted
+)
+
+// Health is the last observation of a peer.
+type Health struct {
+	Outcome Outcome
+	At      time.Time
+	// Since is the first observation of an unbroken run with this outcome.
+	Since time.Time
+}
+
+func (h *Health) observe(outcome Outcome, now time.Time, interval time.Duration) {
+	if outcome != h.Outcome || now.Sub(h.At) >= interval {
+		h.Since = now
+	}
+	h.Outcome, h.At = outcome, now
+}
+
+func (p *peer) available(now time.Time, interval time.Duration) bool {
+	switch h := p.health; {
+	case now.Sub(h.At) >= interval:
+		return p.live
+	case h.Outcome == Failed && h.At.Sub(h.Since) >= interval:
+		return false
+	}
+	return p.wasLive
+}
+
+func (c *Cluster) probeRounds() {
+	places := make(chan struct{}, maxProbes)
+	for c.pause(probeInterval) {
+		c.mu.Lock()
+		targets := slices.DeleteFunc(c.sorted(), func(p *peer) bool { return !p.joined })
+		c.mu.Unlock()
+		var round sync.WaitGroup
+		for _, p := range targets {
+			places <- struct{}{}
+			round.Go(func() {
+				outcome := c.probe(message.Process{Node: p.target.Node, Incarnation: p.target.Incarnation})
+				<-places
+				c.mu.Lock()
+				defer c.mu.Unlock()
+				p.health.observe(outcome, time.Now(), c.config.Unavailability)
+			})
+		}
+		round.Wait()
+	}
+}
+
+func (c *Cluster) probe(expected message.Process) Outcome {
+	answer, err := interconnect.Call(c.life, c.config.Hub, expected.Node, operation.ApplicationHealth, &expected)
+	if full, is := errors.AsType[*failure.InterconnectFull](err); is && full.Node == c.self.Node {
+		return Exhausted
+	}
+	if err != nil || *answer != expected {
+		return Failed
+	}
+	return Healthy
+}
+
+func (c *Cluster) answerProbe(context.Context, interconnect.Peer, *message.Process) (*message.Process, error) {
+	if c.life.Err() != nil {
+		return nil, &failure.RemoteNotReady{Subject: "the cluster"}
+	}
+	return &c.self, nil
+}
