@@ -7,6 +7,7 @@ toolchain go1.27.3
 require (
 	capnproto.org/go/capnp/v3 v3.1.0-alpha.1
 	github.com/KimMachineGun/automemlimit v1.0.1
+	github.com/anishathalye/porcupine v1.3.1
 	github.com/antlr4-go/antlr/v4 v4.13.1
 	github.com/apache/arrow-go/v18 v18.8.0
 	github.com/bufbuild/protocompile v0.14.1

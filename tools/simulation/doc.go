@@ -17,5 +17,16 @@
 // A write never blocks: TLS writes under a mutex, and a bubble's time stands still while a goroutine
 // waits for one. The flow control of the protocol above must bound what is in flight.
 //
+// # Worlds
+//
+// The tests run packages interconnect, gossip, cluster, replication and consensus on three to five
+// hosts, over a state machine that lists its commands. A seed chooses cuts, stalls, resets, rotations,
+// crashes and lost disks. A crash drops what was not synced; it never interrupts a write. No answered
+// command may be lost or repeated, and commands and reads must be linearizable. A seed takes about a second:
+//
+//	go test ./tools/simulation -run TestCommandsSurviveFaults -first 1 -seeds 300
+//
+// A failing seed prints the command that runs it again, several times because of the order of goroutines.
+//
 // Main types: Network, Host, Authority.
 package simulation
