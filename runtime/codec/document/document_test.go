@@ -6,6 +6,7 @@ import (
 	"math/big"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 	"go.yaml.in/yaml/v3"
@@ -339,6 +340,25 @@ func TestRoundTrip(t *testing.T) {
 				require.True(t, same(value, again), "%q\n%#v\n%#v", text, value, again)
 			})
 		})
+	}
+}
+
+// Random texts seldom hold several blanks and line breaks, so that all short ones are tried in each place.
+func TestBlankTextsSurviveYAML(t *testing.T) {
+	texts := []string{""}
+	for i := 0; utf8.RuneCountInString(texts[i]) < 3; i++ {
+		for _, c := range "a#-: \t\n\r\u0085\u2028\ufeff" {
+			texts = append(texts, texts[i]+string(c))
+		}
+	}
+	for _, text := range texts {
+		for _, value := range []any{text, object{text: list{text, object{text: text}, list{text}}}} {
+			written, err := Append(nil, revision.DocumentFormatYaml, value)
+			require.NoError(t, err, "%q", text)
+			again, err := Read(revision.DocumentFormatYaml, written)
+			require.NoError(t, err, "%q", written)
+			require.Equal(t, value, again, "%q", written)
+		}
 	}
 }
 

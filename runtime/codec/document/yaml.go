@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v3"
 
@@ -211,7 +213,7 @@ func yamlNode(value any) (*yaml.Node, error) {
 		switch {
 		case isWord(value):
 			return plainYAML(value), nil
-		case value == "<<": // the library leaves it plain, where it merges
+		case needsQuotes(value):
 			return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: value, Style: yaml.DoubleQuotedStyle}, nil
 		}
 	case *big.Int:
@@ -249,6 +251,13 @@ func yamlNode(value any) (*yaml.Node, error) {
 	}
 	node := new(yaml.Node)
 	return node, node.Encode(value)
+}
+
+// needsQuotes reports whether the library would write a text in a form that does not read back. It leaves
+// << plain, where it merges. It writes several lines as a block, whose indentation a blank start spoils.
+func needsQuotes(text string) bool {
+	first, _ := utf8.DecodeRuneInString(text)
+	return text == "<<" || unicode.IsSpace(first) && strings.Contains(text, "\n")
 }
 
 func plainYAML(text string) *yaml.Node { return &yaml.Node{Kind: yaml.ScalarNode, Value: text} }
