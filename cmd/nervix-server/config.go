@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"nervix/controlplane/cluster"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/contentcheck"
@@ -15,16 +16,20 @@ import (
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/content"
 	"nervix/runtime/execution"
+	"nervix/runtime/interconnect"
 )
 
 // configuration is what the settings decide about every part. The live parts of the node are added
 // when it is assembled.
 type configuration struct {
 	listen    addresses
+	advertise addresses // empty ones are derived
+	identity  interconnect.Files
 	transport transport
 	observers int // connections of the observability listener
 	store     store
 	consensus consensus.Config
+	member    cluster.Config
 	intake    intake.Options
 	memory    budget.Config
 	host      execution.Config
@@ -38,7 +43,7 @@ type configuration struct {
 }
 
 // addresses are those of the listeners; an empty one turns its listener off.
-type addresses struct{ sessions, intake, secure, observability string }
+type addresses struct{ sessions, intake, secure, observability, interconnect string }
 
 // store tells where everything durable is.
 type store struct {
@@ -52,7 +57,12 @@ type store struct {
 
 func configure(s *setting.Server) configuration {
 	return configuration{
-		listen: addresses{sessions: s.GRPCListen, intake: s.HTTPListen, secure: s.HTTPSListen, observability: s.ObservabilityListen},
+		listen: addresses{
+			sessions: s.GRPCListen, intake: s.HTTPListen, secure: s.HTTPSListen, observability: s.ObservabilityListen, interconnect: s.InterconnectListen,
+		},
+		advertise: addresses{sessions: s.GRPCEndpoint, intake: s.HTTPEndpoint, secure: s.HTTPSEndpoint, interconnect: s.InterconnectEndpoint},
+		identity:  interconnect.Files{CA: s.InterconnectCa, Certificate: s.InterconnectCertificate, Key: s.InterconnectKey},
+		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster, Unavailability: s.NodeUnavailabilityInterval},
 		transport: transport{
 			files:          session.TLSFiles{Certificate: s.GRPCTLSCertFile, Key: s.GRPCTLSKeyFile, ClientCA: s.GRPCTLSClientCaFile},
 			allowPlaintext: s.GRPCAllowPlaintext,

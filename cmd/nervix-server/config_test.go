@@ -33,6 +33,8 @@ var others = map[string]string{
 	"shutdown-timeout": "40s", "drain-timeout": "1s", "entity-gate-timeout": "1s", "alteration-drain-timeout": "1s",
 	"resource-max-files": "2", "resource-max-size": "1MiB", "resource-max-uploads": "2", "client-files": "testdata",
 	"new-users-are-admins": "true", "secrets-dir": "testdata", "audit-log": "audit",
+	"interconnect-listen": "a:1", "interconnect-endpoint": "a:1", "interconnect-certificate": "c", "interconnect-key": "k", "interconnect-ca": "a",
+	"seeds": "a:1, b:2", "found-cluster": "true", "node-unavailability-interval": "3s", "grpc-endpoint": "a:1", "http-endpoint": "a:1", "https-endpoint": "a:1",
 	"log-level": "debug", "log-format": "json",
 }
 

@@ -21,7 +21,10 @@ const (
 
 // health answers /livez, /readyz and /metrics.
 type health struct {
-	ready atomic.Bool
+	// ready is set while the node leads with its domains up, stopping from the first stop request on.
+	ready, stopping atomic.Bool
+	// follows tells whether another node leads; nil in a cluster of one.
+	follows func() bool
 	// starting is set while sessions are served and domains are not up yet.
 	starting atomic.Bool
 	// unfit is why the store takes no changes; nil while it does.
@@ -36,7 +39,7 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 			answer(w, http.StatusServiceUnavailable, "the store "+unfit.Condition)
 			return
 		}
-		if h.ready.Load() {
+		if !h.stopping.Load() && (h.ready.Load() || h.follows != nil && h.follows()) {
 			answer(w, http.StatusOK, "ready")
 			return
 		}

@@ -11,7 +11,7 @@ import (
 // listeners are the bound addresses of the node. They are bound before anything is opened, so that
 // a taken port is reported at once; nil ones are turned off.
 type listeners struct {
-	session, intake, secure, observability net.Listener
+	session, intake, secure, observability, interconnect net.Listener
 }
 
 func listen(at addresses) (*listeners, error) {
@@ -24,6 +24,7 @@ func listen(at addresses) (*listeners, error) {
 		{"http-listen", at.intake, &l.intake},
 		{"https-listen", at.secure, &l.secure},
 		{"observability-listen", at.observability, &l.observability},
+		{"interconnect-listen", at.interconnect, &l.interconnect},
 	} {
 		if each.address == "" {
 			continue
@@ -56,7 +57,7 @@ func (n *node) boundListeners() {
 }
 
 func (l *listeners) close() {
-	for _, bound := range []net.Listener{l.session, l.intake, l.secure, l.observability} {
+	for _, bound := range []net.Listener{l.session, l.intake, l.secure, l.observability, l.interconnect} {
 		if bound != nil {
 			// A listener that its server has closed already gives an error that says so.
 			_ = bound.Close()

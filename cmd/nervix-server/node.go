@@ -13,14 +13,13 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/controlplane/application"
+	"nervix/controlplane/cluster"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/contentcheck"
 	"nervix/controlplane/frontend"
-	"nervix/controlplane/inspect"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
-	"nervix/controlplane/scheduler"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -28,10 +27,9 @@ import (
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/charset"
-	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/database"
-	"nervix/runtime/execution"
+	"nervix/runtime/interconnect"
 	"nervix/runtime/nodestate"
 )
 
@@ -51,28 +49,38 @@ type node struct {
 	state       *state.Machine
 	nodes       *nodestate.Store
 	consensus   *consensus.Node
-	resources   *resource.Store
-	intake      *intake.Server
+	// hub and cluster are nil in a cluster of one.
+	hub       *interconnect.Hub
+	cluster   *cluster.Cluster
+	resources *resource.Store
+	table     *intake.Table
+	intake    *intake.Server
 	// certificates are what the HTTPS listener presents; nil without one.
 	certificates *intake.Certificates
-	host         *execution.Host
+	application  *application.Application
 	commands     *command.Service
 	frontend     *frontend.Server
 	sessions     *session.Server
 	listeners    *listeners
 	health       health
+	// recovered is reached when the first tenure has begun, usable when the node is ready for the first time.
+	recovered, usable *milestone
 }
 
 // openNode takes the store, binds the listeners, opens the stores and assembles the node. With an error everything
 // is closed again.
 func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (_ *node, err error) {
 	n := &node{settings: settings, config: configure(settings), log: log, registry: prometheus.NewRegistry()}
+	n.recovered, n.usable = newMilestone(), newMilestone()
 	defer func() {
 		if err != nil {
 			n.closeStores()
 		}
 	}()
 	if n.metrics, err = metric.New(n.registry); err != nil {
+		return nil, err
+	}
+	if err := checkMembership(settings); err != nil {
 		return nil, err
 	}
 	password, err := superuserPassword(settings)
@@ -97,6 +105,9 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 		return nil, err
 	}
 	if n.listeners, err = listen(n.config.listen); err != nil {
+		return nil, err
+	}
+	if err := n.openHub(); err != nil {
 		return nil, err
 	}
 	if err := n.config.store.markStrict(); err != nil {
@@ -141,86 +152,42 @@ func superuserPassword(settings *setting.Server) (string, error) {
 // assemble connects the parts; nothing runs yet.
 func (n *node) assemble(password string) {
 	c := &n.config
-	table := intake.NewTable(0)
-	table.Measure(n.metrics)
+	n.table = intake.NewTable(0)
+	n.table.Measure(n.metrics)
+	if n.cluster != nil {
+		c.intake.Elsewhere, c.sessions.Nodes, n.health.follows = n.elsewhere, n.sessionAddresses, n.follows
+		c.commands.Redirect, c.commands.Remove = n.redirect, n.cluster.Remove
+	}
 	notices := frontend.NewNotices(n.settings.NodeID, n.log)
 	c.memory.Metrics, c.memory.Logger = n.metrics, n.log
 	n.budget = budget.New(c.memory)
 	c.intake.Metrics, c.intake.Logger, c.intake.Budget = n.metrics, n.log, n.budget
 	c.intake.Senders = &intake.Senders{Token: n.mayPost}
-	n.intake = intake.NewServer(table, c.intake)
+	n.intake = intake.NewServer(n.table, c.intake)
+	n.intake.Starting.Store(true)
 	if n.listeners.secure != nil {
 		n.certificates = intake.NewCertificates()
 	}
 	content := &contentcheck.Content{View: n.state.View, Store: n.resources}
-	c.host.Endpoints = endpoints{table, n.certificates, c.intake.Senders, content, n.log}
+	c.host.Endpoints = endpoints{n.table, n.certificates, c.intake.Senders, content, n.log}
 	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, n.metrics, n.budget
-	c.host.Connectors = connector.NewRegistry(connectors{table})
 	c.host.Gather = true
 	c.host.Store = n.nodes
 	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content, Folders: c.folders, Memory: n.budget.Limit()}
-	n.host = execution.NewHost(c.host)
-	applied := application.New(n.state.View, n.host, n.metrics, n.log)
-	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, applied, n.members
+	n.application = application.New(n.state.View, n.newHost(), n.metrics, n.log)
+	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, n.application, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
 	c.commands.Node, c.commands.Writable = n.settings.NodeID, n.directories.Check
 	c.commands.Attempts = n.attempts
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.frontend = &frontend.Server{
-		Commands: n.commands, Application: applied, Notices: notices, Resources: n.resources, Cluster: n.cluster, Audit: c.commands.Audit,
+		Commands: n.commands, Application: n.application, Notices: notices, Resources: n.resources, Cluster: n.status, Audit: c.commands.Audit,
 	}
 	c.sessions.Token, c.sessions.Attempted = n.frontend.Token, n.frontend.Attempted
 	n.sessions = session.New(c.sessions, n.frontend)
 	n.watch()
-}
-
-// members are the cluster nodes that count for schedules: this one.
-func (n *node) members() scheduler.Members {
-	return scheduler.Members{Live: []string{n.settings.NodeID}, Eligible: []string{n.settings.NodeID}}
-}
-
-// cluster describes consensus for SHOW CLUSTER STATUS.
-func (n *node) cluster() *inspect.Cluster {
-	status := n.consensus.Status()
-	c := &inspect.Cluster{
-		ID: n.config.cluster, Self: n.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
-		Index: status.LastIndex, Applied: status.Applied.Index,
-	}
-	for _, m := range status.Membership.Members {
-		c.Members = append(c.Members, inspect.Member{Name: m.Node, Address: m.Address, Voter: status.Membership.IsVoter(m.ID)})
-		if m.ID == status.Leadership.Leader {
-			c.Leader = m.Node
-		}
-	}
-	return c
-}
-
-// recoverState waits until this node leads with everything applied, then begins to bring the committed
-// domains up.
-func (n *node) recoverState(ctx context.Context) error {
-	for {
-		leadership, changed := n.consensus.Leadership()
-		if leadership.Established {
-			break
-		}
-		select {
-		case <-changed:
-		case <-n.consensus.Done():
-			return n.consensus.Err()
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-	if u, exists := n.state.View().User(n.settings.SuperuserName); !exists || u.Secret == nil {
-		if err := n.settings.ValidateWithoutStoredPassword(); err != nil {
-			return err
-		}
-	}
-	n.sweepResources()
-	n.warnOfClientFiles()
-	n.warnOfOpenUsers()
-	return n.commands.Recover(ctx)
+	n.watchCluster()
 }
 
 // closeStores ends what writes and closes the stores.
@@ -235,9 +202,7 @@ func (n *node) closeStores() {
 	if n.attempts != nil {
 		n.attempts.Close()
 	}
-	if n.consensus != nil {
-		faults = append(faults, n.consensus.Close())
-	}
+	faults = append(faults, n.closeMember())
 	if n.state != nil {
 		faults = append(faults, n.state.Close())
 	}

@@ -6,107 +6,105 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"sync"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"nervix/generated/failure"
 )
 
-// intakeDelay is how long requests wait in the listeners for all domains, before those that are up get theirs.
-const intakeDelay = 5 * time.Second
+const (
+	// startDelay is how long connections wait in a listener for the node to be usable, before they are answered
+	// with what there is.
+	startDelay = 5 * time.Second
+	// handoverLimit bounds the wait of a stopping leader for its successor.
+	handoverLimit = 2 * time.Second
+)
 
 // run serves until the context ends or a part fails, then stops in order: intake closed, admitted
-// work drained, sessions ended, store closed.
+// work drained, leadership handed over, sessions ended, store closed.
 func (n *node) run(ctx context.Context, out io.Writer) error {
 	defer n.closeStores()
 	serving, failed := context.WithCancelCause(ctx)
 	defer failed(nil)
-	watch := func(what string, err error) {
-		if err != nil {
-			failed(fmt.Errorf("%s: %w", what, err))
-		}
+	var parts sync.WaitGroup
+	start := func(what string, part func() error) {
+		parts.Go(func() {
+			if err := part(); err != nil && !errors.Is(err, http.ErrServerClosed) {
+				failed(fmt.Errorf("%s: %w", what, err))
+			}
+		})
 	}
-	var group errgroup.Group
 	health := n.health.server(n.registry)
 	if n.listeners.observability != nil {
-		group.Go(func() error {
-			err := health.Serve(n.listeners.observability)
-			if !errors.Is(err, http.ErrServerClosed) {
-				watch("observability listener", err)
-			}
-			return nil
-		})
+		start("observability listener", func() error { return health.Serve(n.listeners.observability) })
 	}
-	group.Go(func() error {
-		n.budget.Run(serving)
-		return nil
-	})
-	group.Go(func() error {
-		n.frontend.Run(serving)
-		return nil
-	})
 	n.checkDisk()
-	group.Go(func() error {
-		n.watchDisk(serving)
-		return nil
-	})
-	if err := n.recoverState(serving); err != nil {
-		n.drain(context.Background())
-		_ = health.Close()
-		failed(nil)
-		_ = group.Wait()
-		return stopped(ctx, err)
+	for _, task := range n.tasks() {
+		parts.Go(func() { task(serving) })
 	}
-	group.Go(func() error {
-		watch("session listener", n.sessions.Serve(n.listeners.session))
-		return nil
-	})
-	group.Go(func() error {
+	start("consensus", func() error {
 		select {
 		case <-n.consensus.Done():
-			watch("consensus", n.consensus.Err())
+			return n.memberErr()
 		case <-serving.Done():
+			return nil
 		}
-		return nil
 	})
-	n.log.Info("sessions are served; domains are coming up", "sessions", address(n.listeners.session))
-	n.health.starting.Store(true)
-	early, cancel := context.WithTimeout(serving, intakeDelay)
-	_ = n.commands.AwaitDomains(early)
-	n.intake.Starting.Store(early.Err() != nil)
-	cancel()
+	var leading sync.WaitGroup
+	leading.Go(func() {
+		if err := n.lead(serving); err != nil {
+			failed(err)
+		}
+	})
 	intake, closeIntake := context.WithCancel(context.Background())
 	defer closeIntake()
-	if n.listeners.intake != nil {
-		group.Go(func() error {
-			watch("intake listener", n.intake.Serve(intake, n.listeners.intake))
-			return nil
-		})
-	}
-	if n.listeners.secure != nil {
-		group.Go(func() error {
-			watch("HTTPS listener", n.intake.ServeTLS(intake, n.listeners.secure, n.certificates))
-			return nil
-		})
-	}
-	// A domain that failed is in the log and does not hold up the others.
-	if _ = n.commands.AwaitDomains(serving); serving.Err() == nil {
-		n.intake.Starting.Store(false)
-		n.health.ready.Store(true)
+	if n.openListeners(serving, intake, start) && n.usable.await(serving) {
 		n.greet(out)
 	}
-	n.health.starting.Store(false)
 	<-serving.Done()
 	n.attempts.Close()
-	n.health.ready.Store(false)
+	n.health.stopping.Store(true)
 	n.log.Info("stopping: intake closes, admitted work is drained")
-	err := n.stop(closeIntake, health)
-	_ = group.Wait()
+	err := n.stop(func() { closeIntake(); leading.Wait() }, health)
+	parts.Wait()
 	if cause := context.Cause(serving); ctx.Err() == nil {
 		return cause
 	}
 	return err
+}
+
+// tasks returns what runs beside the listeners, each until its context ends.
+func (n *node) tasks() []func(context.Context) {
+	tasks := []func(context.Context){n.budget.Run, n.frontend.Run, n.watchDisk}
+	if n.cluster != nil {
+		tasks = append(tasks, n.awaitFollowing, n.countInterconnect)
+	}
+	return tasks
+}
+
+// openListeners serves sessions and then records, and reports whether it came so far. Sessions do not wait for
+// domains, so that a bad definition can be repaired. A node of several serves without a leader too.
+func (n *node) openListeners(ctx, intake context.Context, start func(string, func() error)) bool {
+	if n.cluster == nil && !n.recovered.await(ctx) {
+		return false
+	}
+	early, cancel := context.WithTimeout(ctx, startDelay)
+	defer cancel()
+	if len(n.state.View().Users()) == 0 {
+		n.usable.await(early)
+	}
+	start("session listener", func() error { return n.sessions.Serve(n.listeners.session) })
+	if n.cluster == nil {
+		n.log.Info("sessions are served; domains are coming up", "sessions", address(n.listeners.session))
+		n.usable.await(early)
+	}
+	if n.listeners.intake != nil {
+		start("intake listener", func() error { return n.intake.Serve(intake, n.listeners.intake) })
+	}
+	if n.listeners.secure != nil {
+		start("HTTPS listener", func() error { return n.intake.ServeTLS(intake, n.listeners.secure, n.certificates) })
+	}
+	return true
 }
 
 // stopped tells an ordered stop during startup from a failure.
@@ -123,6 +121,12 @@ func (n *node) stop(closeIntake func(), health *http.Server) error {
 	defer cancel()
 	closeIntake()
 	n.drain(ctx)
+	if n.cluster != nil {
+		limit, cancel := context.WithTimeout(ctx, handoverLimit)
+		defer cancel()
+		n.commands.Resign()
+		n.cluster.HandOver(limit)
+	}
 	n.sessions.Stop(ctx)
 	// Scrapes in flight are cut off; nobody waits for the metrics of an ending process.
 	_ = health.Close()
@@ -137,7 +141,7 @@ func (n *node) stop(closeIntake func(), health *http.Server) error {
 func (n *node) drain(ctx context.Context) {
 	limit, cancel := context.WithTimeout(ctx, n.config.drain)
 	defer cancel()
-	if abandoned := n.host.Close(limit); abandoned > 0 {
+	if abandoned := n.application.Host().Close(limit); abandoned > 0 {
 		n.log.Warn("source groups were open when the drain ended; their sources will deliver them again", "groups", abandoned)
 	}
 }
@@ -161,6 +165,9 @@ func (n *node) greet(out io.Writer) {
 	}
 	if n.listeners.observability != nil {
 		fmt.Fprintf(out, "  observability  http://%s/metrics\n", address(n.listeners.observability))
+	}
+	if n.hub != nil {
+		fmt.Fprintf(out, "  interconnect   %s\n", n.config.consensus.Self.Address)
 	}
 	fmt.Fprintf(out, "  store          %s\n\nNext: nervix-cli --address %s\n", n.config.store.root, address(n.listeners.session))
 }

@@ -122,7 +122,7 @@ func (n *node) announceStore() {
 
 // openLog starts consensus, over a new log if the old one is damaged and the operator asked for that.
 func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error) {
-	opened, damage := consensus.Open(ctx, config)
+	opened, damage := n.openMember(ctx, config)
 	rebuild := n.config.store.rebuildLog
 	switch {
 	case damage == nil && rebuild:
@@ -142,7 +142,7 @@ func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus
 		return nil, err
 	}
 	n.log.Warn("the consensus log was rebuilt from the state", "old", aside, "error", damage)
-	return consensus.Open(ctx, config)
+	return n.openMember(ctx, config)
 }
 
 // requireWholeState refuses to give up a damaged log while the state lacks commands. Only the start that
@@ -161,8 +161,8 @@ func (n *node) requireWholeState(damage error) error {
 }
 
 // sweepResources reports versions whose content is missing or damaged, and removes content that no recorded
-// version and no unfinished upload names. Everything committed must be applied, and no session be
-// served yet.
+// version and no unfinished upload names. Everything committed must be applied, and no upload
+// have begun.
 func (n *node) sweepResources() {
 	view := n.state.View()
 	var used [][]byte

@@ -20,11 +20,11 @@ import (
 // Application applies the domains of the committed state to the runtime of this node.
 type Application struct {
 	view    func() *state.View
-	host    *execution.Host
 	metrics *metric.Families
 	log     *slog.Logger
 
 	mu      sync.Mutex
+	host    *execution.Host
 	domains map[string]*applied
 }
 
@@ -41,7 +41,21 @@ func New(view func() *state.View, host *execution.Host, metrics *metric.Families
 }
 
 // Host returns the runtime of this node.
-func (a *Application) Host() *execution.Host { return a.host }
+func (a *Application) Host() *execution.Host {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return a.host
+}
+
+// Use replaces a host that was closed by an empty one. No installation or pause may be in progress.
+func (a *Application) Use(host *execution.Host) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	for name := range a.domains {
+		a.metrics.DomainRunning.With(metric.DomainLabels{Domain: name}).Set(0)
+	}
+	a.host, a.domains = host, map[string]*applied{}
+}
 
 func (a *Application) domain(name string) *applied {
 	a.mu.Lock()
@@ -72,7 +86,7 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	if err != nil {
 		return false, err
 	}
-	outcome, err := a.host.Prepare(ctx, desired, delta, view.Forced(committed)...)
+	outcome, err := a.Host().Prepare(ctx, desired, delta, view.Forced(committed)...)
 	if outcome.Rebuilt {
 		a.log.Warn("a change was widened to a rebuild of the domain", "domain", name, "cause", outcome.Cause)
 	}
@@ -134,5 +148,5 @@ func (a *Application) observe(name string, applied *revision.ExecutionRevision) 
 
 // Activate lets the sources of a prepared domain deliver and waits for their startup boundary.
 func (a *Application) Activate(ctx context.Context, name string) error {
-	return a.host.Activate(ctx, name)
+	return a.Host().Activate(ctx, name)
 }

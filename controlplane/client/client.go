@@ -14,6 +14,8 @@ import (
 // commands run in the order in which they are sent.
 type Client struct {
 	config Config
+	// patient tells that the Config leaves the number of attempts open.
+	patient bool
 
 	// connecting holds a token while a caller checks or replaces the connection. It is a channel so
 	// that the others can stop waiting when their contexts end.
@@ -25,8 +27,10 @@ type Client struct {
 	mu sync.Mutex
 	// connection changes under both mu and the token of connecting; either is enough to read it.
 	connection *connection
-	address    string
-	domain     string
+	// address is tried first by the next connection; nodes are those that the last server named.
+	address string
+	nodes   []string
+	domain  string
 	// transaction is the session's transaction, or the zero value. It is cleared only by an answer
 	// that a caller receives, so that no statement runs outside of it unnoticed.
 	transaction wire.TransactionStatus
@@ -48,13 +52,14 @@ type Command struct {
 // Dial connects and authenticates. A refusal is a *RemoteError, an unreachable server
 // failure.ConnectFailed, a disagreement about TLS failure.TLSHandshakeFailed. None is tried again.
 func Dial(ctx context.Context, config Config) (*Client, error) {
+	patient := config.Retry.Attempts == 0
 	config.complete()
-	c := &Client{config: config, address: config.Address, domain: config.Domain, connecting: make(chan struct{}, 1)}
-	connection, err := connect(ctx, &c.config, c.address, "")
+	c := &Client{config: config, patient: patient, domain: config.Domain, connecting: make(chan struct{}, 1)}
+	connection, err := c.connectAny(ctx, "")
 	if err != nil {
 		return nil, err
 	}
-	c.connection = connection
+	c.use(connection)
 	c.life, c.end = context.WithCancel(context.Background())
 	return c, nil
 }

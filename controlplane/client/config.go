@@ -12,7 +12,8 @@ import (
 // Config says how to reach a server. Address, User and Password are needed; zero values of the
 // other fields stand for their defaults.
 type Config struct {
-	// Address is host:port of any node.
+	// Address is host:port of any node, or of several, separated by commas. A node of a cluster names the others
+	// at login, and the client turns to them when its own is gone.
 	Address string
 	// User and Password authenticate every connection. A token goes in Password and names its user itself.
 	User, Password string
@@ -38,11 +39,18 @@ type Config struct {
 }
 
 // Retry bounds repeated attempts: at most Attempts in all (default 8), waiting Initial (default
-// 50 ms), doubled each time, up to Longest (default 2 s) between them.
+// 50 ms), doubled each time, up to Longest (default 2 s) between them. While Attempts is 0, a client of
+// a cluster also goes on for 15 s with pauses of at most 200 ms, so that it outlasts an election.
 type Retry struct {
 	Attempts         int
 	Initial, Longest time.Duration
 }
+
+// See Retry.
+const (
+	electionPatience = 15 * time.Second
+	electionPause    = 200 * time.Millisecond
+)
 
 // noticeQueue bounds the notices that wait for OnNotice.
 const noticeQueue = 256

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/keepalive"
@@ -26,6 +27,7 @@ type connection struct {
 	// limits bound received frames, sends bound sent ones.
 	limits, sends wire.Limits
 	welcome       *wire.Welcome
+	nodes         []string // the session addresses of the cluster; none from a single server
 	// commands and inspections hold one token per unanswered request of a lane.
 	commands, inspections chan struct{}
 	notices               chan wire.Notice
@@ -62,8 +64,9 @@ type call struct {
 	abandoned bool
 }
 
-// connect opens a stream and authenticates. Former is the session that it replaces, or empty.
-func connect(ctx context.Context, config *Config, address, former string) (*connection, error) {
+// connect opens a stream and authenticates. Former is the session that it replaces, or empty. The server
+// must take the stream within reach.
+func connect(ctx context.Context, config *Config, address, former string, reach time.Duration) (*connection, error) {
 	greeting := newHandshake(config.TLS, address)
 	conn, err := grpc.NewClient("passthrough:///"+address,
 		grpc.WithTransportCredentials(greeting),
@@ -83,7 +86,7 @@ func connect(ctx context.Context, config *Config, address, former string) (*conn
 		notices: make(chan wire.Notice, noticeQueue), done: make(chan struct{}), queued: make(chan struct{}, 1),
 	}
 	c.sends = c.limits
-	if err := c.open(ctx, lifetime, config); err != nil {
+	if err := c.open(ctx, lifetime, config, reach); err != nil {
 		cancel()
 		if fault := greeting.fault.Load(); fault != nil {
 			err = fault
@@ -98,13 +101,16 @@ func connect(ctx context.Context, config *Config, address, former string) (*conn
 
 // open performs the first exchange. It may take as long as ctx and the connect timeout allow;
 // the stream then lives until the lifetime is cancelled.
-func (c *connection) open(ctx, lifetime context.Context, config *Config) error {
+func (c *connection) open(ctx, lifetime context.Context, config *Config, reach time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, config.ConnectTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, c.cancel)()
+	reaching, reached := context.WithTimeout(ctx, reach)
+	defer reached()
+	spare := context.AfterFunc(reaching, c.cancel)
 	stream, err := c.conn.NewStream(lifetime, &frames.StreamDesc, frames.Path)
-	if err != nil {
-		return c.unreachable(ctx, err)
+	if !spare() || err != nil {
+		return c.unreachable(reaching, err)
 	}
 	c.stream = stream
 	login, err := c.encode(&wire.Request{Action: &wire.Authenticate{
@@ -123,6 +129,8 @@ func (c *connection) open(ctx, lifetime context.Context, config *Config) error {
 	switch report := event.Report.(type) {
 	case *wire.Welcome:
 		c.welcome = report
+		header, _ := stream.Header() // It came before the first frame.
+		c.nodes = header.Get(frames.Nodes)
 		c.sends.Bytes = int(min(uint64(c.limits.Bytes), report.Limits.FrameBytes))
 		c.commands = make(chan struct{}, max(1, report.Limits.Commands))
 		c.inspections = make(chan struct{}, max(1, report.Limits.Inspections))

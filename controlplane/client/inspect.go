@@ -64,24 +64,28 @@ func refusal(report wire.Report, frame string) error {
 	return &failure.UnexpectedFrame{Frame: frame}
 }
 
-// inspect asks without effect, so that a lost connection is simply tried again.
+// inspect asks without effect, so that a lost connection or a node without a leader is simply tried again.
 func (c *Client) inspect(ctx context.Context, action wire.Action) (wire.Report, error) {
-	for attempt := 0; ; attempt++ {
-		report, err := c.inspectOnce(ctx, action)
-		if err == nil || ctx.Err() != nil || !passing(err) || c.last(attempt) {
+	for tries := (tries{client: c}); ; {
+		report, redirected, err := c.inspectOnce(ctx, action)
+		if !redirected && !passing(err) || ctx.Err() != nil || tries.last() {
 			return report, err
 		}
-		if err := c.config.Retry.pause(ctx, attempt); err != nil {
+		if err := tries.pause(ctx); err != nil {
 			return nil, err
 		}
 	}
 }
 
-func (c *Client) inspectOnce(ctx context.Context, action wire.Action) (wire.Report, error) {
+func (c *Client) inspectOnce(ctx context.Context, action wire.Action) (_ wire.Report, redirected bool, _ error) {
 	connection, err := c.connected(ctx)
 	if err != nil {
-		return nil, err
+		return nil, false, err
 	}
 	report, _, err := connection.ask(ctx, connection.inspections, action)
-	return report, err
+	if result, is := report.(*wire.Result); is && result.Disposition == wire.DispositionRedirect {
+		c.follow(connection, &Result{Result: *result})
+		return report, true, nil
+	}
+	return report, false, err
 }

@@ -54,18 +54,14 @@ func (c *Client) restore(ctx context.Context) (*connection, error) {
 // reconnect replaces a connection that has ended. The caller holds the token of c.connecting.
 func (c *Client) reconnect(ctx context.Context) error {
 	c.connection.shut()
-	c.mu.Lock()
-	address := c.address
-	c.mu.Unlock()
-	fresh, err := connect(ctx, &c.config, address, c.connection.welcome.Session)
-	c.mu.Lock()
-	defer c.mu.Unlock()
+	fresh, err := c.connectAny(ctx, c.connection.welcome.Session)
 	if err != nil {
-		// A redirect target that does not answer is forgotten.
-		c.address = c.config.Address
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.address = "" // A redirect target that does not answer is forgotten.
 		return err
 	}
-	c.connection = fresh
+	c.use(fresh)
 	return nil
 }
 

@@ -12,7 +12,7 @@ import (
 // Retry. Open tells that an earlier try may have been admitted. From then on only an answer about the
 // command itself is its outcome; whatever else ends the tries is reported as an unknown outcome.
 func (c *Client) persist(ctx context.Context, reference string, open bool, try func(*connection) (*Result, error)) (*Result, error) {
-	for attempt := 0; ; attempt++ {
+	for tries := (tries{client: c}); ; {
 		var result *Result
 		over, err := c.connected(ctx)
 		if err == nil {
@@ -22,7 +22,10 @@ func (c *Client) persist(ctx context.Context, reference string, open bool, try f
 		if err == nil && open && unserved(result.Err()) {
 			err = result.Err()
 		}
-		last := c.last(attempt)
+		last := tries.last()
+		if err == nil && open && last && result.Disposition == wire.DispositionRedirect {
+			err = result.Err()
+		}
 		switch {
 		case err == nil:
 			c.follow(over, result)
@@ -36,15 +39,10 @@ func (c *Client) persist(ctx context.Context, reference string, open bool, try f
 		case !passing(err) || last:
 			return nil, (&failure.TransportLost{Reference: reference}).WithCause(c.report(err))
 		}
-		if c.config.Retry.pause(ctx, attempt) != nil {
+		if tries.pause(ctx) != nil {
 			return nil, (&failure.StillApplying{Reference: reference}).WithCause(ctx.Err())
 		}
 	}
-}
-
-// last reports whether no attempt may follow the given one, counted from 0.
-func (c *Client) last(attempt int) bool {
-	return attempt+1 >= c.config.Retry.Attempts || c.life.Err() != nil
 }
 
 // unserved reports whether a node refused a request because of its own condition.

@@ -16,8 +16,8 @@ import (
 // outage is how long Watch tries to reach a server again.
 const outage = 30 * time.Second
 
-// Watch iterates like Subscription.All, and creates the subscription again after a lost connection or a
-// restart of the server. Rows that pass meanwhile are missed; resumed is told so. When no server takes
+// Watch iterates like Subscription.All, and creates the subscription again after a lost connection, a
+// restart of the server or a change of the leader. Rows that pass meanwhile are missed; resumed is told so. When no server takes
 // the subscription within 30 s, the last pair holds the error that interrupted it.
 func (c *Client) Watch(ctx context.Context, s *Subscription, resumed func(wire.Notice)) iter.Seq2[*Rows, error] {
 	return func(yield func(*Rows, error) bool) {
@@ -51,7 +51,8 @@ func (s *Subscription) interrupted(err error) bool {
 // reopen repeats the request of a subscription; it returns nil when that fails for good.
 func (c *Client) reopen(ctx context.Context, origin *wire.Execute) *Subscription {
 	since := time.Now()
-	for attempt := 0; c.config.Retry.pause(ctx, attempt) == nil && c.life.Err() == nil && time.Since(since) < outage; attempt++ {
+	retry, _ := c.retry()
+	for attempt := 0; retry.pause(ctx, attempt) == nil && c.life.Err() == nil && time.Since(since) < outage; attempt++ {
 		if c.Transaction() != "" {
 			// No subscription is created inside a transaction (CP-066).
 			since = time.Now()
@@ -82,5 +83,6 @@ func (c *Client) repeat(ctx context.Context, origin *wire.Execute) (*Result, err
 	if err != nil {
 		return nil, err
 	}
+	c.follow(over, result)
 	return result, result.Err()
 }

@@ -99,7 +99,7 @@ func plan(m consensus.Membership, p Peer, caughtUp bool) change {
 }
 
 // Remove takes an unavailable node out of the membership, and keeps its known processes out for good.
-// It is for the leader, and fails like consensus.Node.ChangeMembership.
+// It is for the leader, and fails with failure.LiveNode or like consensus.Node.ChangeMembership.
 func (c *Cluster) Remove(ctx context.Context, node string) error {
 	r := removal{node, make(chan error, 1)}
 	select {
@@ -125,7 +125,7 @@ func (c *Cluster) remove(node string) error {
 			continue
 		}
 		if p.Available {
-			return &failure.MembershipRefused{Reason: fmt.Sprintf("node '%s' is available", node)}
+			return &failure.LiveNode{Node: node}
 		}
 		fence.Incarnation = p.Incarnation
 	}

@@ -25,6 +25,8 @@ type Config struct {
 	Hub *interconnect.Hub
 	// Consensus has the node and the endpoint of the hub in Self. Start sets Self.ID, Transport and Bootstrap.
 	Consensus consensus.Config
+	// Addresses are told to the other nodes.
+	Addresses Addresses
 	// Seeds are endpoints at which nodes are expected. The own one may be among them.
 	Seeds []string
 	// Found lets a node with an empty store found the cluster, if it hears of none.
@@ -113,6 +115,10 @@ func (c *Cluster) introduce(ctx context.Context) error {
 	status := c.node.Status()
 	c.founding = status.Membership.IsVoter(status.Self)
 	_, endpoint := c.gossip.Set(keyEndpoint, c.config.Consensus.Self.Address)
+	for key, address := range c.config.Addresses.byKey() {
+		_, err := c.gossip.Set(key, *address)
+		endpoint = errors.Join(endpoint, err)
+	}
 	c.publish(keyMember, uint64(status.Self))
 	c.refresh()
 	return errors.Join(endpoint, c.transport.Serve(c.node),

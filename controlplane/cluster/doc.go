@@ -1,7 +1,7 @@
 // Package cluster makes one consensus group of the nodes that find each other.
 //
 // It runs gossip and health probes over a hub, and owns the node's consensus member. It knows no
-// command and no domain. The server does not run it yet.
+// command and no domain.
 //
 //	c, err := cluster.Start(ctx, cluster.Config{Hub: hub, Consensus: config, Seeds: seeds})
 //	defer c.Close()

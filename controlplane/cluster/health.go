@@ -32,6 +32,11 @@ const (
 	Exhausted
 )
 
+// String returns the word that SHOW CLUSTER STATUS prints.
+func (o Outcome) String() string {
+	return [...]string{Unobserved: "none", Healthy: "healthy", Failed: "failure", Exhausted: "capacity_exhausted"}[o]
+}
+
 // Health is the last observation of a peer.
 type Health struct {
 	Outcome Outcome

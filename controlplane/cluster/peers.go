@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"iter"
 	"maps"
 	"slices"
 	"strconv"
@@ -20,6 +21,16 @@ const (
 	keyBirth    = "raft/birth"
 )
 
+// Addresses are where a node takes sessions and records. One is empty if its listener is off.
+type Addresses struct{ Session, HTTP, HTTPS string }
+
+// byKey yields the addresses with their gossip keys.
+func (a *Addresses) byKey() iter.Seq2[string, *string] {
+	return func(yield func(string, *string) bool) {
+		_ = yield("endpoint/client", &a.Session) && yield("endpoint/http", &a.HTTP) && yield("endpoint/https", &a.HTTPS)
+	}
+}
+
 // Peer is what this node knows of the newest process of a node.
 type Peer struct {
 	interconnect.Target
@@ -30,6 +41,9 @@ type Peer struct {
 	// Available says that the process can be given work.
 	Available bool
 	Health    Health
+	Addresses Addresses
+	// Generation counts the processes and endpoints of the node that this process has known, from 1.
+	Generation uint64
 }
 
 // peer belongs to one Target. Another incarnation or endpoint gets a new one, so a late probe changes nothing.
@@ -40,6 +54,8 @@ type peer struct {
 	joined        bool // the hub keeps connections to it
 	exchanging    bool
 	health        Health
+	addresses     Addresses
+	generation    uint64
 }
 
 // Peers returns all known nodes in the order of their names, this one included.
@@ -47,7 +63,7 @@ func (c *Cluster) Peers() (list []Peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.sorted() {
-		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health})
+		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health, p.addresses, p.generation})
 	}
 	return list
 }
@@ -112,8 +128,13 @@ func (c *Cluster) refresh() {
 func (c *Cluster) follow(process gossip.Process) *peer {
 	target := interconnect.Target{Node: process.Node, Endpoint: process.Values[keyEndpoint], Incarnation: process.Incarnation}
 	p := c.peers[process.Node]
-	if p == nil || p.target != target {
-		p = &peer{target: target}
+	if p == nil {
+		p = &peer{target: target, generation: 1}
+	} else if p.target != target {
+		p = &peer{target: target, generation: p.generation + 1}
+	}
+	for key, address := range p.addresses.byKey() {
+		*address = process.Values[key]
 	}
 	p.live, p.wasLive = process.Live, p.wasLive || process.Live
 	if c.birth != 0 && published(process, keyBirth) == c.birth {

@@ -42,15 +42,18 @@ func attachmentOf(t *record.Transaction) *Attachment {
 // statement of a client that reconnects gets its retained result or is refused. It fails with
 // failure.UnknownTransaction, failure.TransactionNotOwner or like Execute.
 func (s *Service) Attach(ctx context.Context, c Caller, id string) (*Result, error) {
-	if _, err := s.View().Owned(id, c.User); err != nil {
+	if err := s.Leading(); err != nil {
 		return nil, err
+	}
+	if _, err := s.View().Owned(id, c.User); err != nil {
+		return nil, s.confirmed(ctx, err)
 	}
 	answer, err := s.propose(ctx, &record.Touch{Transaction: id, Owner: c.User})
 	if err == nil {
 		err = answer.Refusal
 	}
 	if err != nil {
-		return nil, leading(err)
+		return nil, err
 	}
 	t := answer.Transaction
 	r := &Result{Transaction: attachmentOf(t)}
@@ -77,7 +80,7 @@ func (s *Service) Attach(ctx context.Context, c Caller, id string) (*Result, err
 // Closed ends the binding of a session. A clean close reverts its OPEN transaction (CP-057).
 func (s *Service) Closed(ctx context.Context, session string, clean bool) error {
 	id := s.sessions.Release(session)
-	if !clean || !s.live(id) {
+	if !clean || !s.live(id) || s.Leading() != nil {
 		return nil
 	}
 	for range attempts {

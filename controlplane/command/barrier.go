@@ -20,7 +20,7 @@ func (s *Service) catchUp(ctx context.Context) error {
 	}
 	// A Touch of no transaction changes nothing, and the log applies it after everything before it.
 	if _, err := s.propose(ctx, &record.Touch{}); err != nil {
-		return leading(err)
+		return err
 	}
 	s.barrier.settled.CompareAndSwap(settled, unknown)
 	return nil

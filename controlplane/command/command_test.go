@@ -31,7 +31,7 @@ func TestStatementsAnswerWithTheirTexts(t *testing.T) {
 	n.runtime.take()
 	require.Equal(t, "starting domain 'd'", n.must("1", "d", `START;`))
 	require.Equal(t, []string{"prepare d", "activate d"}, n.runtime.take())
-	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, n.service.Locks().DomainLines(n.service.View()))
+	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, lifecycle.DomainLines(n.service.View()))
 	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, lifecycle.ScheduleLines(n.service.View().Domains()))
 	view, err := n.service.Read(t.Context())
 	require.NoError(t, err)

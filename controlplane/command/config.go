@@ -12,6 +12,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/record"
 	"nervix/generated/setting"
@@ -51,7 +52,7 @@ type Runtime interface {
 
 // Config says how a Service runs.
 type Config struct {
-	// Node is the name of this cluster node; pauses are engaged under it.
+	// Node is the name of this cluster node; pauses are engaged under it, and it takes the domains over.
 	Node string
 	// Log, State and Runtime are what commands go through.
 	Log     Log
@@ -76,8 +77,12 @@ type Config struct {
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error
-	// Leading tells whether this node leads with everything applied. Default: always.
-	Leading func() bool
+	// Redirect returns failure.NotLeader or failure.NoLeaderAddress for a request that needs the leader.
+	// Default: no leader is known.
+	Redirect func() error
+	// Remove takes a cluster node out of the membership. It fails with failure.LiveNode for one that is
+	// available. A cluster of one needs none.
+	Remove func(ctx context.Context, node string) error
 	// Clock gives the time of the leader. Default: time.Now.
 	Clock func() time.Time
 	// Metrics count executions and changes; nil exposes nothing.
@@ -102,8 +107,8 @@ func (c *Config) prepare() {
 	if c.Writable == nil {
 		c.Writable = func() error { return nil }
 	}
-	if c.Leading == nil {
-		c.Leading = func() bool { return true }
+	if c.Redirect == nil {
+		c.Redirect = func() error { return &failure.NoLeaderAddress{Reason: "no leader is known"} }
 	}
 	if c.Metrics == nil {
 		// Without a registry nothing can collide.

@@ -21,10 +21,16 @@
 // again under the same reference when its inputs have changed. After a restart Recover runs the same loop
 // from the same records, and nothing recorded is done twice.
 //
+// A command that no node has to install, such as BEGIN, is one write (decide.go).
+//
+// # Tenures
+//
+// All of that runs inside a tenure (tenure.go), which Recover begins and Resign ends. Outside of one the
+// service plans, pauses and proposes nothing: it redirects, also a command that it finds admitted. A
+// command does not install its effect. The lifecycle.Installer of the tenure does, and the command waits.
+//
 // Domains come up beside the sessions (startup.go). A command or an installation during which the process
 // died twice is not tried again.
-//
-// A command that no node has to install, such as BEGIN, is one write (decide.go).
 //
 // Main types: Service, Config, Runtime, Request, Item, Result.
 package command

@@ -138,7 +138,7 @@ func (n *node) stopAt(call string, r Request, change func(*Config)) {
 	n.t.Helper()
 	ctx, leave := context.WithCancel(n.t.Context())
 	defer leave()
-	ended := n.service.ctx.Done()
+	ended := n.service.tenure.Load().ctx.Done()
 	n.runtime.set(func(f *fakeRuntime) {
 		f.hook = func(text string) {
 			if text == call {

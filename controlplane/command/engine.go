@@ -162,7 +162,7 @@ func (r *stepRun) finish(ctx context.Context, e *record.Execution, o origin, cau
 		s.measures.changed(executed(step))
 	}
 	if restore {
-		if _, err := s.install(ctx, r.domain); err != nil && ctx.Err() == nil {
+		if _, err := s.installed(ctx, r.domain); err != nil && ctx.Err() == nil {
 			s.config.Logger.Error("restored models cannot be installed", "domain", r.domain, "error", err)
 		}
 	}
@@ -186,11 +186,16 @@ func unpublished(ctx context.Context, domain string, step *record.Step, err erro
 	return new(failure.PublicationFailed{Domain: domain}).WithCause(err)
 }
 
-// install applies the committed state of a domain: every node is prepared before any source starts.
-// Widened tells that a change in place was widened to a rebuild of the domain.
-func (s *Service) install(ctx context.Context, domain string) (widened bool, err error) {
-	err = s.config.Attempts.Run(ctx, installation(domain), func() (err error) {
-		if widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
+// installed waits until the installer has applied the committed state of a domain.
+func (s *Service) installed(ctx context.Context, domain string) (widened bool, err error) {
+	result := s.tenure.Load().installer.Await(ctx, domain)
+	return result.Widened, result.Err
+}
+
+// installNow applies the committed state of a domain: every node is prepared before any source starts.
+func (s *Service) installNow(ctx context.Context, domain string) (result lifecycle.Installation) {
+	err := s.config.Attempts.Run(ctx, installation(domain), func() (err error) {
+		if result.Widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
 			return err
 		}
 		if d, err := s.View().Domain(domain); err != nil || !d.Running() {
@@ -199,7 +204,7 @@ func (s *Service) install(ctx context.Context, domain string) (widened bool, err
 		return s.config.Runtime.Activate(ctx, domain)
 	})
 	if err != nil {
-		return widened, new(failure.ActivationFailed{Domain: domain}).WithCause(err)
+		result.Err = new(failure.ActivationFailed{Domain: domain}).WithCause(err)
 	}
-	return widened, nil
+	return result
 }

@@ -46,11 +46,11 @@ func TestCommandOfRelease1IsFinished(t *testing.T) {
 		plan, err := transaction.Compute(n.service.inputs(false), "d", []statement.Statement{r.Statement})
 		require.NoError(t, err)
 		plan.Steps[0].Complete(&plan.Outcomes[0])
-		require.NoError(t, n.service.settle(t.Context(), &record.Admit{Execution: *e}))
-		require.NoError(t, n.service.settle(t.Context(), &record.Record{Reference: r.Reference, Effect: plan.Steps[0].Effect, Outcome: plan.Outcomes[0]}))
 		if !presentable {
 			n.runtime.set(func(f *fakeRuntime) { refuse(f, "") })
 		}
+		require.NoError(t, n.service.settle(t.Context(), &record.Admit{Execution: *e}))
+		require.NoError(t, n.service.settle(t.Context(), &record.Record{Reference: r.Reference, Effect: plan.Steps[0].Effect, Outcome: plan.Outcomes[0]}))
 		result, err := n.service.Execute(t.Context(), r)
 		if presentable {
 			require.NoError(t, err)

@@ -13,6 +13,9 @@ import (
 // time, no queue (CP-141 to CP-149). It fails with failure.NoAttachedTransaction or like
 // transaction.Inspect.
 func (s *Service) Inspect(ctx context.Context, c Caller, id string, operation uint64) (*transaction.Inspection, error) {
+	if err := s.Leading(); err != nil {
+		return nil, err
+	}
 	if id == "" {
 		bound := s.Attachment(c.Session)
 		if bound == nil || bound.Displaced {

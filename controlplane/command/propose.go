@@ -6,6 +6,7 @@ import (
 	"errors"
 	"time"
 
+	"nervix/controlplane/consensus"
 	"nervix/controlplane/state"
 	"nervix/generated/canonical"
 	"nervix/generated/failure"
@@ -34,7 +35,7 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 		if err != nil {
 			return state.Answer{Refusal: unencodable(err)}, nil
 		}
-		applied, err := s.config.Log.Propose(ctx, proposal)
+		applied, err := s.proposeInTerm(ctx, proposal)
 		if err == nil {
 			answer, ok := applied.Value.(state.Answer)
 			if !ok {
@@ -56,6 +57,15 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 		}
 		backoff = min(2*backoff, lastBackoff)
 	}
+}
+
+// proposeInTerm keeps what was planned in one tenure out of the log of a later one.
+func (s *Service) proposeInTerm(ctx context.Context, proposal []byte) (consensus.Result, error) {
+	if s.deposed() {
+		return consensus.Result{}, s.config.Redirect()
+	}
+	applied, err := s.config.Log.Propose(ctx, proposal)
+	return applied, s.redirected(err)
 }
 
 // passing reports whether proposing again may succeed.
@@ -88,12 +98,3 @@ func wait(ctx context.Context, d time.Duration) error {
 
 // now returns the clock in Unix milliseconds.
 func (s *Service) now() int64 { return s.config.Clock().UnixMilli() }
-
-// leading turns what the log says about another leader into what sessions act on.
-func leading(err error) error {
-	var other *failure.NotConsensusLeader
-	if errors.As(err, &other) && !errors.Is(err, failure.ClassOutcomeUnknown) {
-		return new(failure.NotLeader{Leader: other.Leader, Address: "unknown address"}).WithCause(err)
-	}
-	return err
-}

@@ -41,7 +41,7 @@ func (s *Service) enqueue(ctx context.Context, r *Request, id string) (*Result, 
 		answer, err := s.propose(ctx, &record.Append{Owner: r.User, Base: draft.Base(), Operation: *o})
 		switch {
 		case err != nil:
-			return nil, leading(err)
+			return nil, err
 		case r.ExpectedPosition == nil && errors.Is(answer.Refusal, failure.CodeAppendConflict):
 			// The position was this attempt's guess, not the caller's demand.
 		case answer.Refusal != nil:

@@ -12,17 +12,16 @@ import (
 // sweepLimit bounds the records that one sweep changes.
 const sweepLimit = 4096
 
-// Recover brings this node to what the cluster has acknowledged: it stores settings and superuser
-// where they differ, prepares every domain, starts the running ones, and takes up every unfinished
-// execution and COMMITTING transaction. The server calls it once this node leads with everything
-// applied, before it serves sessions. Domains and executions go on in the background: see
-// AwaitDomains.
+// Recover begins a tenure, and brings this node to what the cluster has acknowledged: it stores settings
+// and superuser where they differ, schedules every domain here, prepares it, starts the running ones, and takes
+// up every unfinished execution and COMMITTING transaction. The server calls it each time this node leads with
+// everything applied, and Resign in between. Domains and executions go on in the background: see AwaitDomains.
 func (s *Service) Recover(ctx context.Context) error {
-	if err := s.configure(ctx); err != nil {
-		return err
-	}
-	if err := s.enrol(ctx); err != nil {
-		return err
+	s.term.Store(s.View().Position.Term)
+	for _, step := range []func(context.Context) error{s.configure, s.enrol, s.takeOver} {
+		if err := step(ctx); err != nil {
+			return err
+		}
 	}
 	var domains, works []string
 	for _, d := range s.View().Domains() {
@@ -33,10 +32,11 @@ func (s *Service) Recover(ctx context.Context) error {
 	}
 	s.config.Attempts.Keep(works)
 	s.mu.Lock()
-	if !s.closed && !s.maintained {
-		s.maintained = true
-		s.bringUp(ctx, domains)
-		s.group.Go(s.maintain)
+	if s.ctx.Err() == nil && s.tenure.Load().ctx.Err() != nil {
+		t := s.newTenure()
+		s.bringUp(ctx, t, domains)
+		t.group.Go(func() { t.installer.Run(t.ctx) })
+		t.group.Go(func() { s.maintain(t.ctx) })
 	}
 	s.mu.Unlock()
 	s.resume()
@@ -69,6 +69,14 @@ func (s *Service) enrol(ctx context.Context) error {
 	return s.settle(ctx, &record.Enrol{User: record.UserCreation{Name: s.config.Superuser, Secret: secret}})
 }
 
+// takeOver schedules the domains of a former leader to this node.
+func (s *Service) takeOver(ctx context.Context) error {
+	if s.config.Node == "" || !s.View().OwnedElsewhere(s.config.Node) {
+		return nil
+	}
+	return s.settle(ctx, &record.Takeover{Node: s.config.Node})
+}
+
 func (s *Service) settle(ctx context.Context, command record.Command) error {
 	answer, err := s.propose(ctx, command)
 	if err != nil {
@@ -86,17 +94,17 @@ func (s *Service) resume() {
 	}
 }
 
-// maintain runs Maintain at its interval until the service is closed.
-func (s *Service) maintain() {
+// maintain runs Maintain at its interval until the tenure ends.
+func (s *Service) maintain(ctx context.Context) {
 	ticker := time.NewTicker(s.config.Maintenance)
 	defer ticker.Stop()
 	for {
 		select {
 		case <-ticker.C:
-		case <-s.ctx.Done():
+		case <-ctx.Done():
 			return
 		}
-		if err := s.Maintain(s.ctx); err != nil && s.ctx.Err() == nil {
+		if err := s.Maintain(ctx); err != nil && ctx.Err() == nil {
 			s.config.Logger.Warn("maintenance of the command history failed", "error", err)
 		}
 	}
@@ -105,7 +113,7 @@ func (s *Service) maintain() {
 // Maintain advances the retry fence, expires results, references and idle transactions that are
 // due, and takes up interrupted executions. It does a bounded amount of work, on the leader only.
 func (s *Service) Maintain(ctx context.Context) error {
-	if !s.config.Leading() {
+	if s.Leading() != nil {
 		return nil
 	}
 	s.resume()

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"slices"
-
 	"nervix/controlplane/access"
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -100,10 +98,7 @@ func (r router) VisitDrainNode(m *statement.DrainNode) route {
 }
 
 func (r router) VisitDropNode(m *statement.DropNode) route {
-	if slices.Contains(r.s.config.Members().Live, m.Node) {
-		return route{refusal: &failure.LiveNode{Node: m.Node, Place: failure.AtPath("node")}}
-	}
-	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+	return r.s.dropNode(r.e, m)
 }
 
 func (r router) VisitRelocate(m *statement.Relocate) route {

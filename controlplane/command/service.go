@@ -26,20 +26,18 @@ type Service struct {
 	barrier  barrier
 	pauses   atomic.Uint64 // numbers the pauses of this run
 	drafts   sync.Map      // of *transaction.Draft, by transaction
-	startups sync.Map      // of *lifecycle.Startup, by domain
 
 	administering chan struct{} // holds a value while a user is changed
 
 	measures measures
 
-	ctx    context.Context // of everything the service runs
-	cancel context.CancelFunc
-	group  sync.WaitGroup
+	ctx    context.Context // ends with Close
+	cancel context.CancelCauseFunc
+	tenure atomic.Pointer[tenure] // the latest one, which may have ended; never nil
+	term   atomic.Uint64          // the only term in which the service proposes; 0 for none
 
-	mu         sync.Mutex
-	closed     bool
-	maintained bool            // the goroutine of maintain exists
-	running    map[string]*run // by reference
+	mu      sync.Mutex      // orders the start of goroutines before the end of their tenure
+	running map[string]*run // by reference
 }
 
 // run is one execution that a goroutine of this service owns.
@@ -49,23 +47,25 @@ type run struct {
 	err error
 }
 
-// New makes a service. It runs nothing until Recover; Close ends it.
+// New makes a service that redirects commands until Recover. Close ends it.
 func New(config Config) *Service {
 	config.prepare()
-	ctx, cancel := context.WithCancel(context.Background())
-	return &Service{
-		config: config, measures: newMeasures(config.Metrics), hasher: user.NewHasher(), ctx: ctx, cancel: cancel, running: map[string]*run{},
+	s := &Service{
+		config: config, measures: newMeasures(config.Metrics), hasher: user.NewHasher(), running: map[string]*run{},
 		administering: make(chan struct{}, 1),
 	}
+	s.ctx, s.cancel = context.WithCancelCause(context.Background())
+	s.tenure.Store(s.newTenure())
+	s.Resign()
+	return s
 }
 
 // Close ends the goroutines of the service and waits for them. Executions stay applying.
 func (s *Service) Close() {
 	s.mu.Lock()
-	s.closed = true
+	s.cancel(&failure.ShuttingDown{})
 	s.mu.Unlock()
-	s.cancel()
-	s.group.Wait()
+	s.tenure.Load().group.Wait()
 }
 
 // View returns the present state of this node. See Read for one that holds everything acknowledged.
@@ -74,12 +74,12 @@ func (s *Service) View() *state.View { return s.config.State.View() }
 // Read returns a view that holds everything that was acknowledged before the call, on any node.
 func (s *Service) Read(ctx context.Context) (*state.View, error) {
 	if _, err := s.config.Log.ReadIndex(ctx); err != nil {
-		return nil, err
+		return nil, s.redirected(err)
 	}
 	return s.View(), nil
 }
 
-// Locks are the alteration locks; they know which domains are paused.
+// Locks are the alteration locks.
 func (s *Service) Locks() *lifecycle.Locks { return &s.locks }
 
 // Authenticate checks a password and returns the user. It fails with failure.AuthenticationFailed or
@@ -111,6 +111,9 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if r.Statement.NeedsDomain() && r.Domain == "" {
 		return nil, &failure.NoSelectedDomain{}
 	}
+	if err := s.Leading(); err != nil {
+		return nil, err
+	}
 	e, err := s.execution(ctx, r)
 	if err != nil {
 		return nil, err
@@ -123,7 +126,10 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 		return nil, behind
 	}
 	result, err := s.fresh(ctx, r, e)
-	if !r.admitted {
+	if r.admitted {
+		return result, err
+	}
+	if err = s.confirmed(ctx, err); !errors.Is(err, failure.ClassRedirect) {
 		s.audit(e, err == nil, err)
 	}
 	return result, err
@@ -219,7 +225,7 @@ func (s *Service) admit(ctx context.Context, r *Request, e *record.Execution) (*
 	answer, err := s.propose(ctx, &record.Admit{Execution: *e})
 	if err != nil {
 		r.admitted = errors.Is(err, failure.ClassOutcomeUnknown)
-		return nil, leading(err)
+		return nil, err
 	}
 	if answer.Refusal != nil {
 		return nil, answer.Refusal
@@ -247,7 +253,7 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 		case ok && finished.Outcome != nil:
 			e = finished
 		case ok && !machine.CommandState(finished.State).Terminal():
-			return nil, new(failure.StillApplying{Reference: e.Reference}).WithCause(owner.err)
+			return nil, unanswered(e.Reference, owner.err)
 		default:
 			return nil, &failure.ExecutionReferenceExpired{Reference: e.Reference}
 		}
@@ -257,12 +263,13 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 }
 
 // start returns the goroutine that owns an execution, a new one if there is none; resumed tells that
-// it was admitted before. It fails with failure.StillApplying when the execution stays for later.
+// it was admitted before. It fails with class OutcomeUnknown when the execution stays for later.
 func (s *Service) start(reference string, resumed bool) (*run, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.closed {
-		return nil, new(failure.StillApplying{Reference: reference}).WithCause(&failure.ShuttingDown{})
+	t := s.tenure.Load()
+	if err := context.Cause(t.ctx); err != nil {
+		return nil, unanswered(reference, err)
 	}
 	if r, ok := s.running[reference]; ok {
 		return r, nil
@@ -273,12 +280,14 @@ func (s *Service) start(reference string, resumed bool) (*run, error) {
 	}
 	r := &run{done: make(chan struct{})}
 	s.running[reference] = r
-	s.group.Go(func() {
+	t.group.Go(func() {
 		began, before := time.Now(), s.unfinished(reference)
-		err := s.perform(s.ctx, reference, resumed)
+		err := s.perform(t.ctx, reference, resumed)
 		s.auditEnd(before)
 		s.measures.ended(s.View(), reference, time.Since(began))
-		if err != nil && !errors.Is(err, context.Canceled) {
+		if err != nil && t.ctx.Err() != nil {
+			err = context.Cause(t.ctx)
+		} else if err != nil {
 			s.config.Logger.Warn("an execution was interrupted", "reference", reference, "error", err)
 		}
 		s.mu.Lock()

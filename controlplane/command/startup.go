@@ -20,16 +20,21 @@ const headStart = time.Second
 func installation(domain string) string   { return "domain " + domain }
 func performance(reference string) string { return "command " + reference }
 
-// bringUp installs domains in the background, until the context ends or the service is closed. Those that were
-// coming up at the last death go first and alone, so that the records of another cannot cause their second one.
-func (s *Service) bringUp(ctx context.Context, domains []string) {
+// bringUp publishes a tenure and installs its domains in the background, until it or the context ends. Those that
+// were coming up at the last death go first and alone, so that the records of another cannot cause their second one.
+func (s *Service) bringUp(ctx context.Context, t *tenure, domains []string) {
 	ctx, cancel := context.WithCancel(ctx)
-	context.AfterFunc(s.ctx, cancel)
+	context.AfterFunc(t.ctx, cancel)
+	startups := make([]*lifecycle.Startup, len(domains))
+	for i, domain := range domains {
+		startups[i] = lifecycle.NewStartup()
+		t.startups.Store(domain, startups[i])
+	}
+	s.tenure.Store(t) // No reader may take a domain for up before its startup is known.
 	var suspects, others []func()
-	for _, domain := range domains {
-		startup, turn := lifecycle.NewStartup(), make(chan struct{})
-		s.startups.Store(domain, startup)
-		s.group.Go(func() { s.runStartup(ctx, startup, domain, turn) })
+	for i, domain := range domains {
+		startup, turn := startups[i], make(chan struct{})
+		t.group.Go(func() { s.runStartup(ctx, startup, domain, turn) })
 		queue, alone := &others, headStart
 		if s.config.Attempts.Suspect(installation(domain)) {
 			queue, alone = &suspects, lifecycle.SuspectWait
@@ -39,7 +44,7 @@ func (s *Service) bringUp(ctx context.Context, domains []string) {
 			within(ctx, alone, startup)
 		})
 	}
-	s.group.Go(func() {
+	t.group.Go(func() {
 		for _, giveTurn := range append(suspects, others...) {
 			giveTurn()
 		}
@@ -48,6 +53,8 @@ func (s *Service) bringUp(ctx context.Context, domains []string) {
 
 // runStartup installs a domain in its turn, or as soon as a change makes it begin again.
 func (s *Service) runStartup(ctx context.Context, startup *lifecycle.Startup, domain string, turn <-chan struct{}) {
+	installer := s.tenure.Load().installer
+	defer installer.Review()
 	var queued sync.Once
 	startup.Run(ctx, func(try context.Context) error {
 		queued.Do(func() {
@@ -56,7 +63,7 @@ func (s *Service) runStartup(ctx context.Context, startup *lifecycle.Startup, do
 			case <-try.Done():
 			}
 		})
-		err := s.installFirst(try, domain)
+		err := installer.Outside(domain, func() error { return s.installFirst(try, domain) })
 		if err != nil && ctx.Err() != nil {
 			return interrupted{err} // The next process completes a change that waits for this result.
 		}
@@ -67,7 +74,7 @@ func (s *Service) runStartup(ctx context.Context, startup *lifecycle.Startup, do
 func (s *Service) installFirst(ctx context.Context, domain string) error {
 	err := cmp.Or(ctx.Err(), s.down(domain))
 	if err == nil {
-		_, err = s.install(ctx, domain)
+		err = s.installNow(ctx, domain).Err
 	}
 	if err != nil && ctx.Err() == nil {
 		s.config.Logger.Error("a domain could not be brought up", "domain", domain, "error", err)
@@ -77,7 +84,7 @@ func (s *Service) installFirst(ctx context.Context, domain string) error {
 
 // startup returns the startup of a domain that is still coming up; nil for any other.
 func (s *Service) startup(domain string) *lifecycle.Startup {
-	found, known := s.startups.Load(domain)
+	found, known := s.tenure.Load().startups.Load(domain)
 	if !known {
 		return nil
 	}
@@ -113,7 +120,7 @@ func (s *Service) down(domain string) error {
 // are logged already, or the error of the context.
 func (s *Service) AwaitDomains(ctx context.Context) error {
 	var failed []error
-	for _, found := range s.startups.Range {
+	for _, found := range s.tenure.Load().startups.Range {
 		startup := found.(*lifecycle.Startup)
 		select {
 		case <-startup.Done():
@@ -125,13 +132,16 @@ func (s *Service) AwaitDomains(ctx context.Context) error {
 	return errors.Join(failed...)
 }
 
-// AwaitDomain returns nil when the runtime can answer for a domain. It fails with failure.DomainDown, and with
-// failure.DomainComingUp after Config.Patience.
+// AwaitDomain returns nil when the runtime can answer for a domain. It fails like Leading, with
+// failure.DomainDown, and with failure.DomainComingUp after Config.Patience.
 func (s *Service) AwaitDomain(ctx context.Context, domain string) error {
+	if err := s.Leading(); err != nil {
+		return err
+	}
 	if startup := s.startup(domain); startup != nil && !within(ctx, s.config.Patience, startup) {
 		return &failure.DomainComingUp{Domain: domain}
 	}
-	return s.down(domain)
+	return cmp.Or(s.Leading(), s.down(domain))
 }
 
 // lockBehind takes the lock of a domain that is coming up. Work from before the restart keeps its place ahead of
@@ -171,7 +181,7 @@ func onlyAdds(s statement.Statement) bool {
 	return false
 }
 
-// install applies the recorded effect of the step. A domain that is down only stores it, because a repair may take
+// install waits until the recorded effect of the step is installed. A domain that is down only stores it, because a repair may take
 // several statements. One that is coming up begins again, and does not keep the lock from the next repair.
 func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
 	s := r.service
@@ -181,7 +191,7 @@ func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
 	}
 	startup := s.startup(r.domain)
 	if startup == nil || !startup.Restart() {
-		return s.install(ctx, r.domain)
+		return s.installed(ctx, r.domain)
 	}
 	if within(ctx, s.config.Patience, startup) {
 		return false, startup.Err()

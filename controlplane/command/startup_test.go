@@ -90,7 +90,7 @@ func (m *mortal) Prepare(ctx context.Context, domain string) (bool, error) {
 }
 
 func (m *mortal) end() {
-	m.service.cancel()
+	m.service.cancel(nil)
 	require.NoError(m.t, m.raft.Close())
 	close(m.ending)
 	m.stop()
@@ -244,7 +244,8 @@ func TestShutdownDuringStartupLeavesACommitToTheNextProcess(t *testing.T) {
 	withMortal(t, func(t *testing.T, m *mortal) {
 		m.hangs.Store("prepare")
 		serving, shutDown := context.WithCancel(t.Context())
-		m.service.bringUp(serving, []string{"bad"})
+		m.service.Resign()
+		require.NoError(t, m.service.Recover(serving))
 		commit := m.begin(`BEGIN; STOP;`+widening+`START; COMMIT;`, "prepare")
 		time.Sleep(m.service.config.Patience)
 		shutDown()

@@ -1,8 +1,6 @@
 package command
 
 import (
-	"slices"
-
 	"nervix/controlplane/registry/target"
 	"nervix/generated/failure"
 	"nervix/generated/statement"
@@ -14,13 +12,6 @@ func (s *Service) nodeUnserved(m statement.Statement, node string) error {
 		return err
 	}
 	return &failure.MachineryMissing{Form: m.Form(), Machinery: "the ownership handoff between nodes"}
-}
-
-func (s *Service) member(node, path string) error {
-	if !slices.Contains(s.config.Members().Live, node) {
-		return &failure.UnknownNode{Node: node, Place: failure.AtPath(path)}
-	}
-	return nil
 }
 
 // Relocation checks what RELOCATE and DESCRIBE RELOCATION name, and refuses them because nothing can

@@ -17,6 +17,14 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 	if r.Domain == "" {
 		return nil, &failure.NoSelectedDomain{}
 	}
+	if err := s.Leading(); err != nil {
+		return nil, err
+	}
+	result, err := s.uploadable(ctx, r)
+	return result, s.confirmed(ctx, err)
+}
+
+func (s *Service) uploadable(ctx context.Context, r Request) (*Result, error) {
 	e, err := s.execution(ctx, &r)
 	if err != nil {
 		return nil, err

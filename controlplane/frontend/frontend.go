@@ -196,6 +196,7 @@ func (c *conversation) single(ctx context.Context, request session.Request, pars
 	if parsed.Statement.NeedsDomain() && request.Domain == "" {
 		return wire.Result{}, &failure.NoSelectedDomain{}
 	}
+	c.server.catchUp(ctx)
 	if err := c.permit(request.Domain, parsed.Statement); err != nil {
 		return wire.Result{}, err
 	}
@@ -250,7 +251,7 @@ func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 	}
 	var list []wire.Domain
 	for _, d := range view.Domains() {
-		list = append(list, wire.Domain{Name: d.Record.Name, Status: c.server.Commands.Locks().Status(d.Record), Pace: lifecycle.Pace(d.Record)})
+		list = append(list, wire.Domain{Name: d.Record.Name, Status: lifecycle.Status(view, d.Record), Pace: lifecycle.Pace(d.Record)})
 	}
 	return list, nil
 }

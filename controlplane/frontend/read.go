@@ -2,12 +2,12 @@ package frontend
 
 import (
 	"context"
+	"errors"
 	"slices"
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/planner"
-	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -101,9 +101,9 @@ func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 }
 
 func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
-	return i.inCluster(func(v *state.View) ([]string, error) {
-		return inspect.Status(i.server.Cluster(), v, i.server.Commands.Locks(), i.mayRead), nil
-	})
+	// It is needed most when there is no leader.
+	view := i.server.newest(i.ctx)
+	return linesOf(inspect.Status(i.server.Cluster(), view, i.mayRead), nil)
 }
 
 func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {
@@ -134,6 +134,9 @@ func (i immediate) VisitLookup(s *statement.Lookup) answer {
 
 func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
 	absent := i.server.Commands.AwaitDomain(i.ctx, i.domain)
+	if errors.Is(absent, failure.ClassRedirect) {
+		return answer{err: absent}
+	}
 	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
 		d.Absent = absent
 		return d.DomainLines(), nil
@@ -145,6 +148,9 @@ func (i immediate) VisitDescribeModel(s *statement.DescribeModel) answer {
 }
 
 func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
+	if err := i.server.Commands.Leading(); err != nil {
+		return answer{err: err} // What counts is the content on the node that runs the domain.
+	}
 	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
 		view := i.server.Commands.View()
 		found, err := view.Resource(d.Graph.Domain(), s.Name)

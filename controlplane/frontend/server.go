@@ -8,9 +8,11 @@ import (
 	"nervix/controlplane/audit"
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 )
 
 // Server opens conversations. It implements session.Handler.
@@ -32,6 +34,14 @@ type Server struct {
 
 // Authenticate implements session.Handler.
 func (s *Server) Authenticate(ctx context.Context, user, password string) (session.Identity, error) {
+	if s.catchUp(ctx) {
+		if len(s.Commands.View().Users()) == 0 {
+			return session.Identity{}, &failure.LeaderUnknown{} // The node has not joined; every password would be wrong.
+		}
+		if identity, valid := s.Token(password); valid {
+			return identity, nil
+		}
+	}
 	found, err := s.Commands.Authenticate(ctx, user, password)
 	if err != nil {
 		return session.Identity{}, err
@@ -59,6 +69,26 @@ func (s *Server) now() time.Time {
 // read returns a view that holds everything acknowledged before the call.
 func (s *Server) read(ctx context.Context) (*state.View, error) { return s.Commands.Read(ctx) }
 
+// quorumPatience bounds the wait for the leader where the local state will do.
+const quorumPatience = time.Second
+
+// newest is read where it can be, and otherwise returns the local view.
+func (s *Server) newest(ctx context.Context) *state.View {
+	ctx, cancel := context.WithTimeout(ctx, quorumPatience)
+	defer cancel()
+	_, _ = s.read(ctx)
+	return s.Commands.View()
+}
+
+// catchUp lets a node that does not lead learn of new users and rights, and reports whether this is one.
+func (s *Server) catchUp(ctx context.Context) bool {
+	follows := s.Commands.Leading() != nil
+	if follows {
+		s.newest(ctx)
+	}
+	return follows
+}
+
 // subject reads one domain, committed and local.
 func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, error) {
 	view, err := s.read(ctx)
@@ -73,7 +103,7 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 	if err != nil {
 		return nil, err
 	}
-	subject := &inspect.Subject{Domain: found, Graph: graph, Status: s.Commands.Locks().Status(found.Record), SlowViewers: s.slowViewers(domain)}
+	subject := &inspect.Subject{Domain: found, Graph: graph, Status: lifecycle.Status(view, found.Record), SlowViewers: s.slowViewers(domain)}
 	if local := s.Application.Host().Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
 	}

@@ -53,7 +53,10 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 	if err != nil {
 		return nil, err
 	}
-	made.to, err = c.sink.Subscribe(session.Opening{Name: s.Name, Domain: domain, Relay: s.Relay, Delivery: deliveries[s.Delivery]})
+	// A host is closed after its tenure, and ends only the subscriptions that it has by then.
+	if err = c.server.Commands.Leading(); err == nil {
+		made.to, err = c.sink.Subscribe(session.Opening{Name: s.Name, Domain: domain, Relay: s.Relay, Delivery: deliveries[s.Delivery]})
+	}
 	if err == nil && !c.keep(made) {
 		err = &failure.SessionClosed{}
 	}

@@ -103,8 +103,10 @@ func TestTransactionsAreListedWithoutALeader(t *testing.T) {
 	must(t, c, "CREATE SCHEMA s (a I64);")
 	outside := connect(t, server)
 	lost.Store(true)
-	check(t, outside, "SHOW CLUSTER STATUS;", failure.CodeLeaderUnknown)
-	check(t, outside, "SHOW PLACEMENTS;", failure.CodeLeaderUnknown)
+	require.Contains(t, must(t, outside, "SHOW CLUSTER STATUS;").Lines, "- d status=Stopped pace=UNPACED")
+	redirected := run(t, outside, "SHOW PLACEMENTS;")
+	require.ErrorIs(t, redirected.Err(), failure.CodeNoLeaderAddress)
+	require.Empty(t, redirected.Redirect.Endpoint)
 	lines := must(t, outside, "SHOW TRANSACTIONS;").Lines
 	require.Len(t, lines, 1)
 	require.Contains(t, lines[0], id+" owner=admin domain=d state=OPEN pending=1 ")

@@ -1,10 +1,13 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
+	"nervix/controlplane/cluster"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/state"
 )
@@ -21,32 +24,96 @@ type Cluster struct {
 	Leader                 string // empty when none is known
 	Term, Index, Applied   uint64
 	Members                []Member
+	Seeds                  []string
 	UnavailabilityInterval time.Duration
+	// Peers are the other nodes that gossip knows, as they were at Now.
+	Peers []cluster.Peer
+	Now   time.Time
 }
 
-// Status writes SHOW CLUSTER STATUS. The locks know which domains
-// are paused. It shows the schedules that the viewer may read.
-func Status(c *Cluster, view *state.View, locks *lifecycle.Locks, mayRead func(domain string) bool) []string {
+// Status writes SHOW CLUSTER STATUS. It shows the schedules that the viewer may read.
+func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []string {
+	live := []string{c.Self}
+	var peers []string
+	for _, p := range c.Peers {
+		if p.Live {
+			live = append(live, p.Node)
+		}
+		peers = append(peers, c.peerLine(p))
+	}
+	slices.Sort(live)
 	lines := []string{
-		"[chitchat]", "cluster_id: " + c.ID, "seed_nodes: (none)", "self: " + c.Self, "live_nodes: " + c.Self,
+		"[chitchat]", "cluster_id: " + c.ID, "seed_nodes: " + orNone(strings.Join(c.Seeds, ",")), "self: " + c.Self, "live_nodes: " + strings.Join(live, ","),
 		"[raft]", "raft.id: " + c.Self, "raft.current_leader: " + orNone(c.Leader),
 		fmt.Sprintf("raft.current_term: %d", c.Term), "raft.state: " + c.Role,
 		"raft.node_unavailability_timeout: " + c.UnavailabilityInterval.String(), "raft.cordoned_nodes: (none)",
 		fmt.Sprintf("raft.last_log_index: %d", c.Index), fmt.Sprintf("raft.last_applied: %d", c.Applied), "raft.membership:",
 	}
-	for _, m := range c.Members {
+	for _, m := range slices.SortedStableFunc(slices.Values(c.Members), func(a, b Member) int { return cmp.Compare(a.Name, b.Name) }) {
 		kind := "learner"
 		if m.Voter {
 			kind = "voter"
 		}
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
-	lines = append(lines, "[interconnect]", "- (none)", "[domains]")
-	lines = append(lines, locks.DomainLines(view)...)
-	lines = append(lines, "[schedule]")
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
-	lines = append(lines, lifecycle.ScheduleLines(readable)...)
-	return append(lines, "[warnings]", "- none")
+	return slices.Concat(lines,
+		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
+		[]string{"[domains]"}, lifecycle.DomainLines(view),
+		[]string{"[schedule]"}, lifecycle.ScheduleLines(readable),
+		[]string{"[warnings]"}, orLine(c.warnings(), "- none"))
+}
+
+// peerLine describes one other node. "connected" says that its last probe was healthy (IC-551).
+func (c *Cluster) peerLine(p cluster.Peer) string {
+	since := func(t time.Time) string { return c.Now.Sub(t).Round(100 * time.Millisecond).String() }
+	status, availability, age := "connecting", "unknown", "-"
+	if p.Health.Outcome != cluster.Unobserved {
+		age = since(p.Health.At)
+	}
+	fresh := c.Now.Sub(p.Health.At) < c.UnavailabilityInterval
+	switch {
+	case !p.Available && p.Health.Outcome == cluster.Failed:
+		status, availability = "unavailable for "+since(p.Health.Since), "unavailable"
+	case !p.Available && p.Health.Outcome != cluster.Unobserved && !fresh:
+		status, availability = "unavailable for "+age, "unavailable"
+	case fresh && p.Health.Outcome == cluster.Healthy:
+		status, availability = "connected", "available"
+	case fresh && p.Health.Outcome == cluster.Failed:
+		status, availability = "connecting for "+since(p.Health.Since), "available"
+	}
+	return fmt.Sprintf("- %s: addr=%s status=%s generation=%d observation=%s age=%s availability=%s sessions=%s",
+		p.Node, orDash(p.Endpoint), status, p.Generation, p.Health.Outcome, age, availability, orDash(p.Addresses.Session))
+}
+
+// warnings returns where gossip, the probes and the membership disagree.
+func (c *Cluster) warnings() (lines []string) {
+	if c.Leader == "" {
+		lines = append(lines, "- no leader is known; domains do not run here, and this status may be out of date")
+	}
+	for _, p := range c.Peers {
+		if p.Live && p.Available && !slices.ContainsFunc(c.Members, func(m Member) bool { return m.Name == p.Node }) {
+			lines = append(lines, fmt.Sprintf("- node '%s' is visible in gossip but is no member", p.Node))
+		}
+	}
+	for _, m := range c.Members {
+		switch at := slices.IndexFunc(c.Peers, func(p cluster.Peer) bool { return p.Node == m.Name }); {
+		case m.Name == c.Self:
+		case at < 0:
+			lines = append(lines, fmt.Sprintf("- member '%s' is not visible in gossip", m.Name))
+		case !c.Peers[at].Available:
+			lines = append(lines, fmt.Sprintf("- member '%s' is unavailable", m.Name))
+		}
+	}
+	slices.Sort(lines)
+	return slices.Compact(lines)
+}
+
+func orLine(lines []string, instead string) []string {
+	if len(lines) == 0 {
+		return []string{instead}
+	}
+	return lines
 }
 
 func orNone(text string) string {

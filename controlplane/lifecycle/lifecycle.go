@@ -41,11 +41,11 @@ func Text(domain string, to record.Lifecycle) string {
 }
 
 // Status names the status of a domain as people read it: Running, Stopped or Paused.
-func (l *Locks) Status(d *record.Domain) string {
+func Status(v *state.View, d *record.Domain) string {
 	switch {
 	case d.Status != record.DomainStatusRunning:
 		return "Stopped"
-	case l.Paused(d.Name):
+	case v.Paused(d):
 		return "Paused"
 	}
 	return "Running"
@@ -60,10 +60,10 @@ func Pace(d *record.Domain) string {
 }
 
 // DomainLines returns the section [domains] of SHOW CLUSTER STATUS.
-func (l *Locks) DomainLines(v *state.View) []string {
+func DomainLines(v *state.View) []string {
 	var lines []string
 	for _, d := range v.Domains() {
-		line := fmt.Sprintf("- %s status=%s pace=%s", d.Record.Name, l.Status(d.Record), Pace(d.Record))
+		line := fmt.Sprintf("- %s status=%s pace=%s", d.Record.Name, Status(v, d.Record), Pace(d.Record))
 		if steps := d.Record.Pace; steps != nil {
 			line += fmt.Sprintf(" period=%s skew=%s", steps.Period.Text, steps.Skew.Text)
 		}

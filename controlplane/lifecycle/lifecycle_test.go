@@ -27,7 +27,7 @@ func TestLocksExclude(t *testing.T) {
 	first.Pause(true)
 	_, err = l.TryLifecycle("d")
 	require.ErrorIs(t, err, failure.CodeDomainPaused)
-	require.Equal(t, "Paused", l.Status(&record.Domain{Name: "d", Status: record.DomainStatusRunning}))
+	require.True(t, l.Paused("d"))
 	other, err := l.Try("e")
 	require.NoError(t, err)
 	other.Release()

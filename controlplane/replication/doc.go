@@ -1,7 +1,7 @@
 // Package replication carries the messages of package consensus over the interconnect.
 //
 // It stores nothing and repeats nothing. A message that cannot be sent is dropped and its member is
-// reported unreachable; the algorithm then asks again. The server does not run it yet.
+// reported unreachable; the algorithm then asks again.
 //
 //	appends and their answers  one kept stream for each follower, in order
 //	snapshots                  one bulk stream each

@@ -50,6 +50,8 @@ type Config struct {
 	Token func(password string) (Identity, bool)
 	// Attempted is called once for every Authenticate frame that was accepted or refused; it may be nil.
 	Attempted func(Attempt)
+	// Nodes returns the session addresses of the cluster, for clients whose node goes away; it may be nil.
+	Nodes func() []string
 }
 
 // Attempt is the outcome of one Authenticate frame.

@@ -95,5 +95,7 @@ func conclude(result *wire.Result, err error, waited time.Duration) {
 	var redirect *failure.NotLeader
 	if errors.As(err, &redirect) {
 		result.Redirect = &wire.Redirection{Leader: redirect.Leader, Endpoint: redirect.Address}
+	} else if unknown, is := errors.AsType[*failure.NoLeaderAddress](err); is {
+		result.Redirect = &wire.Redirection{Leader: unknown.Leader}
 	}
 }

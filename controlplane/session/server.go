@@ -158,6 +158,10 @@ func (s *Server) converse(stream grpc.ServerStream, from reader, who Peer) error
 		session.conversation.Closed(false)
 		return s.refuse(stream, err)
 	}
+	if s.config.Nodes != nil {
+		// It fails only on a stream that has ended, which the session notices itself.
+		_ = stream.SetHeader(metadata.MD{frames.Nodes: s.config.Nodes()})
+	}
 	defer s.track(session)()
 	return session.run(welcome, from)
 }

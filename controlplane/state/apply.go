@@ -125,3 +125,8 @@ func (c commands) VisitFinishStep(command *record.FinishStep) result {
 
 // VisitSweep removes what is due.
 func (c commands) VisitSweep(command *record.Sweep) result { return of(c.w.sweep(command)) }
+
+// VisitTakeover gives the domains to a new leader.
+func (c commands) VisitTakeover(command *record.Takeover) result {
+	return of(Answer{}, c.w.takeover(command))
+}

@@ -43,15 +43,45 @@ func Outdated(s *record.Step, d *Domain) bool {
 
 // Forced returns the emitters of a domain that are forced by steps which are recorded and not finished.
 func (v *View) Forced(d *Domain) (emitters []string) {
-	add := func(s *record.Step) {
-		c, changes := s.Effect.(*record.ModelChange)
-		if state := machine.StepState(s.State); changes && c.Domain == d.Record.Name && state != machine.StepStateUnattempted && !state.Terminal() {
+	for _, s := range v.currentSteps(d.Record) {
+		if machine.StepState(s.State) != machine.StepStateUnattempted {
 			for _, key := range s.Impact.Forced {
 				emitters = append(emitters, key.Name)
 			}
 		}
 	}
-	if t, commits := v.transactions.Get(d.Record.Fence); commits {
+	return emitters
+}
+
+// Paused reports whether an alteration pauses the whole domain. Every node can tell, because a pause is
+// recorded before it is engaged.
+func (v *View) Paused(d *record.Domain) bool {
+	for _, s := range v.currentSteps(d) {
+		for _, e := range v.Engagements(s.Transaction, s.Number) {
+			at := EngagementState(e)
+			if e.Level == model.LevelDomainPause && (at == machine.EngagementStateRequested || at == machine.EngagementStateConfirmed) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// currentSteps lists the unfinished steps that alter a domain and whose turn has come.
+func (v *View) currentSteps(d *record.Domain) (steps []*record.Step) {
+	add := func(s *record.Step) {
+		var domain string
+		switch c := s.Effect.(type) {
+		case *record.ModelChange:
+			domain = c.Domain
+		case *record.DomainAlteration:
+			domain = c.Domain
+		}
+		if domain == d.Name && !machine.StepState(s.State).Terminal() {
+			steps = append(steps, s)
+		}
+	}
+	if t, commits := v.transactions.Get(d.Fence); commits {
 		if s, ok := v.steps.Get(childKey(t.ID, t.Applied+1)); ok {
 			add(s)
 		}
@@ -61,7 +91,7 @@ func (v *View) Forced(d *Domain) (emitters []string) {
 		add(s)
 		return true
 	})
-	return emitters
+	return steps
 }
 
 // freezeCommand stores the one step of an ordinary command. What earlier attempts paused stays in its history.

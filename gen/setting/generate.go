@@ -173,8 +173,11 @@ func validation(g *jen.Group, setting Setting) {
 				g.Lit(choice)
 			}
 		}), field.Clone())).Block(fault("must be one of " + strings.Join(setting.Choices, ", ")))
-	case "address":
+	case "address", "addresses":
 		condition := jen.Op("!").Id("isAddress").Call(field.Clone())
+		if setting.Type == "addresses" {
+			condition = jen.Op("!").Id("areAddresses").Call(field.Clone())
+		}
 		if !setting.Required {
 			condition = field.Clone().Op("!=").Lit("").Op("&&").Add(condition)
 		}

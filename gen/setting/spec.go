@@ -68,13 +68,15 @@ func (s Setting) Environment() string {
 }
 
 // kinds are the types of settings.
-var kinds = []string{"string", "choice", "duration", "bytes", "int", "bool", "address", "path", "list"}
+var kinds = []string{"string", "choice", "duration", "bytes", "int", "bool", "address", "addresses", "path", "list"}
 
 // ordered reports whether values of a type have bounds.
 func ordered(kind string) bool { return kind == "duration" || kind == "bytes" || kind == "int" }
 
 // textual reports whether values of a type are texts that may be empty.
-func textual(kind string) bool { return kind == "string" || kind == "address" || kind == "path" }
+func textual(kind string) bool {
+	return kind == "string" || kind == "address" || kind == "addresses" || kind == "path"
+}
 
 func load(root string) ([]Binary, error) {
 	files, err := spec.Load[Binary](filepath.Join(root, "spec", "config"))

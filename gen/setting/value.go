@@ -99,6 +99,6 @@ func duration(value time.Duration) jen.Code {
 
 // register is the pflag method for a type; bytes and lists are handled apart.
 var register = map[string]string{
-	"string": "StringVarP", "choice": "StringVarP", "address": "StringVarP", "path": "StringVarP",
+	"string": "StringVarP", "choice": "StringVarP", "address": "StringVarP", "addresses": "StringVarP", "path": "StringVarP",
 	"duration": "DurationVarP", "int": "IntVarP", "bool": "BoolVarP", "list": "StringArrayVarP",
 }

@@ -525,7 +525,7 @@ func (f *ViewUnconfirmed) WithCause(cause error) *ViewUnconfirmed {
 // Code not_a_leader, class Redirect. Basis: CC-023.
 type NotLeader struct {
 	Leader string
-	// Address: the session address, or `unknown address`.
+	// Address: its session address.
 	Address string
 	cause   error
 }
@@ -575,6 +575,66 @@ func (f *NotLeader) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *NotLeader) WithCause(cause error) *NotLeader {
+	f.cause = cause
+	return f
+}
+
+// NoLeaderAddress reports: this node does not lead and cannot tell where the leader takes
+// sessions, as during an election.
+//
+// Code no_leader_address, class Redirect. Basis: CC-023.
+type NoLeaderAddress struct {
+	// Leader: empty when none is known.
+	Leader string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *NoLeaderAddress) Message() string {
+	return "not-a-leader: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NoLeaderAddress) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives no_leader_address.
+func (f *NoLeaderAddress) Code() Code {
+	return CodeNoLeaderAddress
+}
+
+// Class gives Redirect.
+func (f *NoLeaderAddress) Class() Class {
+	return ClassRedirect
+}
+
+// Hint advises what to do.
+func (f *NoLeaderAddress) Hint() string {
+	return "a leader needs more than half of the voters; SHOW CLUSTER STATUS tells which nodes this one reaches"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NoLeaderAddress) Fields() []Field {
+	return []Field{
+		{"Leader", f.Leader},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NoLeaderAddress) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NoLeaderAddress) Is(target error) bool {
+	return target == CodeNoLeaderAddress || target == ClassRedirect
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NoLeaderAddress) WithCause(cause error) *NoLeaderAddress {
 	f.cause = cause
 	return f
 }

@@ -60,6 +60,7 @@ const (
 	CodeWaitDeadline               Code = "wait_deadline"
 	CodeViewUnconfirmed            Code = "view_unconfirmed"
 	CodeNotLeader                  Code = "not_a_leader"
+	CodeNoLeaderAddress            Code = "no_leader_address"
 	CodeLeaderUnknown              Code = "leader_unknown"
 	CodeCommandCancelled           Code = "command_cancelled"
 	CodeProposalTooLarge           Code = "proposal_too_large"
@@ -864,6 +865,17 @@ func All() []Description {
 			Name:    "NotLeader",
 			New: func() Failure {
 				return &NotLeader{}
+			},
+		},
+		{
+			Area:    "command",
+			Class:   ClassRedirect,
+			Code:    CodeNoLeaderAddress,
+			Hint:    "a leader needs more than half of the voters; SHOW CLUSTER STATUS tells which nodes this one reaches",
+			Message: "not-a-leader: {Reason}",
+			Name:    "NoLeaderAddress",
+			New: func() Failure {
+				return &NoLeaderAddress{}
 			},
 		},
 		{

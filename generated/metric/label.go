@@ -25,10 +25,15 @@ const (
 	DirectionSent     = "sent"
 )
 
-// The values of the label reason: why a branch instance was evicted.
+// The values of the label reason: why a branch instance was evicted (lru, ttl), or why a connection to another node failed.
 const (
-	ReasonLRU = "lru"
-	ReasonTTL = "ttl"
+	ReasonLRU        = "lru"
+	ReasonTTL        = "ttl"
+	ReasonResolution = "resolution"
+	ReasonSetup      = "setup"
+	ReasonHandshake  = "handshake"
+	ReasonCapacity   = "capacity"
+	ReasonClosed     = "closed"
 )
 
 // The values of the label policy: message error policy that applied.
@@ -127,6 +132,92 @@ const (
 	QueueRelayBatches     = "relay_batches"
 	QueueNodeRequests     = "node_requests"
 )
+
+// The values of the label way: whether the other node began, or this one.
+const (
+	WayInbound  = "inbound"
+	WayOutbound = "outbound"
+)
+
+// ReasonLabels: failed connections by reason.
+type ReasonLabels struct {
+	// Reason: why a branch instance was evicted (lru, ttl), or why a connection to another node
+	// failed.
+	Reason string
+}
+
+// values gives the label values in the order of the family.
+func (l ReasonLabels) values() []string {
+	return []string{l.Reason}
+}
+
+// ReasonCounter is a counter family over ReasonLabels.
+type ReasonCounter struct {
+	vector *prometheus.CounterVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f ReasonCounter) With(labels ReasonLabels) prometheus.Counter {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
+// PoolLabels: connections of one traffic class.
+type PoolLabels struct {
+	// Pool: traffic class of the interconnect.
+	Pool string
+	// Way: whether the other node began, or this one.
+	Way string
+}
+
+// values gives the label values in the order of the family.
+func (l PoolLabels) values() []string {
+	return []string{l.Pool, l.Way}
+}
+
+// PoolWatched is a gauge over PoolLabels that is read when it is scraped.
+type PoolWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f PoolWatched) Watch(labels PoolLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
+
+// QuotaLabels: exchanges of one quota.
+type QuotaLabels struct {
+	// Quota: quota of the interconnect.
+	Quota string
+	// Way: whether the other node began, or this one.
+	Way string
+}
+
+// values gives the label values in the order of the family.
+func (l QuotaLabels) values() []string {
+	return []string{l.Quota, l.Way}
+}
+
+// QuotaCounter is a counter family over QuotaLabels.
+type QuotaCounter struct {
+	vector *prometheus.CounterVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f QuotaCounter) With(labels QuotaLabels) prometheus.Counter {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
+// QuotaWatched is a gauge over QuotaLabels that is read when it is scraped.
+type QuotaWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f QuotaWatched) Watch(labels QuotaLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
 
 // NodeLabels: one edge of one node.
 type NodeLabels struct {
@@ -242,7 +333,8 @@ type EvictionLabels struct {
 	Branch string
 	// PhysicalNodeID: name of the cluster node.
 	PhysicalNodeID string
-	// Reason: why a branch instance was evicted.
+	// Reason: why a branch instance was evicted (lru, ttl), or why a connection to another node
+	// failed.
 	Reason string
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "0d859d48344fecf51466b06258b13483a5feb06e896d35377d288022c8e38deb"
+const Fingerprint = "04bdf1b244021fb15830f422ad2de4409af4c28c31e38f86948a73d532f34505"
 
 // Bounds and timers of the transport.
 const (

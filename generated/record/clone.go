@@ -726,6 +726,15 @@ func (v *UserChange) Clone() *UserChange {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Takeover) Clone() *Takeover {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -836,6 +845,8 @@ func CloneCommand(value Command) Command {
 	case *Freeze:
 		return v.Clone()
 	case *StoreReport:
+		return v.Clone()
+	case *Takeover:
 		return v.Clone()
 	}
 	return nil

@@ -1126,6 +1126,25 @@ func (v *UserChange) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Takeover) Encode() ([]byte, error) {
+	return canonical.Encode("Takeover", recordwire.NewRootTakeover, v.ToWire)
+}
+
+// DecodeTakeover reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeTakeover(data []byte) (*Takeover, error) {
+	v := new(Takeover)
+	if err := canonical.Decode("Takeover", data, recordwire.ReadRootTakeover, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Takeover) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DomainClock) Encode() ([]byte, error) {
 	return canonical.Encode("DomainClock", recordwire.NewRootDomainClock, v.ToWire)
 }

@@ -496,6 +496,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.UserChange).Equal,
 		})
 	})
+	t.Run("Takeover", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Takeover]{
+			Clone:  (*record.Takeover).Clone,
+			Decode: record.DecodeTakeover,
+			Draw:   recordtest.Takeover(),
+			Encode: (*record.Takeover).Encode,
+			Equal:  (*record.Takeover).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,

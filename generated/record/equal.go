@@ -732,6 +732,14 @@ func (a *UserChange) Equal(b *UserChange) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Takeover) Equal(b *Takeover) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Node == b.Node
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -865,6 +873,9 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *StoreReport:
 		y, same := b.(*StoreReport)
+		return same && x.Equal(y)
+	case *Takeover:
+		y, same := b.(*Takeover)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

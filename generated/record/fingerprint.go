@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e94c866427fc17005c3e67a669d27ffdb11b4323fcb3fb5f094bc10c6a4ee641"
+const Fingerprint = "34e003ed3930b72796ec06af4ea2f30da3f5effc35fc2651d4562a4123d7beb4"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

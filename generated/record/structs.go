@@ -781,6 +781,12 @@ type UserChange struct {
 	User *User
 }
 
+// Takeover: Gives every placed node of all domains to one cluster node, also in frozen steps.
+type Takeover struct {
+	// Node: The leader.
+	Node string
+}
+
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the
 // UTC that has passed since Wall. All parts are nanoseconds.
 type DomainClock struct {

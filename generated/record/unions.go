@@ -84,6 +84,7 @@ func (*FinishStep) isCommand()       {}
 func (*Sweep) isCommand()            {}
 func (*Freeze) isCommand()           {}
 func (*StoreReport) isCommand()      {}
+func (*Takeover) isCommand()         {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -103,6 +104,7 @@ type CommandVisitor[R any] interface {
 	VisitSweep(*Sweep) R
 	VisitFreeze(*Freeze) R
 	VisitStoreReport(*StoreReport) R
+	VisitTakeover(*Takeover) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -138,6 +140,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitFreeze(v)
 	case *StoreReport:
 		return visitor.VisitStoreReport(v)
+	case *Takeover:
+		return visitor.VisitTakeover(v)
 	}
 	panic("record: nil Command")
 }

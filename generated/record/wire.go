@@ -1131,6 +1131,16 @@ func (v *UserChange) FromWire(w recordwire.UserChange, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Takeover) ToWire(w recordwire.Takeover, e *canonical.Encoder) {
+	e.Text("node", v.Node, w.SetNode)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Takeover) FromWire(w recordwire.Takeover, d *canonical.Decoder) {
+	v.Node = d.Text("node", w.Node)
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1323,6 +1333,8 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewFreeze, v.ToWire)
 	case *StoreReport:
 		canonical.PutVariant(e, w.NewStoreReport, v.ToWire)
+	case *Takeover:
+		canonical.PutVariant(e, w.NewTakeover, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1390,6 +1402,10 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_storeReport:
 		v := new(StoreReport)
 		canonical.Variant(d, w.StoreReport, v.FromWire)
+		return v
+	case recordwire.Command_Which_takeover:
+		v := new(Takeover)
+		canonical.Variant(d, w.Takeover, v.FromWire)
 		return v
 	}
 	d.Missing()

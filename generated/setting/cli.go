@@ -11,8 +11,9 @@ import (
 // CLI holds the settings of nervix-cli: settings of the terminal client; every subcommand that
 // talks to a server takes them.
 type CLI struct {
-	// Address: session address of a server of the cluster. Flag --address, environment
-	// NERVIX_ADDRESS, default 127.0.0.1:47391, not empty.
+	// Address: session address of a server of the cluster; of several, separated by commas, the first
+	// that answers is taken. Flag --address, environment NERVIX_ADDRESS, default 127.0.0.1:47391, not
+	// empty.
 	Address string
 	// User: user to authenticate as. Flag --user, environment NERVIX_USER, default admin, not empty.
 	User string
@@ -91,7 +92,7 @@ func NewCLI() *CLI {
 // Register adds the flags to a set; their defaults are the current values.
 func (s *CLI) Register(flags *pflag.FlagSet) {
 	s.flags = flags
-	flags.StringVarP(&s.Address, "address", "a", s.Address, "Session address of a server of the cluster. Environment: NERVIX_ADDRESS")
+	flags.StringVarP(&s.Address, "address", "a", s.Address, "Session address of a server of the cluster; of several, separated by commas, the first that answers is taken. Environment: NERVIX_ADDRESS")
 	flags.StringVarP(&s.User, "user", "u", s.User, "User to authenticate as. Environment: NERVIX_USER")
 	flags.StringVarP(&s.Password, "password", "", s.Password, "Password of the user. Prefer the environment variable or the file, flags are visible in process lists. Environment: NERVIX_PASSWORD")
 	flags.StringVarP(&s.PasswordFile, "password-file", "", s.PasswordFile, "File whose first line is the password. Environment: NERVIX_PASSWORD_FILE")
@@ -127,7 +128,7 @@ func (s *CLI) Load(lookup LookupEnv) error {
 // joined.
 func (s *CLI) Validate() error {
 	var found faults
-	if !isAddress(s.Address) {
+	if !areAddresses(s.Address) {
 		found.add("address", "NERVIX_ADDRESS", "must be a host:port address")
 	}
 	if s.User == "" {
@@ -163,7 +164,7 @@ func CLISettings() []Description {
 			Environment: "NERVIX_ADDRESS",
 			Flag:        "address",
 			Group:       "Connection",
-			Type:        "address",
+			Type:        "addresses",
 		},
 		{
 			Default:     "admin",

@@ -20,8 +20,8 @@ type Server struct {
 	// NodeID: name of the node in its cluster; it must not change during the life of a store. Flag
 	// --node-id, environment NERVIX_NODE_ID, default node-1, not empty.
 	NodeID string
-	// ClusterID: name of the cluster, shown by SHOW CLUSTER STATUS. Flag --cluster-id, environment
-	// NERVIX_CLUSTER_ID, default nervix, not empty.
+	// ClusterID: name of the cluster, which the certificates of its nodes carry. Flag --cluster-id,
+	// environment NERVIX_CLUSTER_ID, default nervix, not empty.
 	ClusterID string
 	// GRPCListen: address of the session listener for clients. Flag --grpc-listen, environment
 	// NERVIX_GRPC_LISTEN, default 127.0.0.1:47391, not empty.
@@ -50,6 +50,45 @@ type Server struct {
 	// ObservabilityListen: address of /livez, /readyz and /metrics; empty turns it off. Flag
 	// --observability-listen, environment NERVIX_OBSERVABILITY_LISTEN, default 127.0.0.1:47392.
 	ObservabilityListen string
+	// InterconnectListen: address of the listener for other nodes; empty turns it off. Flag
+	// --interconnect-listen, environment NERVIX_INTERCONNECT_LISTEN, empty by default.
+	InterconnectListen string
+	// InterconnectEndpoint: address that other nodes dial; the node certificate must name its host.
+	// Empty takes --interconnect-listen. Flag --interconnect-endpoint, environment
+	// NERVIX_INTERCONNECT_ENDPOINT, empty by default.
+	InterconnectEndpoint string
+	// InterconnectCertificate: PEM certificate chain of the node, with the URI
+	// nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files count within
+	// three seconds. Flag --interconnect-certificate, environment NERVIX_INTERCONNECT_CERTIFICATE,
+	// empty by default.
+	InterconnectCertificate string
+	// InterconnectKey: PEM private key of the node. Flag --interconnect-key, environment
+	// NERVIX_INTERCONNECT_KEY, empty by default.
+	InterconnectKey string
+	// InterconnectCa: PEM authorities that issue the certificates of nodes. Flag --interconnect-ca,
+	// environment NERVIX_INTERCONNECT_CA, empty by default.
+	InterconnectCa string
+	// Seeds: interconnect endpoints at which other nodes are expected, separated by commas. The own
+	// one may be among them. Flag --seeds, environment NERVIX_SEEDS, empty by default.
+	Seeds string
+	// FoundCluster: founds the cluster if the store is empty and no seed knows of one. Set it on one
+	// node only. Flag --found-cluster, environment NERVIX_FOUND_CLUSTER, default false.
+	FoundCluster bool
+	// NodeUnavailabilityInterval: time for which health probes must fail before a node counts as
+	// unavailable and can be dropped. Elections do not wait for it. Flag
+	// --node-unavailability-interval, environment NERVIX_NODE_UNAVAILABILITY_INTERVAL, default 10s,
+	// at least 3s.
+	NodeUnavailabilityInterval time.Duration
+	// GRPCEndpoint: session address that clients are sent to. Empty takes --grpc-listen; where that
+	// names all interfaces, with the host of --interconnect-endpoint. Flag --grpc-endpoint,
+	// environment NERVIX_GRPC_ENDPOINT, empty by default.
+	GRPCEndpoint string
+	// HTTPEndpoint: address that senders of HTTP are sent to. Empty derives it from --http-listen in
+	// the same way. Flag --http-endpoint, environment NERVIX_HTTP_ENDPOINT, empty by default.
+	HTTPEndpoint string
+	// HTTPSEndpoint: address that senders of HTTPS are sent to. Empty derives it from --https-listen
+	// in the same way. Flag --https-endpoint, environment NERVIX_HTTPS_ENDPOINT, empty by default.
+	HTTPSEndpoint string
 	// SuperuserName: name of the user that exists from the first start. Flag --superuser-name,
 	// environment NERVIX_SUPERUSER_NAME, default admin, not empty.
 	SuperuserName string
@@ -123,8 +162,9 @@ type Server struct {
 	// busy. Flag --proposal-queue, environment NERVIX_PROPOSAL_QUEUE, default 256, at least 1, at
 	// most 65536.
 	ProposalQueue int
-	// ProposalSizeLimit: size of one change in the log. Flag --proposal-size-limit, environment
-	// NERVIX_PROPOSAL_SIZE_LIMIT, default 4MiB, at least 64KiB, at most 64MiB.
+	// ProposalSizeLimit: size of one change in the log; at most 7MiB with --interconnect-listen. Flag
+	// --proposal-size-limit, environment NERVIX_PROPOSAL_SIZE_LIMIT, default 4MiB, at least 64KiB, at
+	// most 64MiB.
 	ProposalSizeLimit Bytes
 	// RaftTick: heartbeat interval; an election starts after ten silent ticks. Flag --raft-tick,
 	// environment NERVIX_RAFT_TICK, default 100ms, at least 10ms, at most 1s.
@@ -254,6 +294,7 @@ func NewServer() *Server {
 		DeriveQuiesce:                 false,
 		DrainTimeout:                  30 * time.Second,
 		EntityGateTimeout:             1 * time.Minute,
+		FoundCluster:                  false,
 		GRPCAllowPlaintext:            false,
 		GRPCListen:                    "127.0.0.1:47391",
 		HTTPIdleTimeout:               2 * time.Minute,
@@ -270,6 +311,7 @@ func NewServer() *Server {
 		MemoryLowWatermark:            0,
 		NewUsersAreAdmins:             false,
 		NodeID:                        "node-1",
+		NodeUnavailabilityInterval:    10 * time.Second,
 		ObservabilityListen:           "127.0.0.1:47392",
 		ProposalQueue:                 256,
 		ProposalSizeLimit:             4 * MiB,
@@ -305,7 +347,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	s.flags = flags
 	flags.StringVarP(&s.DBPath, "db-path", "", s.DBPath, "Directory of everything durable; consensus keeps its part in the directory consensus below it. Relative to the working directory, so that servers started in different directories never share a store. Environment: NERVIX_DB_PATH")
 	flags.StringVarP(&s.NodeID, "node-id", "", s.NodeID, "Name of the node in its cluster; it must not change during the life of a store. Environment: NERVIX_NODE_ID")
-	flags.StringVarP(&s.ClusterID, "cluster-id", "", s.ClusterID, "Name of the cluster, shown by SHOW CLUSTER STATUS. Environment: NERVIX_CLUSTER_ID")
+	flags.StringVarP(&s.ClusterID, "cluster-id", "", s.ClusterID, "Name of the cluster, which the certificates of its nodes carry. Environment: NERVIX_CLUSTER_ID")
 	flags.StringVarP(&s.GRPCListen, "grpc-listen", "", s.GRPCListen, "Address of the session listener for clients. Environment: NERVIX_GRPC_LISTEN")
 	flags.StringVarP(&s.GRPCTLSCertFile, "grpc-tls-cert-file", "", s.GRPCTLSCertFile, "PEM certificate chain of the session listener; with its key it turns TLS on. Changed files count from the next connection on. Environment: NERVIX_GRPC_TLS_CERT_FILE")
 	flags.StringVarP(&s.GRPCTLSKeyFile, "grpc-tls-key-file", "", s.GRPCTLSKeyFile, "PEM private key of the session listener. Environment: NERVIX_GRPC_TLS_KEY_FILE")
@@ -314,6 +356,17 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.HTTPListen, "http-listen", "", s.HTTPListen, "Address of the HTTP endpoint listener; empty turns it off. Environment: NERVIX_HTTP_LISTEN")
 	flags.StringVarP(&s.HTTPSListen, "https-listen", "", s.HTTPSListen, "Address of the endpoint listener for virtual hosts with TLS; empty turns it off. Environment: NERVIX_HTTPS_LISTEN")
 	flags.StringVarP(&s.ObservabilityListen, "observability-listen", "", s.ObservabilityListen, "Address of /livez, /readyz and /metrics; empty turns it off. Environment: NERVIX_OBSERVABILITY_LISTEN")
+	flags.StringVarP(&s.InterconnectListen, "interconnect-listen", "", s.InterconnectListen, "Address of the listener for other nodes; empty turns it off. Environment: NERVIX_INTERCONNECT_LISTEN")
+	flags.StringVarP(&s.InterconnectEndpoint, "interconnect-endpoint", "", s.InterconnectEndpoint, "Address that other nodes dial; the node certificate must name its host. Empty takes --interconnect-listen. Environment: NERVIX_INTERCONNECT_ENDPOINT")
+	flags.StringVarP(&s.InterconnectCertificate, "interconnect-certificate", "", s.InterconnectCertificate, "PEM certificate chain of the node, with the URI nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files count within three seconds. Environment: NERVIX_INTERCONNECT_CERTIFICATE")
+	flags.StringVarP(&s.InterconnectKey, "interconnect-key", "", s.InterconnectKey, "PEM private key of the node. Environment: NERVIX_INTERCONNECT_KEY")
+	flags.StringVarP(&s.InterconnectCa, "interconnect-ca", "", s.InterconnectCa, "PEM authorities that issue the certificates of nodes. Environment: NERVIX_INTERCONNECT_CA")
+	flags.StringVarP(&s.Seeds, "seeds", "", s.Seeds, "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them. Environment: NERVIX_SEEDS")
+	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only. Environment: NERVIX_FOUND_CLUSTER")
+	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time for which health probes must fail before a node counts as unavailable and can be dropped. Elections do not wait for it. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
+	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint. Environment: NERVIX_GRPC_ENDPOINT")
+	flags.StringVarP(&s.HTTPEndpoint, "http-endpoint", "", s.HTTPEndpoint, "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way. Environment: NERVIX_HTTP_ENDPOINT")
+	flags.StringVarP(&s.HTTPSEndpoint, "https-endpoint", "", s.HTTPSEndpoint, "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way. Environment: NERVIX_HTTPS_ENDPOINT")
 	flags.StringVarP(&s.SuperuserName, "superuser-name", "", s.SuperuserName, "Name of the user that exists from the first start. Environment: NERVIX_SUPERUSER_NAME")
 	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only. Environment: NERVIX_SUPERUSER_PASSWORD")
 	flags.StringVarP(&s.SuperuserPasswordFile, "superuser-password-file", "", s.SuperuserPasswordFile, "File whose first line is the password of the superuser. Environment: NERVIX_SUPERUSER_PASSWORD_FILE")
@@ -333,7 +386,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.DurationVarP(&s.HTTPReadTimeout, "http-read-timeout", "", s.HTTPReadTimeout, "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body or answer. The least rate of a body is taken over this time. Environment: NERVIX_HTTP_READ_TIMEOUT")
 	flags.DurationVarP(&s.HTTPIdleTimeout, "http-idle-timeout", "", s.HTTPIdleTimeout, "Time a kept connection may stay without a request. Environment: NERVIX_HTTP_IDLE_TIMEOUT")
 	flags.IntVarP(&s.ProposalQueue, "proposal-queue", "", s.ProposalQueue, "Changes that may wait for consensus on one node; further ones are refused as busy. Environment: NERVIX_PROPOSAL_QUEUE")
-	flags.VarP(&s.ProposalSizeLimit, "proposal-size-limit", "", "Size of one change in the log. Environment: NERVIX_PROPOSAL_SIZE_LIMIT")
+	flags.VarP(&s.ProposalSizeLimit, "proposal-size-limit", "", "Size of one change in the log; at most 7MiB with --interconnect-listen. Environment: NERVIX_PROPOSAL_SIZE_LIMIT")
 	flags.DurationVarP(&s.RaftTick, "raft-tick", "", s.RaftTick, "Heartbeat interval; an election starts after ten silent ticks. Environment: NERVIX_RAFT_TICK")
 	flags.IntVarP(&s.SnapshotLogEntries, "snapshot-log-entries", "", s.SnapshotLogEntries, "Applied log entries after which the log is compacted; a quarter of them stays for members that lag. Environment: NERVIX_SNAPSHOT_LOG_ENTRIES")
 	flags.BoolVarP(&s.RebuildConsensusLog, "rebuild-consensus-log", "", s.RebuildConsensusLog, "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes. Environment: NERVIX_REBUILD_CONSENSUS_LOG")
@@ -399,6 +452,27 @@ func (s *Server) Validate() error {
 	}
 	if s.ObservabilityListen != "" && !isAddress(s.ObservabilityListen) {
 		found.add("observability-listen", "NERVIX_OBSERVABILITY_LISTEN", "must be a host:port address")
+	}
+	if s.InterconnectListen != "" && !isAddress(s.InterconnectListen) {
+		found.add("interconnect-listen", "NERVIX_INTERCONNECT_LISTEN", "must be a host:port address")
+	}
+	if s.InterconnectEndpoint != "" && !isAddress(s.InterconnectEndpoint) {
+		found.add("interconnect-endpoint", "NERVIX_INTERCONNECT_ENDPOINT", "must be a host:port address")
+	}
+	if s.Seeds != "" && !areAddresses(s.Seeds) {
+		found.add("seeds", "NERVIX_SEEDS", "must be a host:port address")
+	}
+	if s.NodeUnavailabilityInterval < 3*time.Second {
+		found.add("node-unavailability-interval", "NERVIX_NODE_UNAVAILABILITY_INTERVAL", "must be at least 3s")
+	}
+	if s.GRPCEndpoint != "" && !isAddress(s.GRPCEndpoint) {
+		found.add("grpc-endpoint", "NERVIX_GRPC_ENDPOINT", "must be a host:port address")
+	}
+	if s.HTTPEndpoint != "" && !isAddress(s.HTTPEndpoint) {
+		found.add("http-endpoint", "NERVIX_HTTP_ENDPOINT", "must be a host:port address")
+	}
+	if s.HTTPSEndpoint != "" && !isAddress(s.HTTPSEndpoint) {
+		found.add("https-endpoint", "NERVIX_HTTPS_ENDPOINT", "must be a host:port address")
 	}
 	if s.SuperuserName == "" {
 		found.add("superuser-name", "NERVIX_SUPERUSER_NAME", "must not be empty")
@@ -629,6 +703,74 @@ func ServerSettings() []Description {
 			Environment: "NERVIX_OBSERVABILITY_LISTEN",
 			Flag:        "observability-listen",
 			Group:       "Listeners",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_INTERCONNECT_LISTEN",
+			Flag:        "interconnect-listen",
+			Group:       "Cluster",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_INTERCONNECT_ENDPOINT",
+			Flag:        "interconnect-endpoint",
+			Group:       "Cluster",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_INTERCONNECT_CERTIFICATE",
+			Flag:        "interconnect-certificate",
+			Group:       "Cluster",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_INTERCONNECT_KEY",
+			Flag:        "interconnect-key",
+			Group:       "Cluster",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_INTERCONNECT_CA",
+			Flag:        "interconnect-ca",
+			Group:       "Cluster",
+			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_SEEDS",
+			Flag:        "seeds",
+			Group:       "Cluster",
+			Type:        "addresses",
+		},
+		{
+			Default:     "false",
+			Environment: "NERVIX_FOUND_CLUSTER",
+			Flag:        "found-cluster",
+			Group:       "Cluster",
+			Type:        "bool",
+		},
+		{
+			Default:     "10s",
+			Environment: "NERVIX_NODE_UNAVAILABILITY_INTERVAL",
+			Flag:        "node-unavailability-interval",
+			Group:       "Cluster",
+			Type:        "duration",
+		},
+		{
+			Environment: "NERVIX_GRPC_ENDPOINT",
+			Flag:        "grpc-endpoint",
+			Group:       "Cluster",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_HTTP_ENDPOINT",
+			Flag:        "http-endpoint",
+			Group:       "Cluster",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_HTTPS_ENDPOINT",
+			Flag:        "https-endpoint",
+			Group:       "Cluster",
 			Type:        "address",
 		},
 		{

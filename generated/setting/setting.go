@@ -128,6 +128,22 @@ func isAddress(text string) bool {
 	return err == nil && number <= 65535
 }
 
+// Addresses returns the entries of a setting that separates them by commas.
+func Addresses(text string) []string {
+	return strings.Fields(strings.ReplaceAll(text, ",", " "))
+}
+
+// areAddresses tells whether a text lists one address or more.
+func areAddresses(text string) bool {
+	list := Addresses(text)
+	for _, address := range list {
+		if !isAddress(address) {
+			return false
+		}
+	}
+	return len(list) > 0
+}
+
 // isLoopback tells whether an address can be reached from this machine only.
 func isLoopback(address string) bool {
 	host, _, err := net.SplitHostPort(address)

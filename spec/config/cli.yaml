@@ -6,7 +6,7 @@ groups:
   - {name: Input}
   - {name: Output}
 settings:
-  - {flag: address, shorthand: a, type: address, group: Connection, default: "127.0.0.1:47391", required: true, doc: "Session address of a server of the cluster."}
+  - {flag: address, shorthand: a, type: addresses, group: Connection, default: "127.0.0.1:47391", required: true, doc: "Session address of a server of the cluster; of several, separated by commas, the first that answers is taken."}
   - {flag: user, shorthand: u, type: string, group: Connection, default: admin, required: true, doc: "User to authenticate as."}
   - {flag: password, type: string, group: Connection, secret: true, doc: "Password of the user. Prefer the environment variable or the file, flags are visible in process lists."}
   - {flag: password-file, type: path, group: Connection, doc: "File whose first line is the password."}

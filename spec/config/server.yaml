@@ -4,6 +4,7 @@ doc: Without any setting the server starts as a cluster of one node on loopback 
 groups:
   - {name: Node}
   - {name: Listeners, doc: "An empty address turns a listener off where that is said."}
+  - {name: Cluster, doc: "`nervix-cli cluster init` writes these settings and their files. Without --interconnect-listen the node is a cluster of one."}
   - {name: Access}
   - {name: Sessions}
   - {name: HTTP intake}
@@ -19,7 +20,7 @@ groups:
 settings:
   - {flag: db-path, type: path, group: Node, default: nervix-data, required: true, doc: "Directory of everything durable; consensus keeps its part in the directory consensus below it. Relative to the working directory, so that servers started in different directories never share a store.", basis: [CP-026]}
   - {flag: node-id, type: string, group: Node, default: node-1, required: true, doc: "Name of the node in its cluster; it must not change during the life of a store."}
-  - {flag: cluster-id, type: string, group: Node, default: nervix, required: true, doc: "Name of the cluster, shown by SHOW CLUSTER STATUS."}
+  - {flag: cluster-id, type: string, group: Node, default: nervix, required: true, doc: "Name of the cluster, which the certificates of its nodes carry."}
   - {flag: grpc-listen, type: address, group: Listeners, default: "127.0.0.1:47391", required: true, doc: "Address of the session listener for clients."}
   - {flag: grpc-tls-cert-file, type: path, group: Listeners, doc: "PEM certificate chain of the session listener; with its key it turns TLS on. Changed files count from the next connection on."}
   - {flag: grpc-tls-key-file, type: path, group: Listeners, doc: "PEM private key of the session listener."}
@@ -28,6 +29,17 @@ settings:
   - {flag: http-listen, type: address, group: Listeners, default: "127.0.0.1:8080", doc: "Address of the HTTP endpoint listener; empty turns it off."}
   - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off."}
   - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off."}
+  - {flag: interconnect-listen, type: address, group: Cluster, doc: "Address of the listener for other nodes; empty turns it off."}
+  - {flag: interconnect-endpoint, type: address, group: Cluster, doc: "Address that other nodes dial; the node certificate must name its host. Empty takes --interconnect-listen."}
+  - {flag: interconnect-certificate, type: path, group: Cluster, doc: "PEM certificate chain of the node, with the URI nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files count within three seconds."}
+  - {flag: interconnect-key, type: path, group: Cluster, doc: "PEM private key of the node."}
+  - {flag: interconnect-ca, type: path, group: Cluster, doc: "PEM authorities that issue the certificates of nodes."}
+  - {flag: seeds, type: addresses, group: Cluster, doc: "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them."}
+  - {flag: found-cluster, type: bool, group: Cluster, default: "false", doc: "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only."}
+  - {flag: node-unavailability-interval, type: duration, group: Cluster, default: 10s, minimum: 3s, doc: "Time for which health probes must fail before a node counts as unavailable and can be dropped. Elections do not wait for it."}
+  - {flag: grpc-endpoint, type: address, group: Cluster, doc: "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint."}
+  - {flag: http-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way."}
+  - {flag: https-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way."}
   - {flag: superuser-name, type: string, group: Access, default: admin, required: true, doc: "Name of the user that exists from the first start."}
   - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only."}
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
@@ -47,7 +59,7 @@ settings:
   - {flag: http-read-timeout, type: duration, group: HTTP intake, default: 30s, minimum: 100ms, doc: "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body or answer. The least rate of a body is taken over this time."}
   - {flag: http-idle-timeout, type: duration, group: HTTP intake, default: 2m, minimum: 1s, doc: "Time a kept connection may stay without a request."}
   - {flag: proposal-queue, type: int, group: Consensus and storage, default: "256", minimum: "1", maximum: "65536", doc: "Changes that may wait for consensus on one node; further ones are refused as busy."}
-  - {flag: proposal-size-limit, type: bytes, group: Consensus and storage, default: 4MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one change in the log."}
+  - {flag: proposal-size-limit, type: bytes, group: Consensus and storage, default: 4MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one change in the log; at most 7MiB with --interconnect-listen."}
   - {flag: raft-tick, type: duration, group: Consensus and storage, default: 100ms, minimum: 10ms, maximum: 1s, doc: "Heartbeat interval; an election starts after ten silent ticks."}
   - {flag: snapshot-log-entries, type: int, group: Consensus and storage, default: "10000", minimum: "100", doc: "Applied log entries after which the log is compacted; a quarter of them stays for members that lag."}
   - {flag: rebuild-consensus-log, type: bool, group: Consensus and storage, default: "false", doc: "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes."}

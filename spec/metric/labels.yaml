@@ -9,7 +9,7 @@ labels:
   - {name: peer_kind, doc: "Kind of the other end; RELAY for node series."}
   - {name: peer, doc: "Name of the other end."}
   - {name: branch, doc: "Name of the branch declaration, never a key."}
-  - {name: reason, values: [lru, ttl], doc: "Why a branch instance was evicted."}
+  - {name: reason, values: [lru, ttl, resolution, setup, handshake, capacity, closed], doc: "Why a branch instance was evicted (lru, ttl), or why a connection to another node failed."}
   - {name: operation, doc: "Operation of the structured message error."}
   - {name: policy, values: [ignore, log, send], doc: "Message error policy that applied."}
   - {name: stage, values: [source, decode, timestamp], doc: "What failed at an ingestor: the connection of its source, a payload, or an event timestamp."}
@@ -25,7 +25,13 @@ labels:
   - {name: level, values: [DYNAMIC, ENTITY_PAUSE, DOMAIN_PAUSE], doc: "Quiesce level."}
   - {name: queue, values: [session_logins, session_requests, session_notices, session_rows, executions, raft_proposals, raft_reads, raft_messages, raft_apply_bytes, http_connections, endpoint_requests, decoded_rows, relay_batches, node_requests], doc: "Kind of the bounded queue. Those of sessions are summed over the open sessions; relay_batches is one consumer's queue, whose bound holds for each concrete branch."}
   - {name: owner, doc: "What the queue belongs to, such as an ingestor; - when there is one per process."}
+  - {name: pool, doc: "Traffic class of the interconnect."}
+  - {name: quota, doc: "Quota of the interconnect."}
+  - {name: way, values: [inbound, outbound], doc: "Whether the other node began, or this one."}
 label_sets:
+  - {name: Reason, labels: [reason], doc: "Failed connections by reason."}
+  - {name: Pool, labels: [pool, way], doc: "Connections of one traffic class."}
+  - {name: Quota, labels: [quota, way], doc: "Exchanges of one quota."}
   - {name: Node, labels: [domain, target_kind, target, physical_node_id, direction, relay, peer_kind, peer], doc: "One edge of one node."}
   - {name: Relay, labels: [domain, relay, physical_node_id], doc: "One relay on one cluster node."}
   - {name: Branch, labels: [domain, branch, physical_node_id], doc: "One branch declaration on one cluster node."}

@@ -457,10 +457,14 @@ structs:
       - {name: Base, type: u64, doc: "User revision that it was decided against, the right of its sender included."}
       - {name: Name, type: string, doc: The user.}
       - {name: User, type: "?User", doc: What the user becomes; absent to drop it. Revision 0 stands for that of this change.}
+  - name: Takeover
+    doc: Gives every placed node of all domains to one cluster node, also in frozen steps.
+    fields:
+      - {name: Node, type: string, doc: The leader.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
     variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover]

@@ -137,9 +137,9 @@ func TestVoterMovesToAnotherEndpoint(t *testing.T) {
 func TestRemovedProcessStaysOutUntilItStartsAgain(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		remove := func(node string) error { return a.running.Load().Remove(w.Context(), node) }
-		for _, node := range []string{a.name, c.name, "stranger"} {
-			require.ErrorIs(w, remove(node), failure.CodeMembershipRefused)
-		}
+		require.ErrorIs(w, remove(a.name), failure.CodeLiveNode)
+		require.ErrorIs(w, remove(c.name), failure.CodeLiveNode)
+		require.ErrorIs(w, remove("stranger"), failure.CodeMembershipRefused)
 		c.toAll(w.Cut)
 		w.until("unavailable", func() bool { return !a.sees(c).Available })
 		require.NoError(w, remove(c.name))

@@ -29,8 +29,7 @@ type uses struct {
 
 // unused lists what the spec declares and no code uses, with the reason. An entry must go once it is used.
 var unused = map[string]string{
-	"failure LeadershipLost":  "clients know it already; only a cluster of several nodes can raise it",
-	"failure ViewUnconfirmed": "clients know it already; only a cluster of several nodes can raise it",
+	"failure ViewUnconfirmed": "clients know it already; only a barrier over several nodes can raise it",
 	"machine Branch":          "it only documents what branch.Registry does",
 	"machine Connection":      "it only documents what node.Readiness reports",
 }

@@ -19,6 +19,9 @@ const (
 	Replaces = "nervix-replaces"
 	// OneRun is the metadata key that is "true" when the subscriptions of a session shall end at STOP and rebuilds.
 	OneRun = "nervix-one-run"
+	// Nodes is the key of the answer's metadata that lists the session addresses of a cluster's nodes. Only a
+	// client that has logged in gets it.
+	Nodes = "nervix-nodes"
 	// TLSAlert is the fatal alert "unexpected message", with which a server that expects TLS answers plain text.
 	TLSAlert = "\x15\x03\x01\x00\x02\x02\x0a"
 )

@@ -1129,6 +1129,20 @@ func DrawUserChange(t *rapid.T, depth int) *record.UserChange {
 	}
 }
 
+// Takeover draws values of any shape.
+func Takeover() *rapid.Generator[*record.Takeover] {
+	return rapid.Custom(func(t *rapid.T) *record.Takeover {
+		return DrawTakeover(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTakeover draws a value that nests freely for depth levels.
+func DrawTakeover(t *rapid.T, _ int) *record.Takeover {
+	return &record.Takeover{
+		Node: canonicaltest.Text().Draw(t, "Node"),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1257,9 +1271,9 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 15
+	variants := 16
 	if depth <= 0 {
-		variants = 3
+		variants = 4
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Command") {
 	case 0:
@@ -1269,26 +1283,28 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 2:
 		return DrawSweep(t, depth-1)
 	case 3:
-		return DrawConfigure(t, depth-1)
+		return DrawTakeover(t, depth-1)
 	case 4:
-		return DrawEnrol(t, depth-1)
+		return DrawConfigure(t, depth-1)
 	case 5:
-		return DrawAdmit(t, depth-1)
+		return DrawEnrol(t, depth-1)
 	case 6:
-		return DrawRecord(t, depth-1)
+		return DrawAdmit(t, depth-1)
 	case 7:
-		return DrawFinish(t, depth-1)
+		return DrawRecord(t, depth-1)
 	case 8:
-		return DrawDiscard(t, depth-1)
+		return DrawFinish(t, depth-1)
 	case 9:
-		return DrawAdmitCommit(t, depth-1)
+		return DrawDiscard(t, depth-1)
 	case 10:
-		return DrawRecordEngagement(t, depth-1)
+		return DrawAdmitCommit(t, depth-1)
 	case 11:
-		return DrawFinishStep(t, depth-1)
+		return DrawRecordEngagement(t, depth-1)
 	case 12:
-		return DrawStoreReport(t, depth-1)
+		return DrawFinishStep(t, depth-1)
 	case 13:
+		return DrawStoreReport(t, depth-1)
+	case 14:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

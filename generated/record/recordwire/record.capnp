@@ -832,6 +832,12 @@ struct UserChange {
   # What the user becomes; absent to drop it. Revision 0 stands for that of this change.
 }
 
+struct Takeover {
+  # Gives every placed node of all domains to one cluster node, also in frozen steps.
+  node @0 :Text;
+  # The leader.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -926,5 +932,6 @@ struct Command {
     sweep @13 :Sweep;
     freeze @14 :Freeze;
     storeReport @15 :StoreReport;
+    takeover @16 :Takeover;
   }
 }

@@ -7445,6 +7445,75 @@ func NewUserChange_List(s *capnp.Segment, sz int32) (UserChange_List, error) {
 	return capnp.StructList[UserChange](l), err
 }
 
+type Takeover capnp.Struct
+
+// Takeover_TypeID is the unique identifier for the type Takeover.
+const Takeover_TypeID = 0xeb74aa8ae97c1ae6
+
+func NewTakeover(s *capnp.Segment) (Takeover, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Takeover(st), err
+}
+
+func NewRootTakeover(s *capnp.Segment) (Takeover, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Takeover(st), err
+}
+
+func ReadRootTakeover(msg *capnp.Message) (Takeover, error) {
+	root, err := msg.Root()
+	return Takeover(root.Struct()), err
+}
+
+func (s Takeover) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Takeover) DecodeFromPtr(p capnp.Ptr) Takeover {
+	return Takeover(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Takeover) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Takeover) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Takeover) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Takeover) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Takeover) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Takeover) HasNode() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Takeover) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Takeover) SetNode(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// Takeover_List is a list of Takeover.
+type Takeover_List = capnp.StructList[Takeover]
+
+// NewTakeover creates a new list of Takeover.
+func NewTakeover_List(s *capnp.Segment, sz int32) (Takeover_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[Takeover](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -8360,10 +8429,11 @@ const (
 	Command_Which_sweep            Command_Which = 13
 	Command_Which_freeze           Command_Which = 14
 	Command_Which_storeReport      Command_Which = 15
+	Command_Which_takeover         Command_Which = 16
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReport"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeover"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -8397,6 +8467,8 @@ func (w Command_Which) String() string {
 		return s[105:111]
 	case Command_Which_storeReport:
 		return s[111:122]
+	case Command_Which_takeover:
+		return s[122:130]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -8926,6 +8998,38 @@ func (s Command) NewStoreReport() (StoreReport, error) {
 	ss, err := NewStoreReport(capnp.Struct(s).Segment())
 	if err != nil {
 		return StoreReport{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) Takeover() (Takeover, error) {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		panic("Which() != takeover")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Takeover(p.Struct()), err
+}
+
+func (s Command) HasTakeover() bool {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetTakeover(v Takeover) error {
+	capnp.Struct(s).SetUint16(0, 16)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewTakeover sets the takeover field to a newly
+// allocated Takeover struct, preferring placement in s's segment.
+func (s Command) NewTakeover() (Takeover, error) {
+	capnp.Struct(s).SetUint16(0, 16)
+	ss, err := NewTakeover(capnp.Struct(s).Segment())
+	if err != nil {
+		return Takeover{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

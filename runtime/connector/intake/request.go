@@ -65,13 +65,19 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-var errStarting = errors.New("domains are still coming up")
+var (
+	errStarting = errors.New("domains are still coming up")
+	errFollower = errors.New("this node does not lead the cluster")
+)
 
 func (s *Server) route(w http.ResponseWriter, r *http.Request) {
+	if s.refer(w, r) {
+		return
+	}
 	starting := s.Starting.Load()
 	found := s.table.await(r.Context(), r.Host, r.URL.EscapedPath(), r.TLS != nil)
 	switch {
-	case found == nil && starting:
+	case found == nil && (starting || s.Starting.Load()):
 		tally{}.unavailable(w, time.Second, errStarting)
 	case found == nil:
 		tally{}.notFound(w, s.table, r)
@@ -83,6 +89,21 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	default:
 		s.post(w, r, found.sources)
 	}
+}
+
+// refer answers on a node that does not lead, and reports whether it did.
+func (s *Server) refer(w http.ResponseWriter, r *http.Request) bool {
+	if s.options.Elsewhere == nil {
+		return false
+	}
+	leader, away := s.options.Elsewhere(r.TLS != nil)
+	if leader != "" {
+		w.Header().Set("Nervix-Leader", leader)
+	}
+	if away {
+		tally{Leader: leader}.unavailable(w, time.Second, errFollower)
+	}
+	return away
 }
 
 // cancelKey finds the function that cancels the context of a connection.

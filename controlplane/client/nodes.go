@@ -1,0 +1,82 @@
+package client
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"nervix/generated/setting"
+)
+
+// connectAny connects to the first node that answers: the preferred one, those of the Config, then those that the
+// last server named. It returns the failure of the first.
+func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, first error) {
+	c.mu.Lock()
+	var addresses []string
+	for _, address := range slices.Concat([]string{c.address}, setting.Addresses(c.config.Address), c.nodes) {
+		if address != "" && !slices.Contains(addresses, address) {
+			addresses = append(addresses, address)
+		}
+	}
+	c.mu.Unlock()
+	if len(addresses) == 0 {
+		addresses = []string{c.config.Address}
+	}
+	for i, address := range addresses {
+		greeting := c.config.ConnectTimeout
+		if i+1 < len(addresses) {
+			greeting /= 4 // A machine that is gone refuses nothing.
+		}
+		fresh, err := connect(ctx, &c.config, address, former, greeting)
+		if err == nil {
+			return fresh, nil
+		}
+		if !passing(err) || ctx.Err() != nil {
+			return nil, err
+		}
+		if first == nil {
+			first = err
+		}
+	}
+	return nil, first
+}
+
+// use makes a connection the present one.
+func (c *Client) use(fresh *connection) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.connection, c.address, c.nodes = fresh, fresh.address, fresh.nodes
+}
+
+// tries counts the attempts of one request.
+type tries struct {
+	client *Client
+	made   int
+	since  time.Time // the end of the first
+}
+
+// retry returns the bounds for the server, or for the cluster that it belongs to, and how long to go on beyond them.
+func (c *Client) retry() (Retry, time.Duration) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	r := c.config.Retry
+	if !c.patient || len(c.nodes) < 2 {
+		return r, 0
+	}
+	r.Longest = min(r.Longest, electionPause)
+	return r, electionPatience
+}
+
+// last counts an attempt, and reports whether no other may follow.
+func (t *tries) last() bool {
+	if t.made++; t.made == 1 {
+		t.since = time.Now()
+	}
+	r, patience := t.client.retry()
+	return t.made >= r.Attempts && time.Since(t.since) >= patience || t.client.life.Err() != nil
+}
+
+func (t *tries) pause(ctx context.Context) error {
+	r, _ := t.client.retry()
+	return r.pause(ctx, t.made-1)
+}

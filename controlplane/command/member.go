@@ -1,0 +1,54 @@
+package command
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"nervix/controlplane/consensus"
+	"nervix/generated/failure"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// isMember reports whether a cluster node is in the committed membership, or counts for schedules.
+func (s *Service) isMember(node string) bool {
+	return slices.ContainsFunc(s.View().Membership.Members, func(m consensus.Member) bool { return m.Node == node }) ||
+		slices.Contains(s.config.Members().Live, node)
+}
+
+func (s *Service) member(node, path string) error {
+	if !s.isMember(node) {
+		return &failure.UnknownNode{Node: node, Place: failure.AtPath(path)}
+	}
+	return nil
+}
+
+// dropNode routes DROP NODE. The removal is an entry of its own before the result, so an admitted command that
+// finds no member has done its work.
+func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
+	live := &failure.LiveNode{Node: m.Node, Place: failure.AtPath("node")}
+	if slices.Contains(s.config.Members().Live, m.Node) {
+		return route{refusal: live}
+	}
+	if err := s.member(m.Node, "node"); err != nil && s.unfinished(e.Reference) == nil {
+		return route{refusal: err}
+	}
+	return route{decision: func(ctx context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
+		done := record.Outcome{Lines: []string{fmt.Sprintf("dropped node '%s'", m.Node)}}
+		if !s.isMember(m.Node) {
+			return nil, done, nil
+		}
+		if err := s.permitted(s.View(), e); err != nil {
+			return nil, done, err
+		}
+		switch err := s.redirected(s.config.Remove(ctx, m.Node)); {
+		case errors.Is(err, failure.CodeLiveNode):
+			return nil, done, live
+		case err != nil:
+			return nil, done, interrupted{err}
+		}
+		return nil, done, nil
+	}}
+}

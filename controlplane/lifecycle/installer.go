@@ -1,0 +1,189 @@
+package lifecycle
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+)
+
+// Installation is how an installation of a domain ended.
+type Installation struct {
+	// Widened tells that a change could not be applied in place, so that the domain was rebuilt.
+	Widened bool
+	Err     error
+}
+
+// Installer makes the runtime follow the committed state. Its loop installs each domain whose schedule is new,
+// whether or not a command waits for that. Installations of one domain never overlap; those of different
+// domains do. It is safe for concurrent use.
+type Installer struct {
+	state   *state.Machine
+	install func(ctx context.Context, domain string) Installation
+	held    func(domain string) bool
+	wake    chan struct{}
+
+	mu      sync.Mutex
+	domains map[string]*progress
+}
+
+// progress is what the installer publishes of one domain.
+type progress struct {
+	tried   *state.Domain // what the last installation began with
+	result  Installation
+	running bool
+	unheard bool          // no Await has returned the result
+	wanted  bool          // an Await needs a further installation
+	ended   chan struct{} // closed and replaced at the end of each installation
+}
+
+// NewInstaller returns an installer that waits for Run. It leaves a domain alone while held says so.
+func NewInstaller(machine *state.Machine, install func(context.Context, string) Installation, held func(domain string) bool) *Installer {
+	return &Installer{state: machine, install: install, held: held, wake: make(chan struct{}, 1), domains: map[string]*progress{}}
+}
+
+// Run installs until the context ends, and returns when no installation runs.
+func (i *Installer) Run(ctx context.Context) {
+	var running sync.WaitGroup
+	defer running.Wait()
+	for reviewed, woken := uint64(0), true; ctx.Err() == nil; {
+		view, changed := i.state.Watch()
+		if woken || view.Revision != reviewed {
+			for _, d := range view.Domains() {
+				if i.begin(d) {
+					running.Go(func() { i.end(d, i.install(ctx, d.Record.Name), true) })
+				}
+			}
+		}
+		reviewed, woken = view.Revision, false
+		select {
+		case <-changed:
+		case <-i.wake:
+			woken = true
+		case <-ctx.Done():
+		}
+	}
+}
+
+// Review makes the loop look at all domains again, as it must when one is no longer held.
+func (i *Installer) Review() {
+	select {
+	case i.wake <- struct{}{}:
+	default:
+	}
+}
+
+// Outside runs an installation that the holder of a domain makes, so that the loop does not repeat it.
+func (i *Installer) Outside(domain string, install func() error) error {
+	d, err := i.state.View().Domain(domain)
+	if err == nil {
+		err = install()
+		i.end(d, Installation{Err: err}, false)
+	}
+	return err
+}
+
+// Await returns the result of installing what is committed of a domain. A result is returned once. The next
+// call waits for a further installation, so that a command which changes nothing tries a failed domain again.
+func (i *Installer) Await(ctx context.Context, domain string) Installation {
+	for {
+		d, err := i.state.View().Domain(domain)
+		if err != nil {
+			return Installation{Err: err}
+		}
+		result, ended := i.claim(d)
+		if ended == nil {
+			return result
+		}
+		i.Review()
+		select {
+		case <-ended:
+		case <-ctx.Done():
+			return Installation{Err: ctx.Err()}
+		}
+	}
+}
+
+// claim returns the result for a domain, or else a channel to wait for.
+func (i *Installer) claim(d *state.Domain) (Installation, <-chan struct{}) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	p := i.of(d)
+	switch {
+	case p.running:
+	case p.unheard && !p.differs(d):
+		p.unheard = false
+		return p.result, nil
+	default:
+		p.wanted = true
+	}
+	return Installation{}, p.ended
+}
+
+// begin reports whether a domain is to be installed now. The caller must then call end.
+func (i *Installer) begin(d *state.Domain) bool {
+	if i.held(d.Record.Name) {
+		return false
+	}
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	p := i.of(d)
+	if p.running {
+		return false
+	}
+	// The view of the loop may be older than what was installed or is waited for.
+	d, err := i.state.View().Domain(d.Record.Name)
+	if err != nil || !p.wanted && !p.differs(d) && !p.mayHaveContent(d) {
+		return false
+	}
+	p.running, p.wanted, p.tried = true, false, d
+	return true
+}
+
+func (i *Installer) end(d *state.Domain, result Installation, own bool) {
+	defer i.Review()
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	p := i.of(d)
+	if !own {
+		p.tried = d
+	}
+	p.result, p.running, p.unheard = result, false, own
+	close(p.ended)
+	p.ended = make(chan struct{})
+}
+
+// of returns the progress of a domain. The caller holds the mutex.
+func (i *Installer) of(d *state.Domain) *progress {
+	if i.domains[d.Record.Name] == nil {
+		i.domains[d.Record.Name] = &progress{ended: make(chan struct{})}
+	}
+	return i.domains[d.Record.Name]
+}
+
+// differs reports whether the schedule is another than the last one tried. An upload changes only the revision,
+// and must install nothing: it may land in the middle of the pause of another command.
+func (p *progress) differs(d *state.Domain) bool {
+	if p.tried == nil {
+		return true
+	}
+	if p.tried.Record.Revision == d.Record.Revision {
+		return false
+	}
+	if !p.tried.Schedule.Equal(d.Schedule) {
+		return true
+	}
+	if !p.lacksContent() {
+		p.tried = d // spares the next comparison
+	}
+	return false
+}
+
+// mayHaveContent reports whether an upload may have brought what the last installation lacked.
+func (p *progress) mayHaveContent(d *state.Domain) bool {
+	return p.lacksContent() && p.tried.Record.Revision != d.Record.Revision
+}
+
+func (p *progress) lacksContent() bool { return errors.Is(p.result.Err, failure.CodeResourceMissing) }

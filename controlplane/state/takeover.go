@@ -1,0 +1,83 @@
+package state
+
+import (
+	"bytes"
+	"errors"
+	"slices"
+
+	"nervix/generated/machine"
+	"nervix/generated/record"
+)
+
+// OwnedElsewhere reports whether a Takeover by the cluster node would change anything.
+func (v *View) OwnedElsewhere(node string) bool {
+	var placements [][]record.ScheduledNode
+	for _, d := range v.Domains() {
+		placements = append(placements, d.Record.Nodes)
+	}
+	for _, s := range v.pendingSteps() {
+		placements = append(placements, placementOf(s.Effect))
+	}
+	return slices.ContainsFunc(slices.Concat(placements...), func(n record.ScheduledNode) bool { return !n.EveryNode && n.Primary != node })
+}
+
+// pendingSteps lists the frozen steps that are still to be applied.
+func (v *View) pendingSteps() []*record.Step {
+	return slices.DeleteFunc(v.steps.Values(), func(s *record.Step) bool { return s.Effect == nil || machine.StepState(s.State).Terminal() })
+}
+
+func placementOf(effect record.Effect) []record.ScheduledNode {
+	switch c := effect.(type) {
+	case *record.ModelChange:
+		return c.Nodes
+	case *record.LifecycleChange:
+		return c.Nodes
+	case *record.DomainAlteration:
+		return c.Nodes
+	}
+	return nil
+}
+
+// takeover gives all placed nodes to one cluster node. Frozen steps follow in the same write, so the revisions
+// of the domains can stay: a COMMIT that the former leader began goes on, and moves nothing back.
+func (w *work) takeover(c *record.Takeover) error {
+	give := func(nodes []record.ScheduledNode) {
+		for i := range nodes {
+			if !nodes[i].EveryNode {
+				nodes[i].Primary, nodes[i].Replicas = c.Node, nil
+			}
+		}
+	}
+	steps, former := w.pendingSteps(), &work{View: w.fork()}
+	w.change()
+	for _, d := range w.Domains() {
+		r := d.Record.Clone()
+		give(r.Nodes)
+		if err := w.putDomain(r, d.Schedule.Models); err != nil {
+			return err
+		}
+	}
+	for _, s := range steps {
+		s = s.Clone()
+		give(placementOf(s.Effect))
+		if s.Replaced != nil {
+			give(s.Replaced.Change.Nodes)
+		}
+		if err := errors.Join(w.keepRestorable(s.Replaced, former), w.putStep(s)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// keepRestorable keeps a replacement valid, if it was so before the owners changed.
+func (w *work) keepRestorable(r *record.Replacement, former *work) error {
+	if r == nil {
+		return nil
+	}
+	before, err := former.schedule(r.Change.Domain)
+	if err == nil && bytes.Equal(before, r.After) {
+		r.After, err = w.schedule(r.Change.Domain)
+	}
+	return err
+}
