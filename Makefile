@@ -6,7 +6,7 @@ export CGO_ENABLED ?= 0
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 
-.PHONY: build demo test invariants race generate toolchain check compat bench microbench soak crowd fuzz clean
+.PHONY: build demo test invariants simulation race generate toolchain check compat bench microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -o $(BIN)/ ./cmd/...
@@ -22,6 +22,9 @@ test: ## Run the whole test suite; vet is a gate of its own
 
 invariants: ## Run the data plane with the checks of its invariants compiled in
 	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay flush node execution connector/...) ./tools/search ./tools/commandsearch
+
+simulation: ## Run 300 seeded clusters with cuts, stalls, resets and restarts, on two cores
+	./tools/check/worlds 1 300
 
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 go test -race ./controlplane/... ./runtime/... ./cmd/...
