@@ -27,7 +27,7 @@ type Client struct {
 	mu sync.Mutex
 	// connection changes under both mu and the token of connecting; either is enough to read it.
 	connection *connection
-	// address is tried first by the next connection; nodes are those that the last server named.
+	// address is tried first by the next connection; nodes are those that the servers of a cluster have named.
 	address string
 	nodes   []string
 	domain  string

@@ -8,8 +8,8 @@ import (
 	"nervix/generated/setting"
 )
 
-// connectAny connects to the first node that answers: the preferred one, those of the Config, then those that the
-// last server named. It returns the failure of the first.
+// connectAny connects to the first node that answers: the preferred one, those of the Config, then those that
+// servers have named. It returns the failure of the first.
 func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, first error) {
 	c.mu.Lock()
 	var addresses []string
@@ -45,7 +45,19 @@ func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, 
 func (c *Client) use(fresh *connection) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.connection, c.address, c.nodes = fresh, fresh.address, fresh.nodes
+	c.connection, c.address = fresh, fresh.address
+	c.learn(fresh.nodes...)
+}
+
+// mostNodes bounds the addresses that a client remembers.
+const mostNodes = 64
+
+// learn puts addresses in front of the known ones. Those stay, because a node that has just started names only
+// itself. The caller holds the mutex.
+func (c *Client) learn(addresses ...string) {
+	former := slices.DeleteFunc(c.nodes, func(known string) bool { return slices.Contains(addresses, known) })
+	c.nodes = slices.Concat(addresses, former)
+	c.nodes = c.nodes[:min(len(c.nodes), mostNodes)]
 }
 
 // tries counts the attempts of one request.
@@ -60,7 +72,7 @@ func (c *Client) retry() (Retry, time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	r := c.config.Retry
-	if !c.patient || len(c.nodes) < 2 {
+	if !c.patient || len(c.nodes) == 0 {
 		return r, 0
 	}
 	r.Longest = min(r.Longest, electionPause)

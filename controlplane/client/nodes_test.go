@@ -41,6 +41,19 @@ func TestClientOutlastsItsNodeAndAnElection(t *testing.T) {
 	require.EqualValues(t, 21, asked.Load())
 }
 
+func TestClientKeepsTheNodesThatAFreshOneDoesNotName(t *testing.T) {
+	done := func() error { return nil }
+	last, fresh := answering(t, nil, done), answering(t, []string{"127.0.0.1:1"}, done)
+	first := answering(t, []string{fresh.Address, last.Address}, done)
+	c := dial(t, configure(first))
+	for _, gone := range []*sessiontest.Server{first, fresh} {
+		gone.Stop()
+		result, err := c.Execute(background(t), "x")
+		require.NoError(t, err)
+		require.NoError(t, result.Err())
+	}
+}
+
 func TestDialTakesTheFirstNodeThatAnswers(t *testing.T) {
 	gone, up := answering(t, nil, nil), answering(t, nil, func() error { return nil })
 	gone.Stop()

@@ -106,6 +106,7 @@ func (c *Client) follow(from *connection, result *Result) {
 	}
 	c.mu.Lock()
 	c.address = result.Redirect.Endpoint
+	c.learn(c.address)
 	c.mu.Unlock()
 	from.shut()
 }
