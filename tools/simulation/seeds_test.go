@@ -1,3 +1,6 @@
+// The post-quantum key exchange takes an eighth of the time of a world, and decides nothing in it.
+//go:debug tlsmlkem=0
+
 package simulation_test
 
 import (
