@@ -18,7 +18,11 @@ import (
 )
 
 // Check returns a failure.OutOfRange, placed by its path, for every number and pattern of a statement beyond its bound.
+// A statement with a jaq program that is too large gets only that failure.
 func Check(s statement.Statement) error {
+	if err := largePrograms(s); err != nil {
+		return err
+	}
 	faults := largePatterns(s)
 	note := beyond(func(n bound.Number) { faults = append(faults, excess(n)) })
 	if create, is := s.(*statement.CreateModel); is {

@@ -25,12 +25,8 @@ const mostUnrolled = 1 << 20
 // largePatterns returns a failure for every literal pattern of a statement that compiles too large. Other faults of a
 // pattern fail the rows that meet it.
 func largePatterns(s statement.Statement) (faults []error) {
-	var root any = s
-	if create, is := s.(*statement.CreateModel); is {
-		root = create.Model
-	}
 	unrolled := 0
-	walk(reflect.ValueOf(root), nil, func(path []any, part any) {
+	walk(rootOf(s), nil, func(path []any, part any) {
 		judge := func(text string, compile func(string) (*pattern.Pattern, error), below ...any) {
 			if unrolled > mostUnrolled {
 				return
@@ -93,6 +89,14 @@ func patternsOf(program *string) (texts []string) {
 		}
 	})
 	return texts
+}
+
+// rootOf returns what the paths of a statement start at.
+func rootOf(s statement.Statement) reflect.Value {
+	if create, is := s.(*statement.CreateModel); is {
+		return reflect.ValueOf(create.Model)
+	}
+	return reflect.ValueOf(s)
 }
 
 // deepestWalk keeps the stack small. A pattern below it still has the bound of every search.
