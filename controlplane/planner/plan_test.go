@@ -3,6 +3,7 @@ package planner_test
 import (
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
@@ -20,7 +21,9 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/revision"
+	"nervix/grammar"
 	"nervix/runtime/lookup"
+	"nervix/runtime/program"
 )
 
 func kinds(list []datatype.Type) []string {
@@ -300,6 +303,15 @@ func TestDeepestExpressionsPlan(t *testing.T) {
 	require.NoError(t, err)
 	require.True(t, planned.Equal(decoded))
 	compile(t, decoded)
+}
+
+// Whatever the grammar reads compiles: a change that is committed and cannot be activated takes its domain down.
+func TestLongestExpressionsCompile(t *testing.T) {
+	const arm = "WHEN 1 THEN 2 "
+	arms := strings.Repeat(arm, (grammar.MaximumTokens-100)/len(strings.Fields(arm)))
+	compile(t, plan(t, small+"CREATE JUNCTION long FROM r UNBRANCHED TO q INHERIT b SET a = CASE input.a "+arms+
+		"ELSE 0 END FLUSH IMMEDIATE ON MESSAGE ERROR LOG;"))
+	require.GreaterOrEqual(t, program.MaximumRegisters, grammar.MaximumTokens)
 }
 
 // A node is planned anew exactly when a hash map that it looks up changes.

@@ -15,7 +15,8 @@ import (
 
 // Bounds of a program.
 const (
-	maximumRegisters = 1 << 16
+	// MaximumRegisters is above the words and marks of a statement, so that every accepted statement compiles.
+	MaximumRegisters = 1 << 18
 	maximumNesting   = 200
 	// maximumFolded is the size of a text that folding may produce.
 	maximumFolded = 1 << 16
@@ -56,8 +57,8 @@ type compiler struct {
 }
 
 func newCompiler(registers uint32, schemas Schemas, library Library, target *Target) (*compiler, error) {
-	if registers > maximumRegisters {
-		return nil, fmt.Errorf("%d registers are above the bound of %d", registers, maximumRegisters)
+	if registers > MaximumRegisters {
+		return nil, fmt.Errorf("%d registers are above the bound of %d", registers, MaximumRegisters)
 	}
 	ended := make(chan struct{})
 	close(ended)
