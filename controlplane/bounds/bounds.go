@@ -17,13 +17,13 @@ import (
 	"nervix/generated/statement"
 )
 
-// Check returns a failure.OutOfRange, placed by its path, for every number and pattern of a statement beyond its bound.
+// Check returns a failure.OutOfRange, placed by its path, for every number, list and pattern of a statement beyond its bound.
 // A statement with a jaq program that is too large gets only that failure.
 func Check(s statement.Statement) error {
 	if err := largePrograms(s); err != nil {
 		return err
 	}
-	faults := largePatterns(s)
+	faults := append(largePatterns(s), longLists(s)...)
 	note := beyond(func(n bound.Number) { faults = append(faults, excess(n)) })
 	if create, is := s.(*statement.CreateModel); is {
 		visitModel(create.Model, note) // the paths of a CREATE are those of its Model
