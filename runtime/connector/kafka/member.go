@@ -216,7 +216,8 @@ func (m *member) admit(ctx context.Context, group []taken) (connector.Attempt, e
 func (t taken) position() connector.Position {
 	r := t.record
 	at := connector.Position{Topic: r.Topic, Partition: r.Partition, Offset: r.Offset, Key: r.Key, Tombstone: r.Value == nil, Log: t.log}
-	if r.Timestamp.UnixMilli() != noTimestamp {
+	// The client library counts nanoseconds in 64 bits. A timestamp beyond them wraps around to a fraction of a millisecond.
+	if r.Timestamp.UnixMilli() != noTimestamp && r.Timestamp.Nanosecond()%int(time.Millisecond) == 0 {
 		at.Time = r.Timestamp
 	}
 	return at
