@@ -26,7 +26,7 @@ clients:
       - {name: sasl.username, credential: true, doc: User of the mechanism.}
       - {name: sasl.password, credential: true, doc: Password of the mechanism.}
       - {name: request.timeout.ms, most: 2147483647, doc: Longest wait of a broker for its replicas.}
-      - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; no more than an hour is used.}
+      - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; at least 5 s and at most an hour are used.}
       - {name: connections.max.idle.ms, most: 2147483647, doc: "Idle time that closes a connection; 15 minutes for 0, and at most."}
       - {name: socket.connection.setup.timeout.ms, most: 2147483647, doc: Longest connection attempt.}
       - {name: session.timeout.ms, most: 2147483647, doc: Silence that removes a member from its group.}

@@ -155,7 +155,7 @@ func TestTheValuesOfLibrdkafkaAreAccepted(t *testing.T) {
 		queue.buffering.max.messages=0 queue.buffering.max.kbytes=2147483647 metadata.max.age.ms=86400000 request.timeout.ms=1
 		fetch.wait.max.ms=0 fetch.max.bytes=0 fetch.max.bytes=2147483135 max.poll.interval.ms=1 linger.ms=900000 client.id=
 		message.max.bytes=1000000000 compression.codec=inherit compression.type=GZIP enable.idempotence=1 ssl.ca.location=probe
-		ssl.engine.id=dynamic ssl.cipher.suites=`) {
+		ssl.engine.id=dynamic ssl.cipher.suites= metadata.max.age.ms=1 metadata.max.age.ms=3000 isolation.level=READ_COMMITTED`) {
 		for _, use := range []use{consuming, producing} {
 			name, value, _ := strings.Cut(setting, "=")
 			options, err := clientOptions(client(at, "security.protocol", "ssl", name, value), use)

@@ -60,6 +60,9 @@ var producerDefaults = map[string]string{"partitioner": "consistent_random", "al
 // shortest is the least that the client library takes for most timeouts.
 const shortest = 100 * time.Millisecond
 
+// leastMetadataAge is the pause that the client library keeps between refreshes. It refuses a shorter age.
+const leastMetadataAge = 5 * time.Second
+
 // forever stands for a wait without a limit.
 const forever = time.Duration(math.MaxInt64)
 
@@ -70,7 +73,7 @@ const mostQueued = 1 << 20
 var properties = map[string]property{
 	"client.id":                          {both, func(v string) ([]kgo.Opt, bool) { return opts(kgo.ClientID(v)), true }},
 	"request.timeout.ms":                 {producing, milliseconds(func(d time.Duration) kgo.Opt { return kgo.ProduceRequestTimeout(max(d, shortest)) })},
-	"metadata.max.age.ms":                {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.MetadataMaxAge(min(max(d, time.Second), time.Hour)) })},
+	"metadata.max.age.ms":                {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.MetadataMaxAge(min(max(d, leastMetadataAge), time.Hour)) })},
 	"connections.max.idle.ms":            {both, milliseconds(idleTimeout)},
 	"socket.connection.setup.timeout.ms": {both, milliseconds(func(d time.Duration) kgo.Opt { return kgo.DialTimeout(d) })},
 
@@ -191,7 +194,7 @@ func resetOf(client *revision.Client) reset {
 }
 
 func isolation(value string) ([]kgo.Opt, bool) {
-	switch value {
+	switch strings.ToLower(value) {
 	case "read_committed":
 		return opts(kgo.FetchIsolationLevel(kgo.ReadCommitted())), true
 	case "read_uncommitted":
