@@ -9,6 +9,8 @@ import (
 	"math/big"
 	"slices"
 	"strconv"
+	"strings"
+	"unicode/utf8"
 
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
@@ -37,12 +39,36 @@ func readXML(payload []byte, marked bool) (any, error) {
 		case errors.Is(err, io.EOF):
 			return r.finish()
 		case err != nil:
-			return nil, r.malformed(invalid(text))
+			return nil, r.malformed(xmlFault(text, err))
 		}
 		if err := r.take(token); err != nil {
 			return nil, err
 		}
 	}
+}
+
+// xmlFaults are the reasons for the parser's messages, by their beginnings. The messages repeat the document.
+var xmlFaults = []struct{ message, reason string }{
+	{"invalid character entity", "an & begins neither one of the five entities of XML nor the number of a character"},
+	{"illegal character code", "a text has a character that XML has not"},
+	{"unexpected EOF", "the document ends too early"},
+	{"unquoted or missing attribute value", "an attribute has no value in quotes"},
+	{"attribute name without =", "an attribute has no value in quotes"},
+	{"unescaped <", "a < that begins no element must be written &lt;"},
+	{"expected element name after <", "a < that begins no element must be written &lt;"},
+	{`invalid sequence "--"`, "a comment holds --"},
+}
+
+// xmlFault returns why the parser refused a text.
+func xmlFault(text []byte, err error) string {
+	if syntax, is := errors.AsType[*xml.SyntaxError](err); is && utf8.Valid(text) {
+		for _, known := range xmlFaults {
+			if strings.HasPrefix(syntax.Msg, known.message) {
+				return known.reason
+			}
+		}
+	}
+	return invalid(text)
 }
 
 type xmlReader struct {
