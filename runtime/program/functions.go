@@ -90,12 +90,12 @@ func elementary(name string, a []term, compute func(float64) float64) (term, err
 	return term{step: &elementaryMap{a[0].register, compute, notFinite(name)}}, nil
 }
 
-func (functions) Acos(a []term) (term, error) { return elementary("acos", a, math.Acos) }
-func (functions) Asin(a []term) (term, error) { return elementary("asin", a, math.Asin) }
+func (functions) Acos(a []term) (term, error) { return elementary("acos", a, arcCosine) }
+func (functions) Asin(a []term) (term, error) { return elementary("asin", a, arcSine) }
 func (functions) Atan(a []term) (term, error) { return elementary("atan", a, math.Atan) }
 func (functions) Cos(a []term) (term, error)  { return elementary("cos", a, math.Cos) }
 func (functions) Tan(a []term) (term, error)  { return elementary("tan", a, math.Tan) }
-func (functions) Exp(a []term) (term, error)  { return elementary("exp", a, math.Exp) }
+func (functions) Exp(a []term) (term, error)  { return elementary("exp", a, exponential) }
 func (functions) Ln(a []term) (term, error)   { return elementary("ln", a, naturalLog) }
 func (functions) Sqrt(a []term) (term, error) { return elementary("sqrt", a, math.Sqrt) }
 

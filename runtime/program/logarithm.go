@@ -50,6 +50,8 @@ func power(x, y float64) float64 {
 		return powersOfTen[int(y)-lowestTen]
 	case subnormal(x):
 		return math.Pow(x*(1<<subnormalShift), y) * math.Exp2(-subnormalShift*y)
+	case math.Abs(y) > largeExponent:
+		return largePower(x, y)
 	}
 	return math.Pow(x, y)
 }
