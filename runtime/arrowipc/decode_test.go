@@ -3,6 +3,7 @@ package arrowipc
 import (
 	"bytes"
 	"encoding/binary"
+	"strconv"
 	"testing"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -89,6 +90,21 @@ func TestRecordsSurvive(t *testing.T) {
 		require.True(t, want.Schema().Equal(got.Schema()), "%s and %s", want.Schema(), got.Schema())
 		require.True(t, array.RecordEqual(want, got), "%v and %v", want, got)
 	})
+}
+
+// A statement of 250,000 words and marks declares fewer than 100,000 columns, elements of collections included.
+func TestTheWidestSchemaSurvives(t *testing.T) {
+	builder := array.NewInt64Builder(memory.DefaultAllocator)
+	builder.Append(7)
+	column := builder.NewArray()
+	fields, columns := make([]arrow.Field, 100_000), make([]arrow.Array, 100_000)
+	for i := range fields {
+		fields[i], columns[i] = arrow.Field{Name: "f" + strconv.Itoa(i), Type: column.DataType()}, column
+	}
+	want := array.NewRecordBatch(arrow.NewSchema(fields, nil), columns, 1)
+	got, err := Decode(write(t, want))
+	require.NoError(t, err)
+	require.True(t, array.RecordEqual(want, got))
 }
 
 func sample(t require.TestingT) arrow.RecordBatch {

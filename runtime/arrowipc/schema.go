@@ -5,8 +5,9 @@ import (
 )
 
 const (
-	// maximumFields bounds the columns of a stream, elements of collections included.
-	maximumFields = 16 << 10
+	// maximumFields bounds the columns of a stream, elements of collections included. It is above what a statement
+	// can declare, because state that cannot be read back is lost.
+	maximumFields = 1 << 18
 	// MaximumNesting bounds nested collections, a little below what the Arrow library can write.
 	MaximumNesting = 60
 	// maximumDepth also counts the fields of the schema and the empty children of the innermost type.
