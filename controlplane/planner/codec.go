@@ -2,7 +2,6 @@ package planner
 
 import (
 	"path"
-	"slices"
 	"strings"
 
 	"nervix/generated/model"
@@ -60,14 +59,32 @@ func protobufWire(m *model.WireProtobuf) *revision.ProtobufWire {
 // fieldWire returns the external fields in the order of the schema.
 func fieldWire(format revision.FieldFormat, mode model.WireMode, internal *model.Schema, external []model.WireJSONField, encodings []string) *revision.FieldWire {
 	lowered := &revision.FieldWire{Format: format, Strict: mode == model.WireModeStrict, Fields: make([]revision.WireField, len(internal.Fields))}
+	places, encoded := placesOf(external, func(field model.WireJSONField) string { return field.Name }), setOf(encodings)
 	for i := range internal.Fields {
 		name := internal.Fields[i].Name
-		field := &external[slices.IndexFunc(external, func(field model.WireJSONField) bool { return field.Name == name })]
+		field := &external[places[name]]
 		lowered.Fields[i] = revision.WireField{
-			Name: externalName(name, field.External), Type: wireType(field.Type), Optional: field.Optional, RFC3339: slices.Contains(encodings, name),
+			Name: externalName(name, field.External), Type: wireType(field.Type), Optional: field.Optional, RFC3339: encoded[name],
 		}
 	}
 	return lowered
+}
+
+// placesOf returns the indexes of fields by their names.
+func placesOf[Field any](fields []Field, name func(Field) string) map[string]int {
+	places := make(map[string]int, len(fields))
+	for i, field := range fields {
+		places[name(field)] = i
+	}
+	return places
+}
+
+func setOf(names []string) map[string]bool {
+	set := make(map[string]bool, len(names))
+	for _, name := range names {
+		set[name] = true
+	}
+	return set
 }
 
 func externalName(name string, external *string) string {
@@ -80,12 +97,12 @@ func externalName(name string, external *string) string {
 // avroWire returns the external fields in the order of the wire schema, which is that of the record.
 func avroWire(internal *model.Schema, external *model.WireAVROSchema, encodings []string) *revision.AvroWire {
 	lowered := &revision.AvroWire{Record: external.Name, Fields: make([]revision.AvroField, len(external.Fields))}
+	columns, encoded := placesOf(internal.Fields, func(field model.SchemaField) string { return field.Name }), setOf(encodings)
 	for i := range external.Fields {
 		field := &external.Fields[i]
-		column := slices.IndexFunc(internal.Fields, func(internal model.SchemaField) bool { return internal.Name == field.Name })
 		lowered.Fields[i] = revision.AvroField{
-			Column: uint32(column), Name: externalName(field.Name, field.External), Type: avroTypes[field.Type],
-			Optional: field.Optional, RFC3339: slices.Contains(encodings, field.Name),
+			Column: uint32(columns[field.Name]), Name: externalName(field.Name, field.External), Type: avroTypes[field.Type],
+			Optional: field.Optional, RFC3339: encoded[field.Name],
 		}
 	}
 	return lowered

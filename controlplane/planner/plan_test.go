@@ -3,6 +3,7 @@ package planner_test
 import (
 	"errors"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -312,6 +313,32 @@ func TestLongestExpressionsCompile(t *testing.T) {
 	compile(t, plan(t, small+"CREATE JUNCTION long FROM r UNBRANCHED TO q INHERIT b SET a = CASE input.a "+arms+
 		"ELSE 0 END FLUSH IMMEDIATE ON MESSAGE ERROR LOG;"))
 	require.GreaterOrEqual(t, program.MaximumRegisters, grammar.MaximumTokens)
+}
+
+// Every change plans its domain again, so the time must not grow with the square of the fields or host names.
+func TestWideDefinitionsPlan(t *testing.T) {
+	const count = 20_000
+	names := make([]string, count)
+	for i := range names {
+		names[i] = "f" + strconv.Itoa(i)
+	}
+	fields, encodings := strings.Join(names, " DATETIME,")+" DATETIME", strings.Join(names, " AS RFC3339,")+" AS RFC3339"
+	slices.Reverse(names)
+	for _, format := range []string{"JSON", "AVRO"} {
+		planned := plan(t, "CREATE VHOST v "+strings.Join(names, ",")+"; CREATE SCHEMA s ("+fields+");"+
+			"CREATE WIRE "+format+" SCHEMA w MODE STRICT ("+strings.Join(names, " STRING,")+" STRING NAMED 'last');"+
+			"CREATE CODEC c FROM WIRE "+format+" SCHEMA w TO SCHEMA s ENCODE "+encodings+`;
+			CREATE RELAY r SCHEMA s UNBRANCHED; CREATE ENDPOINT e ON v PATH '/' TYPE HTTP;
+			CREATE INGESTOR i FROM ENDPOINT e MODE NO_ACK SEQUENTIAL ON QUIESCE REJECT RETRY AFTER 1s DECODE USING c
+			TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`)
+		if wire, is := planned.Codecs[0].Wire.(*revision.FieldWire); is {
+			require.Equal(t, "last", wire.Fields[0].Name)
+			require.True(t, wire.Fields[0].RFC3339)
+			continue
+		}
+		want := revision.AvroField{Column: 0, Name: "last", Type: revision.AvroTypeString, RFC3339: true}
+		require.Equal(t, want, planned.Codecs[0].Wire.(*revision.AvroWire).Fields[count-1])
+	}
 }
 
 // A node is planned anew exactly when a hash map that it looks up changes.

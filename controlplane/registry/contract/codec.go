@@ -172,10 +172,14 @@ func (c *codecCheck) fields(side string, wire []wireField) {
 		return
 	}
 	encoded := c.encodings(c.codec, declared)
+	places := make(map[string]int, len(wire))
+	for i, field := range slices.Backward(wire) { // the first of equal names counts
+		places[field.name] = i
+	}
 	for i := range declared.Fields {
 		field := &declared.Fields[i]
-		at := slices.IndexFunc(wire, func(w wireField) bool { return w.name == field.Name })
-		if at < 0 {
+		at, known := places[field.Name]
+		if !known {
 			c.report.Add("wire.schema", &failure.CodecField{Name: field.Name, Present: declared.Name, Absent: side})
 			continue
 		}

@@ -1,7 +1,6 @@
 package contract
 
 import (
-	"slices"
 	"strings"
 
 	"nervix/generated/failure"
@@ -25,10 +24,12 @@ func (r *resolver) VisitVhost(m *model.Vhost) Contract {
 	if len(m.Hosts) == 0 {
 		r.report.Add("hosts", &failure.MissingPart{Part: "host name"})
 	}
+	seen := make(map[string]bool, len(m.Hosts))
 	for i, host := range m.Hosts {
-		if slices.Contains(m.Hosts[:i], host) {
+		if seen[host] {
 			r.report.Add(at("", "hosts", i), &failure.DuplicateItem{Item: "host name", Name: host})
 		}
+		seen[host] = true
 	}
 	return &Static{}
 }
