@@ -343,6 +343,12 @@ func TestRoundTrip(t *testing.T) {
 	}
 }
 
+func TestJSONIsYAML(t *testing.T) {
+	value, err := Read(revision.DocumentFormatYaml, []byte(`{"a": "x\/y \ud83d\ude00"}`))
+	require.NoError(t, err)
+	require.Equal(t, object{"a": "x/y 😀"}, value)
+}
+
 // Random texts seldom hold several blanks and line breaks, so that all short ones are tried in each place.
 func TestBlankTextsSurviveYAML(t *testing.T) {
 	texts := []string{""}

@@ -12,6 +12,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/go-json-experiment/json/jsontext"
 	"go.yaml.in/yaml/v3"
 
 	"nervix/generated/revision"
@@ -29,6 +30,9 @@ const aliasText = 64 << 20
 // readYAML reads one document. Keys must be scalars and stand once; << merges.
 func readYAML(payload []byte) (any, error) {
 	root, err := onlyDocument(payload)
+	if err != nil && jsontext.Value(payload).IsValid() {
+		return readJSON(payload) // JSON is YAML, but the parser lacks some of its escapes.
+	}
 	if err != nil {
 		return nil, err
 	}
