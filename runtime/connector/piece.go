@@ -7,6 +7,8 @@ type Framing uint8
 const (
 	// FramingOpaque keeps a body whole, unless its sender says that it holds lines.
 	FramingOpaque Framing = iota
+	// FramingMessages makes a record of each syslog message.
+	FramingMessages
 	// FramingValues makes a record of each JSON value. An array stays whole: a program may read it.
 	FramingValues
 	// FramingObjects also makes a record of each element of a JSON array.

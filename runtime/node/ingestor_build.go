@@ -84,6 +84,9 @@ func framing(plan *revision.Codec) connector.Framing {
 	if wire, is := plan.Wire.(*revision.DocumentWire); is && wire.Format == revision.DocumentFormatJson {
 		return connector.FramingValues
 	}
+	if _, is := plan.Wire.(*revision.SyslogWire); is {
+		return connector.FramingMessages
+	}
 	return connector.FramingOpaque
 }
 

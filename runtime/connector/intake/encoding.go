@@ -43,12 +43,43 @@ type coding struct {
 }
 
 var codings = map[string]coding{
-	"gzip":    {inflaterBytes, func(r *bufio.Reader) (io.Reader, error) { return gzip.NewReader(r) }},
+	"gzip":    {inflaterBytes, gunzip},
 	"deflate": {inflaterBytes, inflate},
 	"zstd": {zstdWindow, func(r *bufio.Reader) (io.Reader, error) {
 		// A decoder without concurrency starts no goroutine, so that it needs no Close.
 		return zstd.NewReader(r, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxWindow(zstdWindow), zstd.WithDecoderMaxMemory(zstdWindow))
 	}},
+}
+
+// members reads the members of a gzip body, and passes over padding behind each as the gzip program does.
+type members struct {
+	*gzip.Reader
+	from *bufio.Reader
+}
+
+// longestPadding is a block of tar.
+const longestPadding = 10 << 10
+
+func gunzip(r *bufio.Reader) (io.Reader, error) {
+	first, err := gzip.NewReader(r)
+	return members{first, r}, err
+}
+
+func (m members) Read(to []byte) (int, error) {
+	m.Multistream(false)
+	n, err := m.Reader.Read(to)
+	if err != io.EOF {
+		return n, err
+	}
+	for range longestPadding {
+		if next, err := m.from.Peek(1); err != nil {
+			return n, err
+		} else if next[0] != 0 && next[0] != '\r' && next[0] != '\n' {
+			break
+		}
+		_, _ = m.from.Discard(1)
+	}
+	return n, m.Reset(m.from)
 }
 
 // inflate reads deflate with or without the zlib header: senders use the name for both.

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"io"
 	"net/http/httptest"
+	"slices"
 	"strings"
 	"testing"
 
@@ -50,6 +51,10 @@ func TestCompressedBodies(t *testing.T) {
 		require.Equal(t, 415, post("br", lines, pack("4")))
 		require.Equal(t, 415, post(coding+", gzip", lines, pack("4")))
 		require.Equal(t, []string{"1", "2", "3"}, g.got(), coding)
+		if coding == "gzip" {
+			require.Equal(t, 202, post(coding, lines, slices.Concat(pack("4\n"), pack(""), make([]byte, 512), pack("5\n"), []byte("\r\n"))))
+			require.Equal(t, []string{"1", "2", "3", "4", "5"}, g.got())
+		}
 	}
 }
 

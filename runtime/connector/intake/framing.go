@@ -22,7 +22,7 @@ func (r *request) take(declaredLines bool) error {
 	for _, source := range r.sources {
 		framing = min(framing, source.framing)
 	}
-	whole := framing == connector.FramingOpaque && !declaredLines
+	whole := framing <= connector.FramingMessages && !declaredLines
 	if r.limit = r.server.options.MaximumLines; whole {
 		r.limit = int64(r.server.options.MaximumRecord)
 	}
@@ -33,13 +33,16 @@ func (r *request) take(declaredLines bool) error {
 		return err
 	}
 	defer r.giveBuffer()
+	if whole && framing == connector.FramingMessages {
+		return r.messages()
+	}
 	if whole {
 		return r.record()
 	}
 	if err := r.fill(); err != nil {
 		return err
 	}
-	if framing == connector.FramingOpaque || declaredLines && beginsWithFlatLine(r.text) {
+	if framing <= connector.FramingMessages || declaredLines && beginsWithFlatLine(r.text) {
 		return r.lines()
 	}
 	if err := r.readAsUTF8(); err != nil {
@@ -55,12 +58,19 @@ func beginsWithFlatLine(text []byte) bool {
 	return whole && len(line) > 1 && line[0] == '{' && bytes.IndexByte(line[1:], '{') < 0 && bytes.IndexByte(line, '}') == len(line)-1
 }
 
-// record admits the whole body as one record.
-func (r *request) record() error {
+func (r *request) readAll() error {
 	for !r.ended {
 		if err := r.read(); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// record admits the whole body as one record.
+func (r *request) record() error {
+	if err := r.readAll(); err != nil {
+		return err
 	}
 	err := r.admit(connector.Payloads{Records: [][]byte{r.text}}, 1)
 	if len(r.text) == 0 && r.tally.Refused > 0 {
