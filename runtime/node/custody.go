@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"nervix/runtime/ack"
+	"nervix/runtime/branch"
 	"nervix/runtime/nodestate"
 )
 
@@ -88,9 +89,15 @@ func (t *Task) owe() { t.owing, t.machine.Work.Done = true, nil }
 // branches of the batch; the caller unpins them.
 func (t *Task) takeOver(r *rows) {
 	c := t.custody
-	ended := false
+	var ended map[*branch.Key]bool // an expiring branch refuses pins before it counts as evicted
 	for _, key := range r.keys.Table {
-		ended = !key.Pin() || ended
+		if key.Pin() {
+			continue
+		}
+		if ended == nil {
+			ended = map[*branch.Key]bool{}
+		}
+		ended[key] = true
 	}
 	fresh := make([]int32, 0, r.frame.Rows)
 	var last *track
@@ -104,7 +111,7 @@ func (t *Task) takeOver(r *rows) {
 		case c.failed != nil:
 			// A sender without positions would add another copy with each attempt.
 			r.acks.Remove(row).Resolve(c.failed)
-		case ended && r.keys.Key(row).Evicted():
+		case ended != nil && ended[r.keys.Key(row)]:
 			r.acks.Remove(row).Resolve(ack.ErrEvicted)
 		case c.seen.add(share.Position(), &last):
 			fresh = append(fresh, int32(row))
