@@ -97,8 +97,9 @@ func (b *barrier) queued(t *Task) {
 	switch {
 	case !b.aligned:
 	case t.progress != nil:
-		if latest, idle := t.progress.Latest(); !idle || latest == watermark.None || latest >= b.floor {
-			b.mark = min(b.mark, t.progress.Watermark())
+		latest, idle := t.progress.Latest()
+		if mark := t.progress.Watermark(); !idle || latest == watermark.None || latest >= b.floor {
+			b.mark = min(b.mark, mark)
 		}
 	case len(t.inputs) == 0:
 		b.mark = min(b.mark, t.env.Clock.Now()) // a generator

@@ -302,6 +302,7 @@ func (n *ingestor) poll(ctx context.Context) bool {
 }
 
 func (n *ingestor) process(ctx context.Context, group *decoded) {
+	n.task.arrive(group.arrived)
 	r := n.task.begin(&batch.Batch{
 		Columns: group.columns, Rows: group.rows, Low: group.arrived, High: group.arrived, Acks: ack.Concat(group.acks, group.counts),
 	}, nil)

@@ -27,14 +27,20 @@ func (n *ingestor) follow(root *ack.Root, positions []connector.Position) {
 	root.Locate(func(record int) (*ack.Log, int64) { return logs[record], offsets[record] })
 }
 
+func (n *ingestor) start() { n.task.progress.Succeed() }
+
+// arrive keeps times of arrival from being late. Error records have such times also where rows have their own.
+func (t *Task) arrive(times []int64) {
+	if t.isAsked(needsMarks) {
+		t.progress.Arrive(times)
+	}
+}
+
 // observe tells the progress of the source the times of the selected rows, and gives the rows their marks.
 // positions are those of the rows; empty without partitions.
 func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	progress, marked := n.task.progress, n.task.isAsked(needsMarks)
 	if !progress.Wanted() {
-		if marked && n.plan.TimestampColumn == nil {
-			progress.Arrive(r.low)
-		}
 		return
 	}
 	if marked {

@@ -59,7 +59,7 @@ type Source struct {
 	surveyed bool
 	bound    int64
 	behind   []int32
-	given    int64 // the last watermark of a source that is not dated
+	given    int64 // no watermark that was given so far is later
 }
 
 // pace tells a delayed stream from a backlog. Both keep a source busy with old rows, but the times of the stream
@@ -198,6 +198,9 @@ func (s *Source) advance(p *partition, to int64) {
 	}
 }
 
+// Succeed tells that the source takes the place of any predecessor, whose watermarks may have reached the present.
+func (s *Source) Succeed() { s.update(func() { s.given = s.at }) }
+
 // Arrive moves times of arrival up to the last watermark. A row without a time of its own is never late.
 func (s *Source) Arrive(times []int64) {
 	s.update(func() {
@@ -254,9 +257,9 @@ func (s *Source) Survey() (report func(behind []int32)) {
 // Watermark returns the time up to which the source has admitted every row that is not late.
 func (s *Source) Watermark() (mark int64) {
 	s.update(func() {
-		switch {
+		switch s.given = s.at; {
 		case !s.dated:
-			s.given, mark = s.at, s.at
+			mark = s.at
 		case s.surveyed && s.bound == Any && s.latest != None:
 			mark = None // the first records have come since the last report
 		case s.surveyed:

@@ -1,0 +1,81 @@
+package execution
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+// ones returns a construction of the row {"tenant":"a","amount":1} that reads nothing.
+func ones() *revision.Construction {
+	return &revision.Construction{Registers: 2, Operations: []revision.ConstructionOperation{
+		&revision.AssignColumn{Output: 0, Value: revision.Block{Instructions: []revision.Instruction{
+			{Type: typed(datatype.KindString), Step: &revision.ConstantString{Value: "a"}},
+		}}},
+		&revision.AssignColumn{Output: 1, Value: revision.Block{Result: 1, Instructions: []revision.Instruction{
+			{Register: 1, Type: typed(datatype.KindI64), Step: &revision.ConstantInteger{Bits: 1}},
+		}}},
+	}}
+}
+
+// countingFailures returns a graph that counts in ALIGNED minutes what its ingestor refuses, or what fails in its filter.
+func countingFailures() *revision.ExecutionRevision {
+	r := dated(alignedMinutes())
+	r.Relays = append(r.Relays, revision.Relay{Name: "failures", Capacity: 1})
+	r.Relays[1].Branch, r.Nodes[2].Branch = revision.BranchContract{}, revision.BranchContract{}
+	window, source := r.Nodes[2].Plan.(*revision.Processor), r.Nodes[0].Plan.(*revision.Ingestor)
+	window.Inputs[0].Relay, window.Schema, window.Routes[0].Construction.Operations[0] = 2, 0, ones().Operations[0]
+	source.GeneralRoute = &revision.ErrorPolicy{Action: revision.ErrorActionSend, Relay: 2, Construction: ones()}
+	source.Routes[0].OnError = *source.GeneralRoute
+	source.Filter = &revision.Filter{Registers: 3, Predicate: revision.Predicate{Block: revision.Block{Result: 2, Instructions: []revision.Instruction{
+		load(0, revision.ColumnSourceInput, 1, datatype.KindI64),
+		combine(1, datatype.KindI64, revision.BinaryOperationDivide, 0, 0),
+		combine(2, datatype.KindBool, revision.BinaryOperationEqual, 1, 1),
+	}}}}
+	return r
+}
+
+// admitSince admits a line of a body that began some time ago.
+func (b *bench) admitSince(ago time.Duration, line string) {
+	_, err := b.admission().Admit(b.t.Context(), connector.Payloads{Lines: []byte(line), Arrived: time.Now().Add(-ago).UnixNano()})
+	require.NoError(b.t, err)
+}
+
+// The error records of an ingestor have the time of their arrival, even where its rows have their own.
+func TestErrorRecordsOfASlowBodyAreNotLate(t *testing.T) {
+	for name, line := range map[string]string{"refused": "{", "failed in the filter": event(0, present)} {
+		for kind, column := range map[string]*uint32{"undated": nil, "dated": new(uint32(2))} {
+			t.Run(name+" "+kind, func(t *testing.T) {
+				inBubble(t, func(t *testing.T, b *bench) {
+					r := countingFailures()
+					r.Nodes[0].Plan.(*revision.Ingestor).TimestampColumn = column
+					b.run(r)
+					b.feed(event(1, present))
+					time.Sleep(70 * time.Second)
+					b.admitSince(20*time.Second, line)
+					time.Sleep(time.Minute)
+					require.Equal(t, []string{sumText("a", 1)}, b.settle())
+				})
+			})
+		}
+	}
+}
+
+// A source keeps what arrives during a pause, and gives it to the successor of its ingestor.
+func TestRowsThatWaitedForAnExchangeAreNotLate(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		r := dated(alignedMinutes())
+		r.Nodes[0].Plan.(*revision.Ingestor).TimestampColumn, r.Branches[0].TTL = nil, int64(time.Hour)
+		b.run(r)
+		time.Sleep(61*time.Second + 100*time.Millisecond) // between two barriers
+		b.move(1, r.Clone(), &revision.EntitySwap{Changed: []revision.Identity{r.Nodes[0].Identity}, GateRelays: []string{"in"}})
+		b.admitSince(2*time.Second, event(7, 0))
+		time.Sleep(time.Minute)
+		require.Equal(t, []string{sumText("a", 7)}, b.settle())
+	})
+}
