@@ -1,6 +1,7 @@
 package execution
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -10,6 +11,27 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
+
+// The rows wait for the flush of an emitter across the end of their window, and are refused by its sink then.
+func TestRowsThatAnEmitterBuffersAreNotLate(t *testing.T) {
+	inBubble(t, func(t *testing.T, b *bench) {
+		b.host.config.Connectors["NATS"] = connector.System{OpenSink: func(_ context.Context, c connector.SinkConfig) (connector.Sink, error) {
+			return map[string]connector.Sink{"sink": b.sink, "refusing": &refusingSink{}}[c.Emitter], nil
+		}}
+		r := before(dated(alignedMinutes()), &revision.Junction{}, revision.Route{})
+		r.Nodes[0].Plan.(*revision.Ingestor).Delivery.Mode = revision.AckModeNoAck
+		r.Branches[0].TTL, r.Nodes[3] = int64(time.Hour), r.Clone().Nodes[1]
+		r.Nodes[3].Identity.Name = "refusing"
+		refusing := r.Nodes[3].Plan.(*revision.Emitter)
+		refusing.Inputs[0].Relay, refusing.Schema, refusing.Flush = 0, 2, revision.Flush{Interval: int64(10 * time.Second), MaxBytes: 1 << 20}
+		refusing.OnError = revision.ErrorPolicy{Action: revision.ErrorActionSend, Relay: 2, Construction: new(inherit(0, 1))}
+		b.run(r)
+		time.Sleep(55 * time.Second)
+		b.feed(event(7, present+55*time.Second))
+		time.Sleep(time.Minute)
+		require.Equal(t, []string{sumText("a", 7)}, b.settle())
+	})
+}
 
 // ones returns a construction of the row {"tenant":"a","amount":1} that reads nothing.
 func ones() *revision.Construction {

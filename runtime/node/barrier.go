@@ -77,7 +77,7 @@ func (t *Task) passBarriers() {
 }
 
 // stages are the places of a task where rows wait, in the order in which rows pass them.
-var stages = [...]func(*barrier, *Task){(*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).routed}
+var stages = [...]func(*barrier, *Task){(*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed}
 
 // advance reports whether the barrier has passed all stages of a task.
 func (b *barrier) advance(t *Task) bool {
@@ -133,6 +133,14 @@ func (b *barrier) retained(t *Task) {
 		b.fences = append(b.fences, func() bool { return c.outbox.released >= until })
 	}
 	b.cost += time.Since(began)
+}
+
+// unsent waits for the rows of an emitter: each may still become an error record.
+func (b *barrier) unsent(t *Task) {
+	if e, is := t.work.(*emitter); is {
+		left := e.buffer.Fence()
+		b.fences = append(b.fences, func() bool { return left() && len(e.diversion.aside) == 0 })
+	}
 }
 
 func (b *barrier) routed(t *Task) {
