@@ -260,7 +260,11 @@ func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
 	for i := range s.Revision.Relays {
 		plan := &s.Revision.Relays[i]
 		if kept, exists := d.kept.relays[plan.Name]; exists && plan.Materialized {
-			places[d.kept.saved.place(kindRelay, plan.Name)] = wanted{meaning: relayMeaning(s.Revision, plan), part: kept.saved}
+			want := wanted{meaning: relayMeaning(s.Revision, plan), part: kept.saved}
+			if plan.Branch.Branched {
+				want.branch = s.Revision.Branches[plan.Branch.Branch].Name
+			}
+			places[d.kept.saved.place(kindRelay, plan.Name)] = want
 		}
 	}
 	for i := range s.Revision.Nodes {

@@ -122,6 +122,7 @@ func (r *Relay) Publish(ctx context.Context, b *batch.Batch) error {
 	defer r.gate.Leave()
 	if state := r.state.Load(); state != nil {
 		state.update(b)
+		state.awaitSave(b)
 	}
 	if b.Size == 0 {
 		b.Size = columnar.Bytes(b.Columns)

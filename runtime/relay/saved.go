@@ -7,6 +7,8 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/nodestate"
@@ -17,6 +19,33 @@ type saved struct {
 	kept  bool // a checkpointer saves it
 	fresh map[*branch.Key]struct{}
 	gone  []uint64
+	// waiting are the shares that the next write settles.
+	waiting []ack.Set
+}
+
+func (s saved) settle(err error) {
+	for _, set := range s.waiting {
+		set.Resolve(err)
+	}
+}
+
+// awaitSave lets the sources of a batch wait for the next write. They do not bring an acknowledged row again, and the
+// next row of its branch may never come.
+func (s *State) awaitSave(b *batch.Batch) {
+	if b.Acks.Unawaited(b.Rows) == b.Rows {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if !s.written {
+		return
+	}
+	b.Acks.Fork(1)
+	s.saved.waiting = append(s.saved.waiting, b.Acks.Clone())
+	select {
+	case s.urgent <- struct{}{}:
+	default:
+	}
 }
 
 func (s *saved) changed(key *branch.Key) {
@@ -60,17 +89,23 @@ func NewSaved(of *State, schema *arrow.Schema) *Saved {
 // Shape returns the columns of saved rows.
 func (s *Saved) Shape() nodestate.Shape { return nodestate.Shape{Rows: s.shape} }
 
-// Urgent never delivers: a lost row is replaced by the next one of its branch.
-func (s *Saved) Urgent() <-chan struct{} { return nil }
+// Urgent delivers when sources wait for a write.
+func (s *Saved) Urgent() <-chan struct{} { return s.state.urgent }
 
-// Kept has nothing to begin: the first capture is complete.
-func (s *Saved) Kept() {}
+// Kept lets sources wait for writes. No changes are collected yet: the first capture is complete.
+func (s *Saved) Kept() {
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	s.state.written = true
+}
 
 // Released tells that changes are not collected any more.
 func (s *Saved) Released() {
 	s.state.mu.Lock()
-	defer s.state.mu.Unlock()
-	s.state.saved = saved{}
+	last := s.state.saved
+	s.state.saved, s.state.written = saved{}, false
+	s.state.mu.Unlock()
+	last.settle(nil) // they came after the last write, so the state is being dropped
 }
 
 // Capture returns the rows that were stored since the previous call, and the branches that ended.
@@ -90,6 +125,9 @@ func (s *Saved) Capture(_ context.Context, whole bool) (nodestate.Changes, error
 		for key := range of.saved.fresh {
 			lives, rows = append(lives, key.Life()), append(rows, of.latest[key])
 		}
+	}
+	if len(of.saved.waiting) > 0 {
+		changes.Settled = of.saved.settle
 	}
 	of.saved = saved{kept: true, fresh: map[*branch.Key]struct{}{}}
 	if len(rows) > 0 {

@@ -29,6 +29,8 @@ type State struct {
 	watches map[*Watch]struct{}
 	best    []int32 // per ordinal of the batch in process
 	saved   saved
+	written bool // a checkpointer runs
+	urgent  chan struct{}
 }
 
 // kept is a stored row. The rows that one batch brought share a chunk.
@@ -71,7 +73,7 @@ type Watch struct {
 
 // NewState makes an empty state.
 func NewState() *State {
-	return &State{latest: map[*branch.Key]kept{}, watches: map[*Watch]struct{}{}}
+	return &State{latest: map[*branch.Key]kept{}, watches: map[*Watch]struct{}{}, urgent: make(chan struct{}, 1)}
 }
 
 // Watch lists new branches for Fresh and reports them through notify, a channel with a buffer of one, until it
