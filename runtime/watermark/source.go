@@ -59,6 +59,7 @@ type Source struct {
 	surveyed bool
 	bound    int64
 	behind   []int32
+	quiet    int64 // that of the partition whose lap ended last
 	given    int64 // no watermark that was given so far is later
 }
 
@@ -90,13 +91,18 @@ type partition struct {
 	ahead int64
 	// offset is that of the last row, and running the latest time since the source last went back.
 	offset, running int64
+	// groups counts the calls of Observe, and done those before the last Settle.
+	groups, done uint64
+	// cleared is the watermark of the last lap that brought no row, and quiet the domain time up to which the
+	// partition counts as having none to bring.
+	cleared, quiet int64
 }
 
 // New makes the progress of a source that is starting.
 func New(on clock.Clock, dated bool) *Source {
 	return &Source{
 		clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
-		latest: None, bound: None, given: None, pace: pace{began: None, live: None},
+		latest: None, bound: None, quiet: None, given: None, pace: pace{began: None, live: None},
 	}
 }
 
@@ -120,7 +126,7 @@ func (s *Source) update(change func()) {
 	if s.causes != 0 {
 		s.stalled += now - s.at
 	} else if s.dated && (s.reading > 0 || len(s.behind) > 0) {
-		s.stalled += max(0, now-max(s.at, s.pace.live, clock.Add(s.slowest(s.latest), current)))
+		s.stalled += max(0, now-max(s.at, s.pace.live, s.quietUntil(), clock.Add(s.slowest(s.latest), current)))
 	}
 	s.at = now
 	change()
@@ -162,7 +168,7 @@ func (s *Source) Started() (started bool) {
 func (s *Source) partition(number int32) *partition {
 	p := s.partitions[number]
 	if p == nil {
-		p = &partition{settled: None, ahead: Any, running: None}
+		p = &partition{settled: None, ahead: Any, running: None, cleared: None, quiet: None}
 		s.partitions[number] = p
 	}
 	return p
@@ -186,7 +192,7 @@ func (s *Source) Observe(number int32, first, last int64, times, marks []int64) 
 				p.running, p.ahead = max(p.running, at), Any
 			}
 		}
-		p.offset = last
+		p.offset, p.groups, p.quiet, s.quiet = last, p.groups+1, None, None
 		s.advance(p, p.running)
 	})
 }
@@ -212,7 +218,7 @@ func (s *Source) Arrive(times []int64) {
 
 // Settle tells that the rows of a partition that were observed since it last went back do not come again.
 func (s *Source) Settle(number int32) {
-	s.update(func() { p := s.partition(number); p.settled = p.running })
+	s.update(func() { p := s.partition(number); p.settled, p.done = p.running, p.groups })
 }
 
 // Attempt keeps the watermark of a source without a log behind rows whose sender waits for their outcome. If they
@@ -287,7 +293,8 @@ func (s *Source) Resume(latest int64) {
 // slowest lowers a time to those of the partitions that have records to read.
 func (s *Source) slowest(mark int64) int64 {
 	for _, number := range s.behind {
-		mark = min(mark, s.partition(number).settled)
+		p := s.partition(number)
+		mark = min(mark, max(p.settled, p.cleared))
 	}
 	return mark
 }

@@ -39,6 +39,9 @@ type partition struct {
 	log   *ack.Log // nil before the first record
 	// next is the offset that the owner fetches next, and settled that of the first record that is not done.
 	next, settled int64
+	// lapped ends the lap that lasts until the offset lap is settled; nil without one.
+	lap    int64
+	lapped func()
 }
 
 func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
@@ -93,7 +96,7 @@ func (p *partitions) begin(number int32, committed int64) {
 	defer p.mu.Unlock()
 	at := p.at(number)
 	if at.log == nil || !p.acknowledged || committed < at.log.Committed.Load() {
-		at.settled = committed
+		at.settled, at.lapped = committed, nil
 	}
 	if at.next, at.settled = committed, max(at.settled, committed); at.log != nil {
 		at.log.Committed.Store(committed)
@@ -108,7 +111,7 @@ func (p *partitions) fetched(topic [16]byte, records []*kgo.Record) (log *ack.Lo
 	at := p.at(first.Partition)
 	// Offsets go back when the topic was made anew or its log was cut.
 	if at.log == nil || at.topic != topic || first.Offset < at.next {
-		at.topic, at.settled = topic, first.Offset
+		at.topic, at.settled, at.lapped = topic, first.Offset, nil
 		at.log = &ack.Log{ID: xxh3.HashString(fmt.Sprintf("%s %x %d", p.reader, topic, first.Partition))}
 		at.log.Committed.Store(min(first.Offset, at.next))
 	}
@@ -123,7 +126,10 @@ func (p *partitions) settle(last, left []taken) {
 	for _, t := range last {
 		number := t.record.Partition
 		if at := p.at(number); at.log == t.log {
-			at.settled = max(at.settled, t.record.Offset+1)
+			if at.settled = max(at.settled, t.record.Offset+1); at.lapped != nil && at.settled >= at.lap {
+				at.lapped()
+				at.lapped = nil
+			}
 		}
 		if p.progress.Wanted() && !slices.ContainsFunc(left, func(other taken) bool { return other.record.Partition == number }) {
 			p.progress.Settle(number)
@@ -152,6 +158,18 @@ func (p *partitions) behind(starts, ends, committed map[int32]int64) (numbers []
 	return numbers, owned
 }
 
+// beginLaps follows the report of a survey that saw these ends.
+func (p *partitions) beginLaps(behind []int32, ends map[int32]int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, number := range behind {
+		if end, seen := ends[number]; seen && p.at(number).lapped == nil {
+			at := p.at(number)
+			at.lap, at.lapped = end, p.progress.Lap(number)
+		}
+	}
+}
+
 // survey tells the progress of the source which partitions have records to read, until the context ends. Fetches
 // cannot tell: they say nothing of an empty partition, nor of one whose turn has not come.
 func (s *source) survey(ctx context.Context) {
@@ -165,21 +183,22 @@ func (s *source) survey(ctx context.Context) {
 			report := p.progress.Survey()
 			// A broker that hangs must not look like one that has nothing.
 			slow := time.AfterFunc(time.Second, func() { report(unknown) })
-			behind := s.behind(ctx, client)
+			behind, ends := s.behind(ctx, client)
 			slow.Stop()
 			report(behind)
+			p.beginLaps(behind, ends)
 		}
 	}
 }
 
-func (s *source) behind(ctx context.Context, client *kgo.Client) []int32 {
+func (s *source) behind(ctx context.Context, client *kgo.Client) (numbers []int32, ends map[int32]int64) {
 	ends, err := s.ends(ctx, client)
 	if err != nil {
-		return unknown
+		return unknown, nil
 	}
 	numbers, owned := s.partitions.behind(nil, ends, nil)
 	if len(numbers) == 0 {
-		return nil
+		return nil, ends
 	}
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
@@ -194,5 +213,5 @@ func (s *source) behind(ctx context.Context, client *kgo.Client) []int32 {
 		}
 	}
 	numbers, _ = s.partitions.behind(starts, ends, committed)
-	return numbers
+	return numbers, ends
 }

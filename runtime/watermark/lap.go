@@ -1,0 +1,37 @@
+package watermark
+
+import "nervix/runtime/clock"
+
+// Lap is called after a survey has found a partition behind. The connector calls end once it has settled the records
+// that the survey saw. If they brought no row, the partition counts as if that survey had found it empty.
+//
+// A busy partition always has records to read. Without laps, one whose records are filtered, refused or skipped would
+// hold the watermark for ever, and its source would seem to read a backlog.
+func (s *Source) Lap(number int32) (end func()) {
+	var p *partition
+	var groups uint64
+	var bound, began int64
+	s.update(func() {
+		p = s.partition(number)
+		groups, bound, began = p.done, s.bound, s.at
+	})
+	return func() {
+		s.update(func() {
+			if p.groups != groups || bound == Any {
+				return
+			}
+			// The next lap is expected to take as long as this one, unless that was a backlog.
+			p.quiet = clock.Add(s.at, current+min(s.at-began, paceSpan))
+			p.cleared, s.quiet = max(p.cleared, bound), p.quiet
+		})
+	}
+}
+
+// quietUntil returns the domain time up to which the records that are being read count as bringing no rows.
+func (s *Source) quietUntil() int64 {
+	until := s.quiet
+	for _, number := range s.behind {
+		until = min(until, s.partition(number).quiet)
+	}
+	return until
+}
