@@ -16,8 +16,10 @@ import (
 var version = "development"
 
 func main() {
+	// Without its own path the client looks for the server on PATH only.
+	executable, _ := os.Executable()
 	os.Exit(app.Run(context.Background(), app.Environment{
-		Arguments: os.Args[1:], LookupEnv: os.LookupEnv, Version: version,
+		Arguments: os.Args[1:], LookupEnv: os.LookupEnv, Version: version, Executable: executable,
 		In: os.Stdin, Out: os.Stdout, Err: os.Stderr,
 		InTerminal: isTerminal(os.Stdin), OutTerminal: isTerminal(os.Stdout), ErrTerminal: isTerminal(os.Stderr),
 		Interruptible: func(ctx context.Context) (context.Context, context.CancelFunc) {

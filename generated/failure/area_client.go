@@ -125,3 +125,408 @@ func (f *SubscribeTimeout) WithCause(cause error) *SubscribeTimeout {
 	f.cause = cause
 	return f
 }
+
+// ClusterFolderTaken reports: cluster init and cluster certify never overwrite a cluster or a
+// folder that they did not make.
+//
+// Code cluster_folder_taken, class Exists.
+type ClusterFolderTaken struct {
+	Path  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ClusterFolderTaken) Message() string {
+	return "'" + f.Path + "' exists already, and nothing was written"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ClusterFolderTaken) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives cluster_folder_taken.
+func (f *ClusterFolderTaken) Code() Code {
+	return CodeClusterFolderTaken
+}
+
+// Class gives Exists.
+func (f *ClusterFolderTaken) Class() Class {
+	return ClassExists
+}
+
+// Hint advises what to do.
+func (f *ClusterFolderTaken) Hint() string {
+	return "choose another folder; nervix-cli cluster certify adds a node to a cluster that exists"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ClusterFolderTaken) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ClusterFolderTaken) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ClusterFolderTaken) Is(target error) bool {
+	return target == CodeClusterFolderTaken || target == ClassExists
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ClusterFolderTaken) WithCause(cause error) *ClusterFolderTaken {
+	f.cause = cause
+	return f
+}
+
+// NoClusterFolder reports: the folder is not one that cluster init made.
+//
+// Code no_cluster_folder, class Configuration.
+type NoClusterFolder struct {
+	Path  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NoClusterFolder) Message() string {
+	return "'" + f.Path + "' holds no folder with a server.env"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NoClusterFolder) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives no_cluster_folder.
+func (f *NoClusterFolder) Code() Code {
+	return CodeNoClusterFolder
+}
+
+// Class gives Configuration.
+func (f *NoClusterFolder) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do.
+func (f *NoClusterFolder) Hint() string {
+	return "name the folder of the whole cluster; nervix-cli cluster init makes one"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NoClusterFolder) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NoClusterFolder) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NoClusterFolder) Is(target error) bool {
+	return target == CodeNoClusterFolder || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NoClusterFolder) WithCause(cause error) *NoClusterFolder {
+	f.cause = cause
+	return f
+}
+
+// NoNodeFolder reports: cluster run names a node without a folder.
+//
+// Code no_node_folder, class Configuration.
+type NoNodeFolder struct {
+	Path  string
+	Node  string
+	Known string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NoNodeFolder) Message() string {
+	return "'" + f.Path + "' has no node '" + f.Node + "'; it has " + f.Known
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NoNodeFolder) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives no_node_folder.
+func (f *NoNodeFolder) Code() Code {
+	return CodeNoNodeFolder
+}
+
+// Class gives Configuration.
+func (f *NoNodeFolder) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do.
+func (f *NoNodeFolder) Hint() string {
+	return "nervix-cli cluster certify makes the files of a further node"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NoNodeFolder) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Node", f.Node},
+		{"Known", f.Known},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NoNodeFolder) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NoNodeFolder) Is(target error) bool {
+	return target == CodeNoNodeFolder || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NoNodeFolder) WithCause(cause error) *NoNodeFolder {
+	f.cause = cause
+	return f
+}
+
+// InvalidServerEnv reports: the settings file of a node cannot be understood. The failure holds
+// no value of it.
+//
+// Code invalid_server_env, class Configuration.
+type InvalidServerEnv struct {
+	Path   string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidServerEnv) Message() string {
+	return "'" + f.Path + "' is not usable: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidServerEnv) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_server_env.
+func (f *InvalidServerEnv) Code() Code {
+	return CodeInvalidServerEnv
+}
+
+// Class gives Configuration.
+func (f *InvalidServerEnv) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do.
+func (f *InvalidServerEnv) Hint() string {
+	return "each line is NAME=value, a comment or empty; put a value with blanks in quotes"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidServerEnv) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidServerEnv) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidServerEnv) Is(target error) bool {
+	return target == CodeInvalidServerEnv || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidServerEnv) WithCause(cause error) *InvalidServerEnv {
+	f.cause = cause
+	return f
+}
+
+// AuthorityUnusable reports: the certificate or key of the cluster's authority is missing,
+// damaged or expired.
+//
+// Code authority_unusable, class Configuration.
+type AuthorityUnusable struct {
+	Path   string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *AuthorityUnusable) Message() string {
+	return "the authority in '" + f.Path + "' cannot sign: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *AuthorityUnusable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives authority_unusable.
+func (f *AuthorityUnusable) Code() Code {
+	return CodeAuthorityUnusable
+}
+
+// Class gives Configuration.
+func (f *AuthorityUnusable) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do.
+func (f *AuthorityUnusable) Hint() string {
+	return "cluster certify needs the files ca.crt and ca.key that cluster init made"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *AuthorityUnusable) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *AuthorityUnusable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *AuthorityUnusable) Is(target error) bool {
+	return target == CodeAuthorityUnusable || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *AuthorityUnusable) WithCause(cause error) *AuthorityUnusable {
+	f.cause = cause
+	return f
+}
+
+// ServerNotStarted reports: cluster run finds no server program, or the system refuses to run it.
+//
+// Code server_not_started, class Configuration.
+type ServerNotStarted struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *ServerNotStarted) Message() string {
+	return "nervix-server cannot be started: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ServerNotStarted) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives server_not_started.
+func (f *ServerNotStarted) Code() Code {
+	return CodeServerNotStarted
+}
+
+// Class gives Configuration.
+func (f *ServerNotStarted) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do.
+func (f *ServerNotStarted) Hint() string {
+	return "put nervix-server beside nervix-cli or on PATH; make build builds both"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ServerNotStarted) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ServerNotStarted) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ServerNotStarted) Is(target error) bool {
+	return target == CodeServerNotStarted || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ServerNotStarted) WithCause(cause error) *ServerNotStarted {
+	f.cause = cause
+	return f
+}
+
+// NodeProcessFailed reports: a server of cluster run did not stop cleanly, or none is left.
+//
+// Code node_process_failed, class External.
+type NodeProcessFailed struct {
+	Node  string
+	Exit  uint64
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NodeProcessFailed) Message() string {
+	return "node '" + f.Node + "' ended with exit code " + strconv.FormatUint(f.Exit, 10)
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NodeProcessFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives node_process_failed.
+func (f *NodeProcessFailed) Code() Code {
+	return CodeNodeProcessFailed
+}
+
+// Class gives External.
+func (f *NodeProcessFailed) Class() Class {
+	return ClassExternal
+}
+
+// Hint advises what to do.
+func (f *NodeProcessFailed) Hint() string {
+	return "its last lines above tell why"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NodeProcessFailed) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Exit", strconv.FormatUint(f.Exit, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NodeProcessFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NodeProcessFailed) Is(target error) bool {
+	return target == CodeNodeProcessFailed || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NodeProcessFailed) WithCause(cause error) *NodeProcessFailed {
+	f.cause = cause
+	return f
+}

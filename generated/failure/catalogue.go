@@ -27,8 +27,15 @@ const (
 	CodeUnfitSink        Code = "unfit_sink"
 
 	// Area client.
-	CodeUsageError       Code = "usage_error"
-	CodeSubscribeTimeout Code = "subscribe_timeout"
+	CodeUsageError         Code = "usage_error"
+	CodeSubscribeTimeout   Code = "subscribe_timeout"
+	CodeClusterFolderTaken Code = "cluster_folder_taken"
+	CodeNoClusterFolder    Code = "no_cluster_folder"
+	CodeNoNodeFolder       Code = "no_node_folder"
+	CodeInvalidServerEnv   Code = "invalid_server_env"
+	CodeAuthorityUnusable  Code = "authority_unusable"
+	CodeServerNotStarted   Code = "server_not_started"
+	CodeNodeProcessFailed  Code = "node_process_failed"
 
 	// Area codec.
 	CodeDecodeFailed         Code = "decode_failed"
@@ -593,6 +600,83 @@ func All() []Description {
 			Name:    "SubscribeTimeout",
 			New: func() Failure {
 				return &SubscribeTimeout{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassExists,
+			Code:    CodeClusterFolderTaken,
+			Hint:    "choose another folder; nervix-cli cluster certify adds a node to a cluster that exists",
+			Message: "'{Path}' exists already, and nothing was written",
+			Name:    "ClusterFolderTaken",
+			New: func() Failure {
+				return &ClusterFolderTaken{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeNoClusterFolder,
+			Hint:    "name the folder of the whole cluster; nervix-cli cluster init makes one",
+			Message: "'{Path}' holds no folder with a server.env",
+			Name:    "NoClusterFolder",
+			New: func() Failure {
+				return &NoClusterFolder{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeNoNodeFolder,
+			Hint:    "nervix-cli cluster certify makes the files of a further node",
+			Message: "'{Path}' has no node '{Node}'; it has {Known}",
+			Name:    "NoNodeFolder",
+			New: func() Failure {
+				return &NoNodeFolder{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeInvalidServerEnv,
+			Hint:    "each line is NAME=value, a comment or empty; put a value with blanks in quotes",
+			Message: "'{Path}' is not usable: {Reason}",
+			Name:    "InvalidServerEnv",
+			New: func() Failure {
+				return &InvalidServerEnv{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeAuthorityUnusable,
+			Hint:    "cluster certify needs the files ca.crt and ca.key that cluster init made",
+			Message: "the authority in '{Path}' cannot sign: {Reason}",
+			Name:    "AuthorityUnusable",
+			New: func() Failure {
+				return &AuthorityUnusable{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeServerNotStarted,
+			Hint:    "put nervix-server beside nervix-cli or on PATH; make build builds both",
+			Message: "nervix-server cannot be started: {Reason}",
+			Name:    "ServerNotStarted",
+			New: func() Failure {
+				return &ServerNotStarted{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassExternal,
+			Code:    CodeNodeProcessFailed,
+			Hint:    "its last lines above tell why",
+			Message: "node '{Node}' ended with exit code {Exit}",
+			Name:    "NodeProcessFailed",
+			New: func() Failure {
+				return &NodeProcessFailed{}
 			},
 		},
 		{

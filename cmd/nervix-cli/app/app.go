@@ -15,6 +15,8 @@ type Environment struct {
 	// Arguments are the command line without the program's name.
 	Arguments []string
 	LookupEnv setting.LookupEnv
+	// Executable is the path of the program, or empty; cluster run looks for the server beside it.
+	Executable string
 	// Version is what the client calls itself.
 	Version  string
 	In       io.Reader

@@ -39,7 +39,7 @@ func (a *application) root() *cobra.Command {
 	}
 	a.settings.Register(root.PersistentFlags())
 	root.PersistentFlags().SortFlags = false
-	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
+	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.clusterCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
 	return root
 }
 
