@@ -12,6 +12,8 @@ import (
 const (
 	firstPort = 20000
 	ports     = 12000
+	// firstLastingPort begins the ports below those.
+	firstLastingPort = 11000
 )
 
 // given are the ports that this process has handed out, so that one stays free while no server
@@ -22,11 +24,19 @@ var given = struct {
 }{ports: map[int]bool{}}
 
 // FreeAddress finds a loopback address that is free now and that the process gets only once.
-func FreeAddress() (string, error) {
+func FreeAddress() (string, error) { return freeAddress(firstPort, ports) }
+
+// LastingAddress is like FreeAddress, for a server that is away for seconds while others dial it. The
+// many single servers of other test processes never take such a port meanwhile.
+func LastingAddress() (string, error) {
+	return freeAddress(firstLastingPort, firstPort-firstLastingPort)
+}
+
+func freeAddress(first, count int) (string, error) {
 	given.mu.Lock()
 	defer given.mu.Unlock()
 	for range 1000 {
-		port := firstPort + rand.IntN(ports)
+		port := first + rand.IntN(count)
 		if given.ports[port] {
 			continue
 		}
