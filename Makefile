@@ -6,7 +6,7 @@ export CGO_ENABLED ?= 0
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 
-.PHONY: build demo test invariants simulation race generate toolchain check compat bench microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test invariants simulation race generate toolchain check compat bench microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -o $(BIN)/ ./cmd/...
@@ -14,6 +14,10 @@ build: ## Build the server and the command line client into bin/
 demo: build ## Send 20,000 flights through a running server and check every total
 	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
 	$(BIN)/nervix-demo -bin $(BIN)
+
+cluster-demo: build ## Send the flights through three nodes, kill the leader in the middle, and check that none is lost
+	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
+	$(BIN)/nervix-demo -bin $(BIN) -cluster
 
 test: ## Run the whole test suite; vet is a gate of its own
 	go test -vet=off -timeout 20m ./...

@@ -2,9 +2,13 @@
 // with the terminal client, sends data/flights.jsonl through the HTTP endpoint, follows three
 // relays and compares everything that arrives with a plain computation over the same file.
 //
-// It owns the two processes it starts and a temporary directory; it leaves nothing behind. It
+// With -cluster it starts three nodes, posts the flights in ACK mode and kills the leader in the middle.
+// Every flight that was answered 200 must reach a broker in this process.
+//
+// It owns the processes it starts and a temporary directory; it leaves nothing behind. It
 // exits with 0 only when every total agrees and the server ended cleanly.
 //
 // Files: main (order of events), expect (the plain computation), server (the process), feed (the
-// HTTP side), collect (the subscriptions), show (progress and summary).
+// HTTP side), collect (the subscriptions), show (progress and summary), cluster and
+// sink (the run with three nodes).
 package main

@@ -33,10 +33,15 @@ const arrivalPatience = 30 * time.Second
 
 func main() {
 	binaries := flag.String("bin", "bin", "directory of nervix-server and nervix-cli")
+	cluster := flag.Bool("cluster", false, "runs three nodes and kills the leader in the middle")
 	flag.Parse()
+	show := run
+	if *cluster {
+		show = runCluster
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *binaries, os.Stdout, term.IsTerminal(int(os.Stdout.Fd()))); err != nil {
+	if err := show(ctx, *binaries, os.Stdout, term.IsTerminal(int(os.Stdout.Fd()))); err != nil {
 		fmt.Fprintln(os.Stderr, "demo:", err)
 		stop()
 		os.Exit(1)
@@ -60,7 +65,7 @@ func run(ctx context.Context, binaries string, out io.Writer, terminal bool) (er
 	}
 	defer func() { err = errors.Join(err, s.Stop()) }()
 	fmt.Fprintf(out, "server ready: sessions on %s, endpoints on http://%s\n", s.Session, s.HTTP)
-	if err := apply(ctx, filepath.Join(binaries, "nervix-cli"), s.Session, directory, out); err != nil {
+	if err := apply(ctx, filepath.Join(binaries, "nervix-cli"), s.Session, directory, graph, out); err != nil {
 		return err
 	}
 	show := newDisplay(out, terminal, goals(want))
@@ -77,10 +82,10 @@ func run(ctx context.Context, binaries string, out io.Writer, terminal bool) (er
 	return nil
 }
 
-// apply creates the graph with the terminal client.
-func apply(ctx context.Context, binary, address, directory string, out io.Writer) error {
+// apply creates a graph with the terminal client.
+func apply(ctx context.Context, binary, address, directory, script string, out io.Writer) error {
 	file := filepath.Join(directory, "flights.nspl")
-	if err := os.WriteFile(file, []byte(graph), 0o600); err != nil {
+	if err := os.WriteFile(file, []byte(script), 0o600); err != nil {
 		return err
 	}
 	command := exec.CommandContext(ctx, binary, "--address", address, "--file", file, "--quiet")
