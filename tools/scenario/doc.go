@@ -3,6 +3,9 @@
 // documentation. testdata/control shows the control plane, testdata/flow the flow of data,
 // testdata/disk what happens when the store is in trouble.
 //
+// The files cluster*_test.go run several nodes through startCluster and package trio. -cluster-kills lengthens
+// their crash test. -timed-commands and -timed-failovers turn their measurements on.
+//
 // A scenario is a testscript file (*.txtar) with these commands beside the built-in ones. All
 // waits are bounded and end with their condition; nothing sleeps. -v shows every step, and a
 // failed scenario shows the logs of its servers. -update rewrites expected files of cmp, -binaries
