@@ -42,7 +42,7 @@ func attachmentOf(t *record.Transaction) *Attachment {
 // statement of a client that reconnects gets its retained result or is refused. It fails with
 // failure.UnknownTransaction, failure.TransactionNotOwner or like Execute.
 func (s *Service) Attach(ctx context.Context, c Caller, id string) (*Result, error) {
-	if err := s.Leading(); err != nil {
+	if err := s.hear(c.Session); err != nil {
 		return nil, err
 	}
 	if _, err := s.View().Owned(id, c.User); err != nil {
@@ -77,10 +77,12 @@ func (s *Service) Attach(ctx context.Context, c Caller, id string) (*Result, err
 	return r, nil
 }
 
-// Closed ends the binding of a session. A clean close reverts its OPEN transaction (CP-057).
+// Closed ends the binding of a session. A clean close reverts its OPEN transaction (CP-057). A binding from
+// a former tenure does not count, because another leader may have given the transaction to another session.
 func (s *Service) Closed(ctx context.Context, session string, clean bool) error {
 	id := s.sessions.Release(session)
-	if !clean || !s.live(id) || s.Leading() != nil {
+	_, heard := s.tenure.Load().heard.LoadAndDelete(session)
+	if !clean || !heard || !s.live(id) || s.Leading() != nil {
 		return nil
 	}
 	for range attempts {

@@ -111,7 +111,7 @@ func (s *Service) execute(ctx context.Context, r *Request) (*Result, error) {
 	if r.Statement.NeedsDomain() && r.Domain == "" {
 		return nil, &failure.NoSelectedDomain{}
 	}
-	if err := s.Leading(); err != nil {
+	if err := s.hear(r.Session); err != nil {
 		return nil, err
 	}
 	e, err := s.execution(ctx, r)

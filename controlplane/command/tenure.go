@@ -21,6 +21,7 @@ type tenure struct {
 
 	installer *lifecycle.Installer
 	startups  sync.Map // of *lifecycle.Startup, by domain
+	heard     sync.Map // has the open sessions that have sent a command or attached a transaction
 }
 
 func (s *Service) newTenure() *tenure {
@@ -49,6 +50,15 @@ func (s *Service) Leading() error {
 		return s.config.Redirect()
 	}
 	return nil
+}
+
+// hear is Leading for a request that confirms the binding of its session.
+func (s *Service) hear(session string) error {
+	err := s.Leading()
+	if err == nil {
+		s.tenure.Load().heard.Store(session, nil)
+	}
+	return err
 }
 
 // deposed reports whether the state holds entries of a later leader. That can be so before Resign is called.

@@ -189,3 +189,19 @@ func TestDropNodeOutlivesItsLeader(t *testing.T) {
 	_, err = n.run("1", "", `DROP NODE n2;`)
 	require.ErrorIs(t, err, failure.CodeUnknownNode)
 }
+
+// Another session may have attached the transaction at the leader in between, and works in it still.
+func TestSessionOfAFormerTenureRevertsNothing(t *testing.T) {
+	n := running(t)
+	n.must("idle", "d", `BEGIN;`)
+	n.must("busy", "d", `BEGIN;`)
+	idle, busy := n.service.Attachment("idle").ID, n.service.Attachment("busy").ID
+	n.service.Resign()
+	require.NoError(t, n.service.Recover(t.Context()))
+	n.must("busy", "d", `CREATE SCHEMA later (a STRING);`)
+	for _, session := range []string{"idle", "busy"} {
+		require.NoError(t, n.service.Closed(t.Context(), session, true))
+	}
+	require.True(t, n.service.live(idle))
+	require.False(t, n.service.live(busy))
+}
