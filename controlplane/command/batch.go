@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"errors"
 	"strconv"
 
 	"nervix/controlplane/state"
@@ -46,6 +47,10 @@ func (s *Service) Batch(ctx context.Context, r Request, items []Item) ([]*Result
 		}
 		one, err := s.Execute(ctx, part)
 		results = append(results, one)
+		if i > 0 && errors.Is(err, failure.ClassRedirect) {
+			// A redirect would tell that the statements before this one had no effect either.
+			err = &failure.LeadershipLost{Reference: r.Reference}
+		}
 		if err != nil {
 			return results, err
 		}

@@ -205,3 +205,45 @@ func TestSessionOfAFormerTenureRevertsNothing(t *testing.T) {
 	require.True(t, n.service.live(idle))
 	require.False(t, n.service.live(busy))
 }
+
+// afterEntry calls a function after each entry that it has applied.
+type afterEntry struct {
+	Log
+	applied *atomic.Pointer[func()]
+}
+
+func (a afterEntry) Propose(ctx context.Context, command []byte) (consensus.Result, error) {
+	result, err := a.Log.Propose(ctx, command)
+	if call := a.applied.Load(); call != nil {
+		(*call)()
+	}
+	return result, err
+}
+
+// A redirect tells that nothing of a request had an effect.
+func TestBatchThatLosesItsLeaderHalfwayIsNotRedirected(t *testing.T) {
+	applied := new(atomic.Pointer[func()])
+	n := start(t, func(c *Config) { c.Log = afterEntry{c.Log, applied} })
+	n.must("1", "", `CREATE DOMAIN d;`)
+	var items []Item
+	for _, text := range split(t, `BEGIN; CREATE SCHEMA a (a STRING); COMMIT; BEGIN; CREATE SCHEMA b (a STRING); COMMIT;`) {
+		items = append(items, n.request("1", "d", text).Item)
+	}
+	r := n.request("1", "d", `BEGIN;`)
+	applied.Store(new(func() {
+		if d, _ := n.service.View().Domain("d"); len(d.Schedule.Models) == 1 && len(n.service.View().Unfinished()) == 0 {
+			n.service.term.Store(0)
+		}
+	}))
+	_, err := n.service.Batch(t.Context(), r, items)
+	require.Equal(t, failure.ClassOutcomeUnknown, failure.ClassOf(err))
+	require.Equal(t, &failure.LeadershipLost{Reference: r.Reference}, err)
+
+	applied.Store(nil)
+	n.service.Resign()
+	require.NoError(t, n.service.Recover(t.Context()))
+	_, err = n.service.Batch(t.Context(), r, items)
+	require.NoError(t, err)
+	d, _ := n.service.View().Domain("d")
+	require.Len(t, d.Schedule.Models, 2)
+}
