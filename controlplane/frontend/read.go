@@ -101,9 +101,8 @@ func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 }
 
 func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
-	// It is needed most when there is no leader.
-	view := i.server.newest(i.ctx)
-	return linesOf(inspect.Status(i.server.Cluster(), view, i.mayRead), nil)
+	i.server.refresh(i.ctx) // It may fail: the status is needed most when there is no leader.
+	return linesOf(inspect.Status(i.server.Cluster(), i.server.Commands.View(), i.mayRead), nil)
 }
 
 func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {

@@ -55,6 +55,13 @@ func start(t *testing.T) *sessiontest.Server {
 // startWith serves sessions over a control plane with other parts.
 func startWith(t *testing.T, change func(*command.Config)) *sessiontest.Server {
 	t.Helper()
+	sessions, _ := assemble(t, change)
+	return sessions
+}
+
+// assemble is startWith for tests that also act on the parts.
+func assemble(t *testing.T, change func(*command.Config)) (*sessiontest.Server, *frontend.Server) {
+	t.Helper()
 	log := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fs := vfs.NewMem()
 	machine, err := state.Open(fs, "state")
@@ -104,7 +111,7 @@ func startWith(t *testing.T, change func(*command.Config)) *sessiontest.Server {
 	t.Cleanup(running.Wait)
 	sessions := session.DefaultConfig()
 	sessions.Token = server.Token
-	return sessiontest.StartInMemory(t, sessions, server)
+	return sessiontest.StartInMemory(t, sessions, server), server
 }
 
 // connect opens a session with the domain d selected.

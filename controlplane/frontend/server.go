@@ -34,7 +34,10 @@ type Server struct {
 
 // Authenticate implements session.Handler.
 func (s *Server) Authenticate(ctx context.Context, user, password string) (session.Identity, error) {
-	if s.catchUp(ctx) {
+	behind := false
+	// A leader of several nodes may have been replaced without knowing it.
+	if s.Commands.Leading() != nil || len(s.Commands.View().Membership.Members) > 1 {
+		behind = !s.refresh(ctx)
 		if len(s.Commands.View().Users()) == 0 {
 			return session.Identity{}, &failure.LeaderUnknown{} // The node has not joined; every password would be wrong.
 		}
@@ -43,6 +46,10 @@ func (s *Server) Authenticate(ctx context.Context, user, password string) (sessi
 		}
 	}
 	found, err := s.Commands.Authenticate(ctx, user, password)
+	if err != nil && behind {
+		// The credentials may be newer than this node's state. The cause still makes the attempt count as a guess.
+		err = new(failure.LeaderUnknown).WithCause(err)
+	}
 	if err != nil {
 		return session.Identity{}, err
 	}
@@ -72,21 +79,19 @@ func (s *Server) read(ctx context.Context) (*state.View, error) { return s.Comma
 // quorumPatience bounds the wait for the leader where the local state will do.
 const quorumPatience = time.Second
 
-// newest is read where it can be, and otherwise returns the local view.
-func (s *Server) newest(ctx context.Context) *state.View {
+// refresh reports whether the local view has come to hold everything acknowledged before the call.
+func (s *Server) refresh(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, quorumPatience)
 	defer cancel()
-	_, _ = s.read(ctx)
-	return s.Commands.View()
+	_, err := s.read(ctx)
+	return err == nil
 }
 
-// catchUp lets a node that does not lead learn of new users and rights, and reports whether this is one.
-func (s *Server) catchUp(ctx context.Context) bool {
-	follows := s.Commands.Leading() != nil
-	if follows {
-		s.newest(ctx)
+// catchUp lets a node that does not lead learn of new users and rights.
+func (s *Server) catchUp(ctx context.Context) {
+	if s.Commands.Leading() != nil {
+		s.refresh(ctx)
 	}
-	return follows
 }
 
 // subject reads one domain, committed and local.

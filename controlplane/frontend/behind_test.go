@@ -1,0 +1,61 @@
+package frontend_test
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/client"
+	"nervix/controlplane/command"
+	"nervix/controlplane/consensus"
+	"nervix/controlplane/frontend"
+	"nervix/controlplane/session/sessiontest"
+	"nervix/generated/failure"
+)
+
+// lagging is a log whose next read barrier does what a test says first.
+type lagging struct {
+	command.Log
+	next atomic.Pointer[func() error]
+}
+
+func (l *lagging) ReadIndex(ctx context.Context) (consensus.Position, error) {
+	if first := l.next.Swap(nil); first != nil {
+		if err := (*first)(); err != nil {
+			return consensus.Position{}, err
+		}
+	}
+	return l.Log.ReadIndex(ctx)
+}
+
+func startLagging(t *testing.T) (*sessiontest.Server, *frontend.Server, *lagging) {
+	log := new(lagging)
+	sessions, server := assemble(t, func(c *command.Config) { log.Log, c.Log = c.Log, log })
+	return sessions, server, log
+}
+
+// The node may lack the entry that has created the user, and a client gives up on a wrong password.
+func TestNodeThatMayBeBehindCallsNoPasswordWrong(t *testing.T) {
+	sessions, server, log := startLagging(t)
+	server.Commands.Resign()
+	dial := func(user, password string) error {
+		c, err := client.Dial(t.Context(), client.Config{Address: sessions.Address, Dial: sessions.Dial, User: user, Password: password})
+		if err == nil {
+			c.Close(t.Context())
+		}
+		return err
+	}
+	leaderless := new(func() error { return &failure.LeaderUnknown{} })
+	log.next.Store(leaderless)
+	require.ErrorIs(t, dial("ann", "p"), failure.ClassUnavailable)
+	log.next.Store(leaderless)
+	require.NoError(t, dial("admin", "pw"))
+	require.NotErrorIs(t, dial("ann", "p"), failure.ClassUnavailable)
+
+	// Sessions slow down whoever causes a failure of this class.
+	log.next.Store(leaderless)
+	_, err := server.Authenticate(t.Context(), "admin", "guess")
+	require.ErrorIs(t, err, failure.ClassAuthentication)
+}
