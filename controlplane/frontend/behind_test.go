@@ -59,3 +59,35 @@ func TestNodeThatMayBeBehindCallsNoPasswordWrong(t *testing.T) {
 	_, err := server.Authenticate(t.Context(), "admin", "guess")
 	require.ErrorIs(t, err, failure.ClassAuthentication)
 }
+
+// A node that is behind learns of a lost right only through the barrier of the read itself.
+func TestReadIsCheckedAgainstTheStateThatItShows(t *testing.T) {
+	sessions, _, log := startLagging(t)
+	admin, ann := withAnn(t, sessions, "READ ON DOMAIN d")
+	log.next.Store(new(func() error { return outcome(admin.Execute(t.Context(), "REVOKE READ ON DOMAIN d FROM ann;")) }))
+	result := run(t, ann, "SHOW CREATE SCHEMA s;")
+	require.ErrorIs(t, result.Err(), failure.ClassPermission)
+	require.Empty(t, result.Lines)
+
+	log.next.Store(new(func() error { return outcome(admin.Execute(t.Context(), "DROP USER ann;")) }))
+	_, err := ann.ListDomains(t.Context())
+	require.ErrorIs(t, err, failure.ClassAuthentication)
+}
+
+// The runtime of a node is empty after its tenure, so it would show a relay without rows.
+func TestReadOfTheRuntimeEndsWithTheTenure(t *testing.T) {
+	sessions, server, log := startLagging(t)
+	c := connect(t, sessions)
+	must(t, c, "CREATE DOMAIN d;")
+	must(t, c, declarations)
+	for _, text := range []string{"DESCRIBE RELAY r;", "DESCRIBE DOMAIN;", "DESCRIBE RESOURCE files;"} {
+		once, err := client.Dial(t.Context(), client.Config{
+			Address: sessions.Address, Dial: sessions.Dial, User: "admin", Password: "pw", Domain: "d", Retry: client.Retry{Attempts: 1},
+		})
+		require.NoError(t, err)
+		log.next.Store(new(func() error { server.Commands.Resign(); return nil }))
+		require.ErrorIs(t, run(t, once, text).Err(), failure.ClassRedirect, text)
+		once.Close(t.Context())
+		require.NoError(t, server.Commands.Recover(t.Context()))
+	}
+}

@@ -201,6 +201,12 @@ func (c *conversation) single(ctx context.Context, request session.Request, pars
 		return wire.Result{}, err
 	}
 	a := statement.VisitClass(parsed.Statement, immediate{ctx, c, request.Domain})
+	if parsed.Statement.Class() == statement.ClassRead {
+		// On a node that was behind, the barrier of the read may have brought the loss of the right.
+		if err := c.permit(request.Domain, parsed.Statement); err != nil {
+			return wire.Result{}, err
+		}
+	}
 	return a.result, a.err
 }
 
@@ -246,7 +252,7 @@ func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 		return nil, err
 	}
 	view, err := c.server.read(ctx)
-	if err != nil {
+	if err := cmp.Or(err, c.valid()); err != nil {
 		return nil, err
 	}
 	var list []wire.Domain

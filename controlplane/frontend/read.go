@@ -44,12 +44,21 @@ func (i immediate) inDomain(read func(*inspect.Subject) ([]string, error)) answe
 	return linesOf(read(subject))
 }
 
+// onLeader is inDomain for what only the leader knows. The tenure may end during the read.
+func (i immediate) onLeader(read func(*inspect.Subject) ([]string, error)) answer {
+	a := i.inDomain(read)
+	if err := i.server.Commands.Leading(); err != nil {
+		return answer{err: err}
+	}
+	return a
+}
+
 // inRuntime answers a read that would be wrong while the domain is not up.
 func (i immediate) inRuntime(read func(*inspect.Subject) ([]string, error)) answer {
 	if err := i.server.Commands.AwaitDomain(i.ctx, i.domain); err != nil {
 		return answer{err: err}
 	}
-	return i.inDomain(read)
+	return i.onLeader(read)
 }
 
 func (immediate) VisitModel(s statement.ModelStatement) answer   { return misrouted(s) }
@@ -136,7 +145,7 @@ func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
 	if errors.Is(absent, failure.ClassRedirect) {
 		return answer{err: absent}
 	}
-	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
+	return i.onLeader(func(d *inspect.Subject) ([]string, error) {
 		d.Absent = absent
 		return d.DomainLines(), nil
 	})
@@ -147,10 +156,8 @@ func (i immediate) VisitDescribeModel(s *statement.DescribeModel) answer {
 }
 
 func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
-	if err := i.server.Commands.Leading(); err != nil {
-		return answer{err: err} // What counts is the content on the node that runs the domain.
-	}
-	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
+	// What counts is the content on the node that runs the domain.
+	return i.onLeader(func(d *inspect.Subject) ([]string, error) {
 		view := i.server.Commands.View()
 		found, err := view.Resource(d.Graph.Domain(), s.Name)
 		if err != nil {
