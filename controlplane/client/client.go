@@ -30,6 +30,8 @@ type Client struct {
 	// address is tried first by the next connection; nodes are those that the servers of a cluster have named.
 	address string
 	nodes   []string
+	// avoided are the nodes that were left because they knew of no leader, the latest one last.
+	avoided []string
 	domain  string
 	// transaction is the session's transaction, or the zero value. It is cleared only by an answer
 	// that a caller receives, so that no statement runs outside of it unnoticed.

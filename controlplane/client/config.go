@@ -52,6 +52,9 @@ const (
 	electionPause    = 200 * time.Millisecond
 )
 
+// leaderlessPatience is how long a request stays with a node that knows of no leader.
+const leaderlessPatience = 3 * time.Second
+
 // noticeQueue bounds the notices that wait for OnNotice.
 const noticeQueue = 256
 

@@ -67,7 +67,7 @@ func refusal(report wire.Report, frame string) error {
 // inspect asks without effect, so that a lost connection or a node without a leader is simply tried again.
 func (c *Client) inspect(ctx context.Context, action wire.Action) (wire.Report, error) {
 	for tries := (tries{client: c}); ; {
-		report, redirected, err := c.inspectOnce(ctx, action)
+		report, redirected, err := tries.inspect(ctx, action)
 		if !redirected && !passing(err) || ctx.Err() != nil || tries.last() {
 			return report, err
 		}
@@ -77,14 +77,14 @@ func (c *Client) inspect(ctx context.Context, action wire.Action) (wire.Report, 
 	}
 }
 
-func (c *Client) inspectOnce(ctx context.Context, action wire.Action) (_ wire.Report, redirected bool, _ error) {
-	connection, err := c.connected(ctx)
+func (t *tries) inspect(ctx context.Context, action wire.Action) (_ wire.Report, redirected bool, _ error) {
+	connection, err := t.connected(ctx)
 	if err != nil {
 		return nil, false, err
 	}
 	report, _, err := connection.ask(ctx, connection.inspections, action)
 	if result, is := report.(*wire.Result); is && result.Disposition == wire.DispositionRedirect {
-		c.follow(connection, &Result{Result: *result})
+		t.follow(connection, &Result{Result: *result})
 		return report, true, nil
 	}
 	return report, false, err

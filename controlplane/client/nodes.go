@@ -5,19 +5,28 @@ import (
 	"slices"
 	"time"
 
+	wire "nervix/generated/session"
 	"nervix/generated/setting"
 )
 
-// connectAny connects to the first node that answers: the preferred one, those of the Config, then those that
-// servers have named. It returns the failure of the first.
-func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, first error) {
-	c.mu.Lock()
-	var addresses []string
-	for _, address := range slices.Concat([]string{c.address}, setting.Addresses(c.config.Address), c.nodes) {
+// addresses returns the nodes in the order in which they are tried: the preferred one, those of the Config, those
+// that servers have named, then the avoided ones. The caller holds the mutex.
+func (c *Client) addresses() (addresses []string) {
+	known := slices.DeleteFunc(slices.Concat(setting.Addresses(c.config.Address), c.nodes), func(address string) bool {
+		return slices.Contains(c.avoided, address)
+	})
+	for _, address := range slices.Concat([]string{c.address}, known, c.avoided) {
 		if address != "" && !slices.Contains(addresses, address) {
 			addresses = append(addresses, address)
 		}
 	}
+	return addresses
+}
+
+// connectAny connects to the first node that answers. It returns the failure of the first.
+func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, first error) {
+	c.mu.Lock()
+	addresses := c.addresses()
 	c.mu.Unlock()
 	if len(addresses) == 0 {
 		addresses = []string{c.config.Address}
@@ -65,6 +74,37 @@ type tries struct {
 	client *Client
 	made   int
 	since  time.Time // the end of the first
+
+	// leaderless is the connection that has named no leader since leaderlessSince.
+	leaderless      *connection
+	leaderlessSince time.Time
+}
+
+// follow is Client.follow. It also leaves a node that knows of no leader for longer than an election takes,
+// because that node may be cut off from the others.
+func (t *tries) follow(from *connection, result *Result) {
+	t.client.follow(from, result)
+	switch {
+	case result.Disposition != wire.DispositionRedirect || result.Redirect != nil && result.Redirect.Endpoint != "":
+		t.leaderless = nil
+	case t.leaderless != from:
+		t.leaderless, t.leaderlessSince = from, time.Now()
+	case time.Since(t.leaderlessSince) >= leaderlessPatience && t.client.passOver(from.address):
+		from.shut()
+	}
+}
+
+// passOver makes the next connection try all other nodes before one, and reports whether there is another.
+func (c *Client) passOver(address string) bool {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	others := slices.DeleteFunc(c.addresses(), func(known string) bool { return known == address })
+	if len(others) == 0 {
+		return false
+	}
+	c.avoided = append(slices.DeleteFunc(c.avoided, func(known string) bool { return known == address || !slices.Contains(others, known) }), address)
+	c.address = ""
+	return true
 }
 
 // retry returns the bounds for the server, or for the cluster that it belongs to, and how long to go on beyond them.

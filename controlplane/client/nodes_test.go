@@ -2,11 +2,14 @@ package client_test
 
 import (
 	"context"
+	"net"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/client"
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
@@ -75,4 +78,35 @@ func TestRedirectAfterAnUnknownOutcomeIsUnknown(t *testing.T) {
 	})))
 	_, err := c.Execute(background(t), "x")
 	require.Equal(t, failure.ClassOutcomeUnknown, failure.ClassOf(err))
+}
+
+// A node that is cut off from the others keeps its sessions, and never learns of their leader.
+func TestClientLeavesANodeThatFindsNoLeader(t *testing.T) {
+	for _, attaches := range []bool{false, true} {
+		synctest.Test(t, func(t *testing.T) {
+			nodes := map[string]*sessiontest.Server{}
+			for name, answer := range map[string]error{"a": &failure.NoLeaderAddress{}, "b": &failure.NoLeaderAddress{}, "c": nil} {
+				config := session.DefaultConfig()
+				config.Nodes = func() []string { return []string{"a", "b", "c"} }
+				nodes[name] = sessiontest.StartInMemory(t, config, &sessiontest.Handler{
+					OnExecute: func(_ context.Context, _ *session.Sink, request session.Request) (wire.Result, error) {
+						if request.Text == "BEGIN;" || request.Text == attach && answer == nil {
+							return wire.Result{Transaction: &wire.TransactionStatus{ID: "tx"}}, nil
+						}
+						return wire.Result{}, answer
+					},
+				})
+			}
+			config := configure(nodes["a"])
+			config.Address, config.Retry = "a", client.Retry{}
+			config.Dial = func(ctx context.Context, name string) (net.Conn, error) { return nodes[name].Dial(ctx, name) }
+			c := dial(t, config)
+			if attaches {
+				require.NoError(t, outcome(t, c, "BEGIN;"))
+			}
+			result, err := c.Execute(t.Context(), "x")
+			require.NoError(t, err)
+			require.NoError(t, result.Err())
+		})
+	}
 }

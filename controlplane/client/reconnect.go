@@ -13,11 +13,12 @@ import (
 
 // connected returns a live connection to which the session's transaction is attached, so that no
 // command runs outside of it by accident.
-func (c *Client) connected(ctx context.Context) (*connection, error) {
+func (t *tries) connected(ctx context.Context) (*connection, error) {
+	c := t.client
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(c.life, cancel)()
-	restored, err := c.restore(ctx)
+	restored, err := c.restore(ctx, t)
 	if c.life.Err() != nil {
 		return nil, &failure.SessionClosed{}
 	}
@@ -25,7 +26,7 @@ func (c *Client) connected(ctx context.Context) (*connection, error) {
 }
 
 // restore opens a connection and attaches the transaction, as far as that is needed.
-func (c *Client) restore(ctx context.Context) (*connection, error) {
+func (c *Client) restore(ctx context.Context, t *tries) (*connection, error) {
 	select {
 	case c.connecting <- struct{}{}:
 		defer func() { <-c.connecting }()
@@ -43,7 +44,7 @@ func (c *Client) restore(ctx context.Context) (*connection, error) {
 	default:
 	}
 	if !c.connection.attached.Swap(true) {
-		if err := c.attach(ctx, c.connection); err != nil {
+		if err := c.attach(ctx, c.connection, t); err != nil {
 			c.connection.attached.Store(false)
 			return nil, err
 		}
@@ -67,7 +68,7 @@ func (c *Client) reconnect(ctx context.Context) error {
 
 // attach binds the session's transaction to a connection. One that has ended is bound too: the next
 // command then gets its retained result, or hears of the end.
-func (c *Client) attach(ctx context.Context, over *connection) error {
+func (c *Client) attach(ctx context.Context, over *connection, t *tries) error {
 	c.mu.Lock()
 	id := c.transaction.ID
 	c.mu.Unlock()
@@ -88,7 +89,7 @@ func (c *Client) attach(ctx context.Context, over *connection) error {
 		if ended && result.Transaction != nil {
 			return nil // An abandoned request has ended it and begun the next one; its repeat says so.
 		}
-		c.follow(over, result)
+		t.follow(over, result)
 		return result.Err()
 	}
 	if !live(result.Transaction) {

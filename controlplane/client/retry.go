@@ -14,7 +14,7 @@ import (
 func (c *Client) persist(ctx context.Context, reference string, open bool, try func(*connection) (*Result, error)) (*Result, error) {
 	for tries := (tries{client: c}); ; {
 		var result *Result
-		over, err := c.connected(ctx)
+		over, err := tries.connected(ctx)
 		if err == nil {
 			result, err = try(over)
 			open = open || passing(err) || err == nil && result.Disposition == wire.DispositionOutcomeUnknown
@@ -28,7 +28,7 @@ func (c *Client) persist(ctx context.Context, reference string, open bool, try f
 		}
 		switch {
 		case err == nil:
-			c.follow(over, result)
+			tries.follow(over, result)
 			if last || !result.uncertain() {
 				return result, nil
 			}

@@ -52,13 +52,14 @@ func (s *Subscription) interrupted(err error) bool {
 func (c *Client) reopen(ctx context.Context, origin *wire.Execute) *Subscription {
 	since := time.Now()
 	retry, _ := c.retry()
+	tries := tries{client: c}
 	for attempt := 0; retry.pause(ctx, attempt) == nil && c.life.Err() == nil && time.Since(since) < outage; attempt++ {
 		if c.Transaction() != "" {
 			// No subscription is created inside a transaction (CP-066).
 			since = time.Now()
 			continue
 		}
-		result, err := c.repeat(ctx, origin)
+		result, err := tries.repeat(ctx, origin)
 		if err == nil && len(result.Subscriptions) == 1 {
 			return result.Subscriptions[0]
 		}
@@ -70,12 +71,12 @@ func (c *Client) reopen(ctx context.Context, origin *wire.Execute) *Subscription
 }
 
 // repeat runs a request anew. What the result says of the session is left for the next command to hear.
-func (c *Client) repeat(ctx context.Context, origin *wire.Execute) (*Result, error) {
+func (t *tries) repeat(ctx context.Context, origin *wire.Execute) (*Result, error) {
 	reference, err := uuid.NewV7()
 	if err != nil {
 		return nil, err
 	}
-	over, err := c.connected(ctx)
+	over, err := t.connected(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -83,6 +84,6 @@ func (c *Client) repeat(ctx context.Context, origin *wire.Execute) (*Result, err
 	if err != nil {
 		return nil, err
 	}
-	c.follow(over, result)
+	t.follow(over, result)
 	return result, result.Err()
 }
