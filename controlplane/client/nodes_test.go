@@ -110,3 +110,32 @@ func TestClientLeavesANodeThatFindsNoLeader(t *testing.T) {
 		})
 	}
 }
+
+// A new leader may need longer for a domain than a request waits for it.
+func TestWatchWaitsForADomainThatIsComingUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var asked atomic.Int32
+		opened := make(chan *session.Subscription, 2)
+		c := dial(t, configure(sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{
+			OnExecute: func(_ context.Context, sink *session.Sink, _ session.Request) (wire.Result, error) {
+				if asked.Add(1) == 2 {
+					return wire.Result{}, &failure.DomainComingUp{Domain: "d"}
+				}
+				subscription, err := sink.Subscribe(session.Opening{Name: "s", Domain: "d", Relay: "r"})
+				opened <- subscription
+				return wire.Result{}, err
+			},
+		})))
+		result, err := c.Execute(t.Context(), "subscribe")
+		require.NoError(t, err)
+		(<-opened).Close(wire.SubscriptionEndDomainStopped, "the tenure has ended", nil)
+		resumed := 0
+		for _, err := range c.Watch(t.Context(), result.Subscriptions[0], func(wire.Notice) {
+			resumed++
+			(<-opened).Close(wire.SubscriptionEndDeleted, "deleted", nil)
+		}) {
+			require.Error(t, err)
+		}
+		require.Equal(t, 1, resumed)
+	})
+}

@@ -63,7 +63,7 @@ func (c *Client) reopen(ctx context.Context, origin *wire.Execute) *Subscription
 		if err == nil && len(result.Subscriptions) == 1 {
 			return result.Subscriptions[0]
 		}
-		if !passing(err) && !errors.Is(err, failure.CodeNotQueueable) {
+		if !passing(err) && !errors.Is(err, failure.CodeNotQueueable) && !errors.Is(err, failure.CodeDomainComingUp) {
 			break
 		}
 	}
