@@ -34,7 +34,7 @@ type progress struct {
 	tried   *state.Domain // what the last installation began with
 	result  Installation
 	running bool
-	unheard bool          // no Await has returned the result
+	unheard bool          // an Await is still to return the result
 	wanted  bool          // an Await needs a further installation
 	ended   chan struct{} // closed and replaced at the end of each installation
 }
@@ -138,6 +138,8 @@ func (i *Installer) begin(d *state.Domain) bool {
 	if err != nil || !p.wanted && !p.differs(d) && !p.mayHaveContent(d) {
 		return false
 	}
+	// No command waits for what an upload leads to, and a later one must not take that result for its own.
+	p.unheard = p.wanted || p.differs(d)
 	p.running, p.wanted, p.tried = true, false, d
 	return true
 }
@@ -148,9 +150,9 @@ func (i *Installer) end(d *state.Domain, result Installation, own bool) {
 	defer i.mu.Unlock()
 	p := i.of(d)
 	if !own {
-		p.tried = d
+		p.tried, p.unheard = d, false
 	}
-	p.result, p.running, p.unheard = result, false, own
+	p.result, p.running = result, false
 	close(p.ended)
 	p.ended = make(chan struct{})
 }
