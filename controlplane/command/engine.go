@@ -125,9 +125,6 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 		if stale || err != nil {
 			return stale, cmp.Or(r.stopped(ctx, machine.EngagementEventRefused), unpublished(ctx, r.domain, r.step, err))
 		}
-		if change, is := r.step.Effect.(*record.LifecycleChange); is && change.To == record.LifecycleStart {
-			r.service.config.Attempts.Forget(installation(r.domain))
-		}
 	}
 	widened, cause := r.install(ctx)
 	r.notes = append(r.notes, r.handovers(ctx, widened)...)
@@ -194,7 +191,7 @@ func (s *Service) installed(ctx context.Context, domain string) (widened bool, e
 
 // installNow applies the committed state of a domain: every node is prepared before any source starts.
 func (s *Service) installNow(ctx context.Context, domain string) (result lifecycle.Installation) {
-	err := s.config.Attempts.Run(ctx, installation(domain), func() (err error) {
+	err := s.config.Attempts.Run(ctx, s.installation(domain), func() (err error) {
 		if result.Widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
 			return err
 		}

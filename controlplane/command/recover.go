@@ -25,7 +25,7 @@ func (s *Service) Recover(ctx context.Context) error {
 	}
 	var domains, works []string
 	for _, d := range s.View().Domains() {
-		domains, works = append(domains, d.Record.Name), append(works, installation(d.Record.Name))
+		domains, works = append(domains, d.Record.Name), append(works, s.installation(d.Record.Name))
 	}
 	for _, e := range s.View().Unfinished() {
 		works = append(works, performance(e.Reference))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"sync"
 	"time"
 
@@ -16,8 +17,17 @@ import (
 // headStart is how long a domain comes up alone. Loading one after the other keeps the peak of memory low.
 const headStart = time.Second
 
-// installation and performance return the names under which attempts are counted.
-func installation(domain string) string   { return "domain " + domain }
+// installation returns the name under which attempts to install a domain are counted. Each START begins a new
+// count, also on the nodes that did not lead then.
+func (s *Service) installation(domain string) string {
+	d, err := s.View().Domain(domain)
+	if err != nil || d.Record.StartVersion == 1 {
+		return "domain " + domain
+	}
+	return fmt.Sprintf("domain %s, start %d", domain, d.Record.StartVersion)
+}
+
+// performance returns the name under which attempts to perform a command are counted.
 func performance(reference string) string { return "command " + reference }
 
 // bringUp publishes a tenure and installs its domains in the background, until it or the context ends. Those that
@@ -36,7 +46,7 @@ func (s *Service) bringUp(ctx context.Context, t *tenure, domains []string) {
 		startup, turn := startups[i], make(chan struct{})
 		t.group.Go(func() { s.runStartup(ctx, startup, domain, turn) })
 		queue, alone := &others, headStart
-		if s.config.Attempts.Suspect(installation(domain)) {
+		if s.config.Attempts.Suspect(s.installation(domain)) {
 			queue, alone = &suspects, lifecycle.SuspectWait
 		}
 		*queue = append(*queue, func() {
@@ -110,7 +120,7 @@ func within(ctx context.Context, limit time.Duration, startup *lifecycle.Startup
 
 // down returns failure.DomainDown for a domain that is not installed again before its next START.
 func (s *Service) down(domain string) error {
-	if s.config.Attempts.Exhausted(installation(domain)) {
+	if s.config.Attempts.Exhausted(s.installation(domain)) {
 		return &failure.DomainDown{Domain: domain}
 	}
 	return nil

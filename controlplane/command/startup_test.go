@@ -256,3 +256,26 @@ func TestShutdownDuringStartupLeavesACommitToTheNextProcess(t *testing.T) {
 		require.NoError(t, err)
 	})
 }
+
+// The counts are those of one node, and the START may have been given to another leader.
+func TestStartUnderAnotherLeaderEndsBeingDown(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.hangs.Store("prepare")
+		for range 3 {
+			m.restart(true)
+		}
+		require.ErrorIs(t, m.service.AwaitDomains(t.Context()), failure.CodeDomainDown)
+		m.hangs.Store("")
+		own := m.file
+		m.file += " of another node"
+		m.end()
+		m.node = openNode(t, m.fs, m.configure)
+		m.must("1", "bad", `STOP;`)
+		m.must("1", "bad", `START;`)
+		m.end()
+		m.file = own
+		m.node = openNode(t, m.fs, m.configure)
+		require.NoError(t, m.service.AwaitDomains(t.Context()))
+		require.Contains(t, m.runtime.take(), "activate bad")
+	})
+}

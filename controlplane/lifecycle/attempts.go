@@ -80,9 +80,6 @@ func (a *Attempts) Run(ctx context.Context, work string, attempt func() error) e
 	return err
 }
 
-// Forget gives the work a fresh start.
-func (a *Attempts) Forget(work string) { a.change(func() { delete(a.deaths, work) }) }
-
 // Keep forgets all other work.
 func (a *Attempts) Keep(works []string) {
 	a.change(func() {
