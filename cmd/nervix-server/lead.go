@@ -6,8 +6,11 @@ import (
 	"sync"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 )
@@ -161,6 +164,17 @@ func (n *node) resign(ctx context.Context) {
 	n.commands.Resign()
 	n.drain(limit)
 	n.application.Use(n.newHost())
+	for _, d := range n.state.View().Domains() {
+		n.forget(d.Record.Name)
+	}
+}
+
+// forget withdraws what a domain shows even while it is stopped. Nothing keeps that up to date on a follower.
+func (n *node) forget(domain string) {
+	if install, err := n.config.host.Endpoints.Prepare(&revision.ExecutionRevision{Domain: domain}); err == nil {
+		install()
+	}
+	n.metrics.Forget(prometheus.Labels{"domain": domain})
 }
 
 func (n *node) newHost() *execution.Host {
