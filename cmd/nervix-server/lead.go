@@ -81,10 +81,13 @@ func (n *node) serveTerm(ctx context.Context, term uint64) error {
 	defer watching.Wait()
 	ctx, end := context.WithCancel(ctx)
 	defer end()
-	watching.Go(func() {
-		n.awaitLeadership(ctx, func(l consensus.Leadership) bool { return !l.Leading || l.Term != term })
-		end()
-	})
+	// A single server has no successor. When its consensus ends, the process stops with that reason.
+	if n.cluster != nil {
+		watching.Go(func() {
+			n.awaitLeadership(ctx, func(l consensus.Leadership) bool { return !l.Leading || l.Term != term })
+			end()
+		})
+	}
 	if err := n.beginTenure(ctx); err != nil {
 		return stopped(ctx, err)
 	}

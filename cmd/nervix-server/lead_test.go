@@ -67,3 +67,14 @@ func TestNothingOfADomainOutlivesTheTenure(t *testing.T) {
 		require.NoError(t, n.commands.AwaitDomains(t.Context()))
 	}
 }
+
+// Its commands then fail with the reason, and are not sent to a leader that cannot exist.
+func TestSingleServerKeepsItsTenureWhenConsensusEnds(t *testing.T) {
+	var n *node
+	t.Run("until the stop", func(t *testing.T) {
+		n = start(t, local(t))
+		require.NoError(t, n.consensus.Close())
+		get(t, n, "/livez")
+	})
+	require.NoError(t, n.commands.Leading())
+}
