@@ -112,9 +112,6 @@ func (n *node) openMember(ctx context.Context, config consensus.Config) (_ *cons
 	if n.cluster, err = cluster.Start(ctx, member); err != nil {
 		return nil, err
 	}
-	if stored, is := membership.Member(n.cluster.Node().Status().Self); is && stored.Node != config.Self.Node {
-		return nil, invalid("node-id", fmt.Sprintf("the store belongs to node '%s'", stored.Node))
-	}
 	n.hub.Start()
 	if membership.IsZero() && !member.Found {
 		n.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", member.Seeds)
