@@ -92,6 +92,13 @@ func TestScan(t *testing.T) {
 	require.Equal(t, map[string]string{"CC-001": "p/three.txtar"}, repository.Cited)
 }
 
+func TestSimulatedNodesCountOnlyInTheirPackage(t *testing.T) {
+	test := &fstest.MapFile{Data: []byte("package p\nfunc TestThree() { trio() }")}
+	repository, err := Scan(fstest.MapFS{"p/p_test.go": test, "tools/simulation/p_test.go": test})
+	require.NoError(t, err)
+	require.Equal(t, map[string]Test{"p.TestThree": {}, "tools/simulation.TestThree": {true}}, repository.Tests)
+}
+
 func TestReadReportsMalformedLines(t *testing.T) {
 	const row = "A-1\ts\tr\tc\tone\tshown\tx.TestX\t-\n"
 	_, err := Read(fstest.MapFS{"a.tsv": {Data: []byte(strings.Join(columns, "\t") + "\n" + row + row + "A-2\ts\tr\n")}}, "a.tsv")

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -27,6 +28,14 @@ var (
 	testName       = regexp.MustCompile(`^(Test|Fuzz|Benchmark)`)
 	clusterCommand = regexp.MustCompile(`(?m)^cluster start\b`)
 )
+
+// simulators are the functions that run the shipped part of several nodes in one process, by package.
+var simulators = map[string][]string{
+	"tools/simulation":         {"simulate", "simulateOn", "trio"},
+	"runtime/interconnect":     {"simulate", "simulateOn", "eitherWay"},
+	"controlplane/replication": {"pair"},
+	"controlplane/gossip":      {"newWorld"},
+}
 
 // Scan reads the source files of a repository.
 func Scan(root fs.FS) (Repository, error) {
@@ -65,16 +74,16 @@ func (r Repository) addGoTests(name string, text []byte) error {
 	for _, declaration := range file.Decls {
 		function, isFunction := declaration.(*ast.FuncDecl)
 		if isFunction && function.Recv == nil && testName.MatchString(function.Name.Name) {
-			r.Tests[path.Dir(name)+"."+function.Name.Name] = Test{StartsCluster: calls(function, "startCluster")}
+			r.Tests[path.Dir(name)+"."+function.Name.Name] = Test{StartsCluster: calls(function, append([]string{"startCluster"}, simulators[path.Dir(name)]...))}
 		}
 	}
 	return nil
 }
 
-func calls(function *ast.FuncDecl, name string) bool {
+func calls(function *ast.FuncDecl, names []string) bool {
 	for node := range ast.Preorder(function) {
 		if call, isCall := node.(*ast.CallExpr); isCall {
-			if called, isName := call.Fun.(*ast.Ident); isName && called.Name == name {
+			if called, isName := call.Fun.(*ast.Ident); isName && slices.Contains(names, called.Name) {
 				return true
 			}
 		}
