@@ -59,6 +59,7 @@ func TestClientKeepsTheNodesThatAFreshOneDoesNotName(t *testing.T) {
 
 func TestDialTakesTheFirstNodeThatAnswers(t *testing.T) {
 	gone, up := answering(t, nil, nil), answering(t, nil, func() error { return nil })
+	dial(t, configure(gone)).Close(background(t)) // A server cannot be stopped before it serves.
 	gone.Stop()
 	config := configure(up)
 	config.Address = gone.Address + ", " + up.Address
