@@ -26,6 +26,7 @@ type endpoints struct {
 // Prepare implements execution.Endpoints. It fails with failure.SecureListenerOff or like
 // certificate.Load.
 func (e endpoints) Prepare(desired *revision.ExecutionRevision) (install func(), err error) {
+	e.table.Announce(desired.Domain, routesOf(desired))
 	present, err := e.loadCertificates(desired)
 	if err != nil {
 		return nil, err

@@ -28,6 +28,12 @@ func (n *node) watchCluster() {
 		return
 	}
 	m.InterconnectCredentialsGeneration.Watch(func() float64 { return float64(n.hub.Stats().Generation) })
+	for i, budget := range operation.Budgets {
+		m.InterconnectMemoryBytes.Watch(metric.BudgetLabels{Budget: budget.Name}, func() float64 { return float64(n.hub.Stats().Memory[i]) })
+	}
+	for i, crew := range operation.Crews {
+		m.InterconnectJobs.Watch(metric.CrewLabels{Crew: crew.Name}, func() float64 { return float64(n.hub.Stats().Jobs[i]) })
+	}
 	for way, of := range ways {
 		for i, class := range operation.Classes {
 			m.InterconnectConnections.Watch(metric.PoolLabels{Pool: class.Name, Way: way}, func() float64 { return float64(of(n.hub.Stats()).Connections[i]) })

@@ -134,6 +134,9 @@ func (n *node) closeMember() (err error) {
 
 // memberErr returns why consensus has ended by itself.
 func (n *node) memberErr() error {
+	if behind, is := errors.AsType[*failure.StoreBehind](n.consensus.Err()); is {
+		return behind // It has the advice.
+	}
 	if n.cluster != nil {
 		return cmp.Or(n.consensus.Err(), n.cluster.Err())
 	}
@@ -196,6 +199,11 @@ func (n *node) status() *inspect.Cluster {
 		c.Members = append(c.Members, inspect.Member{Name: m.Node, Address: m.Address, Voter: status.Membership.IsVoter(m.ID)})
 		if m.ID == status.Leadership.Leader {
 			c.Leader = m.Node
+		}
+	}
+	for _, d := range n.state.View().Domains() {
+		if n.commands.Failure(d.Record.Name) != nil {
+			c.Failed = append(c.Failed, d.Record.Name)
 		}
 	}
 	if n.cluster != nil {

@@ -178,7 +178,7 @@ func (n *node) assemble(password string) {
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, n.application, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
 	c.commands.Node, c.commands.Writable = n.settings.NodeID, n.directories.Check
-	c.commands.Attempts = n.attempts
+	c.commands.Attempts, c.commands.Forget = n.attempts, n.application.Forget
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.frontend = &frontend.Server{

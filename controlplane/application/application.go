@@ -12,6 +12,7 @@ import (
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/runtime/execution"
@@ -51,10 +52,16 @@ func (a *Application) Host() *execution.Host {
 func (a *Application) Use(host *execution.Host) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for name := range a.domains {
-		a.metrics.DomainRunning.With(metric.DomainLabels{Domain: name}).Set(0)
-	}
 	a.host, a.domains = host, map[string]*applied{}
+}
+
+// Forget removes the saved state of nodes of a domain that is not installed.
+func (a *Application) Forget(domain string, nodes []model.Key) error {
+	identities := make([]revision.Identity, len(nodes))
+	for i, key := range nodes {
+		identities[i] = planner.Identity(key)
+	}
+	return a.Host().Forget(domain, identities)
 }
 
 func (a *Application) domain(name string) *applied {

@@ -138,6 +138,9 @@ func (c *Cluster) remove(node string) error {
 	if steps == nil {
 		return &failure.MembershipRefused{Reason: fmt.Sprintf("node '%s' is no member", node)}
 	}
+	if time.Since(time.Unix(0, int64(c.self.Incarnation))) < c.config.Unavailability {
+		return &failure.LiveNode{Node: node} // This process is too young to tell.
+	}
 	steps[0].Lineage.Removals = []consensus.Removal{fence}
 	return c.commit(steps)
 }

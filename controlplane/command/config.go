@@ -14,6 +14,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/metric"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/setting"
 	"nervix/runtime/pause"
@@ -83,6 +84,9 @@ type Config struct {
 	// Remove takes a cluster node out of the membership. It fails with failure.LiveNode for one that is
 	// available. A cluster of one needs none.
 	Remove func(ctx context.Context, node string) error
+	// Forget removes what this cluster node has saved under the names of nodes of a domain. Namesakes may have
+	// been dropped under another leader. Default: nothing is saved.
+	Forget func(domain string, nodes []model.Key) error
 	// Clock gives the time of the leader. Default: time.Now.
 	Clock func() time.Time
 	// Metrics count executions and changes; nil exposes nothing.
@@ -109,6 +113,9 @@ func (c *Config) prepare() {
 	}
 	if c.Redirect == nil {
 		c.Redirect = func() error { return &failure.NoLeaderAddress{Reason: "no leader is known"} }
+	}
+	if c.Forget == nil {
+		c.Forget = func(string, []model.Key) error { return nil }
 	}
 	if c.Metrics == nil {
 		// Without a registry nothing can collide.

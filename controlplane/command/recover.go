@@ -74,6 +74,12 @@ func (s *Service) takeOver(ctx context.Context) error {
 	if s.config.Node == "" || !s.View().OwnedElsewhere(s.config.Node) {
 		return nil
 	}
+	// This comes first: afterwards nothing tells that the nodes are new here.
+	for _, d := range s.View().Domains() {
+		if err := s.config.Forget(d.Record.Name, d.NewTo(s.config.Node)); err != nil {
+			return err
+		}
+	}
 	return s.settle(ctx, &record.Takeover{Node: s.config.Node})
 }
 

@@ -154,6 +154,14 @@ func (s *Service) AwaitDomain(ctx context.Context, domain string) error {
 	return cmp.Or(s.Leading(), s.down(domain))
 }
 
+// Failure returns why the last installation of a domain failed on this node, while it leads.
+func (s *Service) Failure(domain string) error {
+	if s.Leading() != nil {
+		return nil
+	}
+	return s.tenure.Load().installer.Failure(domain)
+}
+
 // lockBehind takes the lock of a domain that is coming up. Work from before the restart keeps its place ahead of
 // new commands. What may be a repair waits for Config.Patience only, and then ends the wait of that work too.
 func (s *Service) lockBehind(ctx context.Context, startup *lifecycle.Startup, e *record.Execution, domain string, resumed bool) (*lifecycle.Lock, error) {

@@ -1,6 +1,7 @@
 package consensus
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"runtime/debug"
@@ -19,6 +20,7 @@ type loopState struct {
 	changing *proposal            // submitted in this round and not yet seen in the log
 	reads    readState
 	staged   string // path of the complete snapshot whose message is being stepped
+	behind   error  // explains a panic at the message that is being stepped
 }
 
 func newLoopState() loopState { return loopState{waiting: make(map[uint64]*proposal)} }
@@ -56,7 +58,7 @@ func (n *Node) run() {
 func (n *Node) guard(f func() error) (err error) {
 	defer func() {
 		if failure := recover(); failure != nil {
-			if err = n.core.log.err; err == nil {
+			if err = cmp.Or(n.core.log.err, n.loop.behind); err == nil {
 				err = fmt.Errorf("%v\n%s", failure, debug.Stack())
 			}
 		}
@@ -149,9 +151,14 @@ func (n *Node) drainInbox() {
 // step gives a message to the algorithm, which ignores what is stale. A refusal concerns the sender
 // alone, for example an answer from a removed member.
 func (n *Node) step(m *raftpb.Message) {
+	// A heartbeat commits only what its receiver has confirmed. The algorithm panics at more than it has.
+	if m.GetType() == raftpb.MsgHeartbeat && m.GetCommit() > n.core.log.last().Index {
+		n.loop.behind = &failure.StoreBehind{}
+	}
 	if err := n.core.raw.Step(m); err != nil && n.cfg.Events.Message != nil {
 		n.cfg.Events.Message(true, fmt.Sprintf("message %s from %s: %v", m.GetType(), MemberID(m.GetFrom()), err))
 	}
+	n.loop.behind = nil
 }
 
 // work handles rounds until none is left, then shows the result to observers.

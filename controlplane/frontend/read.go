@@ -1,6 +1,7 @@
 package frontend
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -146,7 +147,7 @@ func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
 		return answer{err: absent}
 	}
 	return i.onLeader(func(d *inspect.Subject) ([]string, error) {
-		d.Absent = absent
+		d.Absent = cmp.Or(absent, d.Absent)
 		return d.DomainLines(), nil
 	})
 }

@@ -111,6 +111,8 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 	subject := &inspect.Subject{Domain: found, Graph: graph, Status: lifecycle.Status(view, found.Record), SlowViewers: s.slowViewers(domain)}
 	if local := s.Application.Host().Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
+	} else {
+		subject.Absent = s.Commands.Failure(domain)
 	}
 	return subject, nil
 }

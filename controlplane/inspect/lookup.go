@@ -22,7 +22,7 @@ func (s *Subject) Lookup(what *statement.Lookup) ([]string, error) {
 		return nil, err
 	}
 	if s.Snapshot == nil || s.Snapshot.Lookups[what.HashMap] == nil {
-		return nil, &failure.BuildFailed{Domain: s.Graph.Domain()}
+		return nil, new(failure.BuildFailed{Domain: s.Graph.Domain()}).WithCause(s.Absent)
 	}
 	record := s.Snapshot.Lookup(what.HashMap, text)
 	if record == nil {

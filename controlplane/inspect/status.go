@@ -29,6 +29,8 @@ type Cluster struct {
 	// Peers are the other nodes that gossip knows, as they were at Now.
 	Peers []cluster.Peer
 	Now   time.Time
+	// Failed has the domains whose last installation on this node failed.
+	Failed []string
 }
 
 // Status writes SHOW CLUSTER STATUS. It shows the schedules that the viewer may read.
@@ -90,6 +92,9 @@ func (c *Cluster) peerLine(p cluster.Peer) string {
 func (c *Cluster) warnings() (lines []string) {
 	if c.Leader == "" {
 		lines = append(lines, "- no leader is known; domains do not run here, and this status may be out of date")
+	}
+	for _, domain := range c.Failed {
+		lines = append(lines, fmt.Sprintf("- domain '%s' could not be installed; DESCRIBE DOMAIN or the log tells why", domain))
 	}
 	for _, p := range c.Peers {
 		if p.Live && p.Available && !slices.ContainsFunc(c.Members, func(m Member) bool { return m.Name == p.Node }) {

@@ -106,6 +106,16 @@ func (i *Installer) Await(ctx context.Context, domain string) Installation {
 	}
 }
 
+// Failure returns the error of the last installation of a domain; nil if it succeeded or none has ended.
+func (i *Installer) Failure(domain string) error {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	if p := i.domains[domain]; p != nil {
+		return p.result.Err
+	}
+	return nil
+}
+
 // claim returns the result for a domain, or else a channel to wait for.
 func (i *Installer) claim(d *state.Domain) (Installation, <-chan struct{}) {
 	i.mu.Lock()

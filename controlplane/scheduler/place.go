@@ -90,6 +90,7 @@ type placement struct {
 // keep takes over the owner and the replicas that still live. When the owner is gone, a replica
 // that lives succeeds it, because it has the state.
 func (p *placement) keep(entry, old *record.ScheduledNode) {
+	entry.Former = old.Former
 	for _, replica := range old.Replicas {
 		if slices.Contains(p.members.Live, replica) {
 			entry.Replicas = append(entry.Replicas, replica)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nervix/generated/machine"
+	"nervix/generated/model"
 	"nervix/generated/record"
 )
 
@@ -19,6 +20,16 @@ func (v *View) OwnedElsewhere(node string) bool {
 		placements = append(placements, placementOf(s.Effect))
 	}
 	return slices.ContainsFunc(slices.Concat(placements...), func(n record.ScheduledNode) bool { return !n.EveryNode && n.Primary != node })
+}
+
+// NewTo lists the nodes of a domain that a cluster node has never run.
+func (d *Domain) NewTo(node string) (keys []model.Key) {
+	for _, n := range d.Record.Nodes {
+		if !n.EveryNode && n.Primary != node && !slices.Contains(n.Former, node) {
+			keys = append(keys, n.Key)
+		}
+	}
+	return keys
 }
 
 // pendingSteps lists the frozen steps that are still to be applied.
@@ -43,9 +54,14 @@ func placementOf(effect record.Effect) []record.ScheduledNode {
 func (w *work) takeover(c *record.Takeover) error {
 	give := func(nodes []record.ScheduledNode) {
 		for i := range nodes {
-			if !nodes[i].EveryNode {
-				nodes[i].Primary, nodes[i].Replicas = c.Node, nil
+			n := &nodes[i]
+			if n.EveryNode || n.Primary == c.Node {
+				continue
 			}
+			if !slices.Contains(n.Former, n.Primary) {
+				n.Former = append(n.Former, n.Primary)
+			}
+			n.Primary, n.Replicas = c.Node, nil
 		}
 	}
 	steps, former := w.pendingSteps(), &work{View: w.fork()}

@@ -574,6 +574,59 @@ func (f *ConsensusMismatch) WithCause(cause error) *ConsensusMismatch {
 	return f
 }
 
+// StoreBehind reports: the store of a member was replaced by an older one.
+//
+// Code store_behind, class Storage.
+type StoreBehind struct {
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *StoreBehind) Message() string {
+	return "the store lacks entries that this member has confirmed to the leader"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StoreBehind) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives store_behind.
+func (f *StoreBehind) Code() Code {
+	return CodeStoreBehind
+}
+
+// Class gives Storage.
+func (f *StoreBehind) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do.
+func (f *StoreBehind) Hint() string {
+	return "a member of a cluster cannot be restored from a copy; start it with an empty store"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StoreBehind) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StoreBehind) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StoreBehind) Is(target error) bool {
+	return target == CodeStoreBehind || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StoreBehind) WithCause(cause error) *StoreBehind {
+	f.cause = cause
+	return f
+}
+
 // InvalidConsensusConfig reports: a consensus node cannot be opened with this configuration.
 //
 // Code invalid_consensus_config, class Configuration.

@@ -621,9 +621,9 @@ func (f *ResourceMissing) Class() Class {
 	return ClassStorage
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *ResourceMissing) Hint() string {
-	return ""
+	return "upload the same files again"
 }
 
 // Fields lists the non-sensitive subject fields.

@@ -113,6 +113,7 @@ const (
 	CodeSnapshotRefused        Code = "consensus_snapshot_refused"
 	CodeMessageRefused         Code = "consensus_message_refused"
 	CodeConsensusMismatch      Code = "consensus_mismatch"
+	CodeStoreBehind            Code = "store_behind"
 	CodeInvalidConsensusConfig Code = "invalid_consensus_config"
 	CodeConsensusStopped       Code = "consensus_stopped"
 	CodeConsensusFaulted       Code = "consensus_faulted"
@@ -1385,6 +1386,17 @@ func All() []Description {
 		},
 		{
 			Area:    "consensus",
+			Class:   ClassStorage,
+			Code:    CodeStoreBehind,
+			Hint:    "a member of a cluster cannot be restored from a copy; start it with an empty store",
+			Message: "the store lacks entries that this member has confirmed to the leader",
+			Name:    "StoreBehind",
+			New: func() Failure {
+				return &StoreBehind{}
+			},
+		},
+		{
+			Area:    "consensus",
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidConsensusConfig,
 			Message: "the consensus configuration is invalid: {Reason}",
@@ -2535,6 +2547,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassStorage,
 			Code:    CodeResourceMissing,
+			Hint:    "upload the same files again",
 			Message: "the content of resource '{Resource}@{Version}' is not on this node",
 			Name:    "ResourceMissing",
 			New: func() Failure {

@@ -14,6 +14,10 @@ type Families struct {
 	InterconnectConnections PoolWatched
 	// InterconnectExchanges: exchanges in flight.
 	InterconnectExchanges QuotaWatched
+	// InterconnectMemoryBytes: memory that exchanges hold.
+	InterconnectMemoryBytes BudgetWatched
+	// InterconnectJobs: jobs that run or wait.
+	InterconnectJobs CrewWatched
 	// InterconnectRefusedTotal: exchanges that their quota did not admit.
 	InterconnectRefusedTotal QuotaCounter
 	// InterconnectConnectionFailuresTotal: outbound connections that failed or were lost.
@@ -182,6 +186,8 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ClusterUnavailableMembers:           Watched{r.watched("nervix_cluster_unavailable_members", "Members that this node counts as unavailable, or has not heard of.")},
 		InterconnectConnections:             PoolWatched{r.watched("nervix_interconnect_connections", "Connections to other nodes.", "pool", "way")},
 		InterconnectExchanges:               QuotaWatched{r.watched("nervix_interconnect_exchanges", "Exchanges in flight.", "quota", "way")},
+		InterconnectMemoryBytes:             BudgetWatched{r.watched("nervix_interconnect_memory_bytes", "Memory that exchanges hold.", "budget")},
+		InterconnectJobs:                    CrewWatched{r.watched("nervix_interconnect_jobs", "Jobs that run or wait.", "crew")},
 		InterconnectRefusedTotal:            QuotaCounter{r.counters("nervix_interconnect_refused_total", "Exchanges that their quota did not admit.", "quota", "way")},
 		InterconnectConnectionFailuresTotal: ReasonCounter{r.counters("nervix_interconnect_connection_failures_total", "Outbound connections that failed or were lost.", "reason")},
 		InterconnectCredentialsGeneration:   Watched{r.watched("nervix_interconnect_credentials_generation", "Number of the credentials in use; it grows by one with each rotation.")},

@@ -185,6 +185,50 @@ func (f PoolWatched) Watch(labels PoolLabels, read func() float64) (stop func())
 	return f.collector.watch(labels.values(), read)
 }
 
+// BudgetLabels: one budget.
+type BudgetLabels struct {
+	// Budget: memory budget of the interconnect.
+	Budget string
+}
+
+// values gives the label values in the order of the family.
+func (l BudgetLabels) values() []string {
+	return []string{l.Budget}
+}
+
+// BudgetWatched is a gauge over BudgetLabels that is read when it is scraped.
+type BudgetWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f BudgetWatched) Watch(labels BudgetLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
+
+// CrewLabels: one crew.
+type CrewLabels struct {
+	// Crew: workers of the interconnect that encode and decode.
+	Crew string
+}
+
+// values gives the label values in the order of the family.
+func (l CrewLabels) values() []string {
+	return []string{l.Crew}
+}
+
+// CrewWatched is a gauge over CrewLabels that is read when it is scraped.
+type CrewWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f CrewWatched) Watch(labels CrewLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
+
 // QuotaLabels: exchanges of one quota.
 type QuotaLabels struct {
 	// Quota: quota of the interconnect.

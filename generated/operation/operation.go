@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "04bdf1b244021fb15830f422ad2de4409af4c28c31e38f86948a73d532f34505"
+const Fingerprint = "6838d1af22b6e07a825b25af008e316eb04cd93a23cba3d3600c88aa78b78052"
 
 // Bounds and timers of the transport.
 const (

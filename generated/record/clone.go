@@ -764,6 +764,7 @@ func (v *ScheduledNode) Clone() *ScheduledNode {
 	c := *v
 	c.Key = *v.Key.Clone()
 	c.Replicas = slices.Clone(v.Replicas)
+	c.Former = slices.Clone(v.Former)
 	return &c
 }
 

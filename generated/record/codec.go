@@ -1182,9 +1182,19 @@ func (v *SourceOrigin) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ScheduledNode) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 3)
+	if len(v.Former) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ScheduledNode) Encode() ([]byte, error) {
-	return canonical.Encode("ScheduledNode", recordwire.NewRootScheduledNode, v.ToWire)
+	return canonical.Encode("ScheduledNode", canonical.Root[recordwire.ScheduledNode](v.WireSize()), v.ToWire)
 }
 
 // DecodeScheduledNode reads canonical bytes and refuses any others with a *canonical.Error.

@@ -768,7 +768,8 @@ func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 	return a.Key.Equal(&b.Key) &&
 		a.Primary == b.Primary &&
 		slices.Equal(a.Replicas, b.Replicas) &&
-		a.EveryNode == b.EveryNode
+		a.EveryNode == b.EveryNode &&
+		slices.Equal(a.Former, b.Former)
 }
 
 // Equal compares all fields deeply.

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "34e003ed3930b72796ec06af4ea2f30da3f5effc35fc2651d4562a4123d7beb4"
+const Fingerprint = "1e4860438531c0a60d9cd2ae168f434b5447bb1adf0d2ab39a072c0f5427fed5"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

@@ -821,6 +821,9 @@ type ScheduledNode struct {
 	Replicas []string
 	// EveryNode: Whether it runs on every live node.
 	EveryNode bool
+	// Former: Cluster nodes from which it was taken over. State under its name on any other node
+	// belongs to a dropped namesake.
+	Former []string
 }
 
 // DomainSchedule: The committed schedule of a domain: the only durable definition from which

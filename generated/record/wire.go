@@ -151,7 +151,7 @@ func (v *Domain) ToWire(w recordwire.Domain, e *canonical.Encoder) {
 	}
 	w.SetRevision(v.Revision)
 	e.Text("fence", v.Fence, w.SetFence)
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScheduledNode).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -733,7 +733,7 @@ func (v *ModelChange) ToWire(w recordwire.ModelChange, e *canonical.Encoder) {
 	w.SetIntakes(v.Intakes)
 	canonical.PutUnions(e, "put", v.Put, w.NewPut, model.ModelToWire)
 	canonical.PutStructs(e, "drop", v.Drop, w.NewDrop, (*model.Key).ToWire)
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScheduledNode).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -766,7 +766,7 @@ func (v *LifecycleChange) ToWire(w recordwire.LifecycleChange, e *canonical.Enco
 	if v.At != nil {
 		canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
 	}
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScheduledNode).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -786,7 +786,7 @@ func (v *DomainAlteration) ToWire(w recordwire.DomainAlteration, e *canonical.En
 	e.Text("domain", v.Domain, w.SetDomain)
 	w.SetBase(v.Base)
 	canonical.PutEnum(e, "placement", v.Placement, w.SetPlacement)
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScheduledNode).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1182,6 +1182,7 @@ func (v *ScheduledNode) ToWire(w recordwire.ScheduledNode, e *canonical.Encoder)
 	e.Text("primary", v.Primary, w.SetPrimary)
 	canonical.PutTexts(e, "replicas", v.Replicas, w.NewReplicas)
 	w.SetEveryNode(v.EveryNode)
+	canonical.PutTexts(e, "former", v.Former, w.NewFormer)
 }
 
 // FromWire reads the wire form of the record.
@@ -1190,6 +1191,7 @@ func (v *ScheduledNode) FromWire(w recordwire.ScheduledNode, d *canonical.Decode
 	v.Primary = d.Text("primary", w.Primary)
 	v.Replicas = canonical.Texts(d, "replicas", w.Replicas)
 	v.EveryNode = w.EveryNode()
+	v.Former = canonical.Texts(d, "former", w.Former)
 }
 
 // ToWire fills the wire form of the record.
@@ -1204,7 +1206,7 @@ func (v *DomainSchedule) ToWire(w recordwire.DomainSchedule, e *canonical.Encode
 		canonical.PutStruct(e, "origin", w.NewOrigin, v.Origin.ToWire)
 	}
 	canonical.PutUnions(e, "models", v.Models, w.NewModels, model.ModelToWire)
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScheduledNode).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
 }
 
 // FromWire reads the wire form of the record.

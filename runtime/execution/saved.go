@@ -83,6 +83,20 @@ func (s saved) purge() {
 	}
 }
 
+// Forget removes the saved state and offsets of nodes of a domain that is not installed.
+func (h *Host) Forget(domain string, nodes []revision.Identity) error {
+	if h.config.Store == nil {
+		return nil
+	}
+	places, err := h.config.Store.Places(domain)
+	for _, identity := range nodes {
+		if place := nodePlace(domain, identity); err == nil && slices.Contains(places, place) {
+			err = h.config.Store.Purge(place)
+		}
+	}
+	return err
+}
+
 // account counts kept state; owner is its kind and name.
 func (s saved) account(kind, name string) *budget.Account {
 	return s.config.Budget.Open(metric.HoldingState, s.domain, kind+" "+name)

@@ -5,6 +5,8 @@ families:
   - {name: cluster_unavailable_members, type: watched, doc: "Members that this node counts as unavailable, or has not heard of"}
   - {name: interconnect_connections, type: watched, label_set: Pool, doc: "Connections to other nodes"}
   - {name: interconnect_exchanges, type: watched, label_set: Quota, doc: "Exchanges in flight"}
+  - {name: interconnect_memory_bytes, type: watched, label_set: Budget, doc: "Memory that exchanges hold"}
+  - {name: interconnect_jobs, type: watched, label_set: Crew, doc: "Jobs that run or wait"}
   - {name: interconnect_refused_total, type: counter, label_set: Quota, doc: "Exchanges that their quota did not admit"}
   - {name: interconnect_connection_failures_total, type: counter, label_set: Reason, doc: "Outbound connections that failed or were lost", basis: [IC-072]}
   - {name: interconnect_credentials_generation, type: watched, doc: "Number of the credentials in use; it grows by one with each rotation"}

@@ -27,10 +27,14 @@ labels:
   - {name: owner, doc: "What the queue belongs to, such as an ingestor; - when there is one per process."}
   - {name: pool, doc: "Traffic class of the interconnect."}
   - {name: quota, doc: "Quota of the interconnect."}
+  - {name: budget, doc: "Memory budget of the interconnect."}
+  - {name: crew, doc: "Workers of the interconnect that encode and decode."}
   - {name: way, values: [inbound, outbound], doc: "Whether the other node began, or this one."}
 label_sets:
   - {name: Reason, labels: [reason], doc: "Failed connections by reason."}
   - {name: Pool, labels: [pool, way], doc: "Connections of one traffic class."}
+  - {name: Budget, labels: [budget], doc: "One budget."}
+  - {name: Crew, labels: [crew], doc: "One crew."}
   - {name: Quota, labels: [quota, way], doc: "Exchanges of one quota."}
   - {name: Node, labels: [domain, target_kind, target, physical_node_id, direction, relay, peer_kind, peer], doc: "One edge of one node."}
   - {name: Relay, labels: [domain, relay, physical_node_id], doc: "One relay on one cluster node."}

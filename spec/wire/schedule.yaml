@@ -29,6 +29,7 @@ structs:
       - {name: Primary, type: string, doc: Owning cluster node; empty when every live node runs it.}
       - {name: Replicas, type: "[]string", doc: Cluster nodes that hold copies of its state; never the primary.}
       - {name: EveryNode, type: bool, doc: Whether it runs on every live node.}
+      - {name: Former, type: "[]string", doc: Cluster nodes from which it was taken over. State under its name on any other node belongs to a dropped namesake.}
   - name: DomainSchedule
     doc: |
       The committed schedule of a domain: the only durable definition from which execution

@@ -1,6 +1,7 @@
 package trio
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -102,6 +103,17 @@ func (n *Node) crashed() error {
 
 // Kill ends the process without any warning.
 func (n *Node) Kill() error { return n.end(syscall.SIGKILL) }
+
+// Await waits for a process that is expected to end by itself.
+func (n *Node) Await(ctx context.Context) error {
+	n.told = true
+	select {
+	case <-n.ended:
+		return nil
+	case <-ctx.Done():
+		return fmt.Errorf("%s runs on: %w", n.Name, ctx.Err())
+	}
+}
 
 // Stop ends the process as an operator would, and requires a clean end.
 func (n *Node) Stop() error {

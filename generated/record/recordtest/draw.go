@@ -1194,6 +1194,9 @@ func DrawScheduledNode(t *rapid.T, depth int) *record.ScheduledNode {
 			return canonicaltest.Text().Draw(t, "Replicas")
 		}),
 		EveryNode: rapid.Bool().Draw(t, "EveryNode"),
+		Former: canonicaltest.List(t, "Former", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Former")
+		}),
 	}
 }
 

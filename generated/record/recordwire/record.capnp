@@ -873,6 +873,9 @@ struct ScheduledNode {
   # Cluster nodes that hold copies of its state; never the primary.
   everyNode @3 :Bool;
   # Whether it runs on every live node.
+  former @4 :List(Text);
+  # Cluster nodes from which it was taken over. State under its name on any other node belongs to a
+  # dropped namesake.
 }
 
 struct DomainSchedule {

@@ -7686,12 +7686,12 @@ type ScheduledNode capnp.Struct
 const ScheduledNode_TypeID = 0x876ed40918639401
 
 func NewScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return ScheduledNode(st), err
 }
 
 func NewRootScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return ScheduledNode(st), err
 }
 
@@ -7795,12 +7795,36 @@ func (s ScheduledNode) SetEveryNode(v bool) {
 	capnp.Struct(s).SetBit(0, v)
 }
 
+func (s ScheduledNode) Former() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.TextList(p.List()), err
+}
+
+func (s ScheduledNode) HasFormer() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s ScheduledNode) SetFormer(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewFormer sets the former field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s ScheduledNode) NewFormer(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
 // ScheduledNode_List is a list of ScheduledNode.
 type ScheduledNode_List = capnp.StructList[ScheduledNode]
 
 // NewScheduledNode creates a new list of ScheduledNode.
 func NewScheduledNode_List(s *capnp.Segment, sz int32) (ScheduledNode_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
 	return capnp.StructList[ScheduledNode](l), err
 }
 

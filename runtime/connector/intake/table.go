@@ -98,6 +98,15 @@ func (t *Table) Define(name string, routes []Route) {
 	t.update(name, func(d *domain) { d.defined = slices.Clone(routes) })
 }
 
+// Announce is Define for a domain without endpoints. If its first installation fails, senders keep their records.
+func (t *Table) Announce(name string, routes []Route) {
+	t.update(name, func(d *domain) {
+		if len(d.defined) == 0 {
+			d.defined = slices.Clone(routes)
+		}
+	})
+}
+
 func (t *Table) bind(source *Source) {
 	t.update(source.domain, func(d *domain) { d.bound = append(slices.Clone(d.bound), source) })
 }

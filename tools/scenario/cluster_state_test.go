@@ -1,0 +1,88 @@
+package scenario
+
+import (
+	"errors"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/client"
+	"nervix/tools/trio"
+)
+
+// handOver restarts the leader, and returns its successor.
+func (c *running) handOver() *trio.Node {
+	c.t.Helper()
+	former := c.settle()
+	c.must(former.Stop())
+	c.must(former.Start())
+	return c.settle()
+}
+
+func (c *running) posts(to *trio.Node, path, body string, status int) {
+	c.t.Helper()
+	answer, err := to.Post(c.ctx, path, []byte(body))
+	c.must(err)
+	require.Equal(c.t, status, answer.Status, answer.Body)
+}
+
+func latestOf(name string) string {
+	return "BEGIN; CREATE RELAY " + name + " SCHEMA row UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP; CREATE JUNCTION to_" + name +
+		" FROM rows UNBRANCHED TO " + name + " INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;"
+}
+
+func TestFormerLeaderKeepsItsStateButNotThatOfWhatWasDropped(t *testing.T) {
+	c := startCluster(t, steady)
+	first := c.settle()
+	c.run(latestOf("kept"), latestOf("dropped"))
+	c.posts(first, "/rows", `{"id":7}`, http.StatusOK)
+	require.NotEqual(t, first, c.handOver())
+	c.run("BEGIN; DROP JUNCTION to_dropped; DROP RELAY dropped; COMMIT;", latestOf("dropped"))
+	for c.handOver() != first {
+	}
+	require.Contains(t, strings.Join(c.run("SHOW RELAY kept MATERIALIZED STATE;"), "\n"), `{"id":7}`)
+	require.Contains(t, strings.Join(c.run("SHOW RELAY dropped MATERIALIZED STATE;"), "\n"), "is empty")
+}
+
+func TestDomainWithoutItsResourceSaysSoAndComesUpAfterAnUpload(t *testing.T) {
+	c := startCluster(t, steady)
+	files := t.TempDir()
+	c.must(os.WriteFile(filepath.Join(files, "rows.jsonl"), []byte(`{"id":7}`+"\n"), 0o600))
+	upload := func() {
+		result, err := c.session(client.Config{}).Upload(c.ctx, "files", files)
+		c.must(err)
+		c.must(result.Err())
+	}
+	c.run("CREATE RESOURCE files;")
+	upload()
+	c.run("CREATE HASH MAP known KEY id FROM RESOURCE files VERSION 1 PATH 'rows.jsonl' DECODE USING json;")
+	leader := c.handOver()
+	require.Contains(t, strings.Join(c.run("DESCRIBE DOMAIN;"), "\n"), "the content of resource 'files@1' is not on this node")
+	c.posts(leader, "/rows", `{"id":1}`, http.StatusServiceUnavailable)
+	c.shows(leader, "a warning", func(s trio.Status) bool {
+		return strings.Contains(strings.Join(s.Sections["warnings"], ""), "domain 'served' could not be installed")
+	})
+	upload()
+	_, err := (&trio.Sender{Nodes: c.Nodes}).Post(c.ctx, "/rows", []byte(`{"id":1}`))
+	c.must(err)
+}
+
+func TestMemberRestoredFromACopySaysWhatToDo(t *testing.T) {
+	c := startCluster(t, steady)
+	member := c.Running(c.settle())[0]
+	store, copied := filepath.Join(member.Folder, "nervix-data"), filepath.Join(t.TempDir(), "copy")
+	c.must(member.Stop())
+	c.must(os.CopyFS(copied, os.DirFS(store)))
+	c.must(member.Start())
+	c.run(createRelay("later"))
+	c.holds(c.Running(), "later")
+	c.must(member.Stop())
+	c.must(errors.Join(os.RemoveAll(store), os.CopyFS(store, os.DirFS(copied)), member.Start()))
+	c.must(member.Await(c.ctx))
+	require.Contains(t, member.Output(), "start it with an empty store")
+	require.NotContains(t, member.Output(), "goroutine")
+}
