@@ -38,6 +38,7 @@ func (n *node) watchDisk(ctx context.Context) {
 		select {
 		case <-ticker.C:
 			n.checkDisk()
+			n.yieldIfUnfit(ctx)
 		case <-ctx.Done():
 			return
 		}
@@ -52,5 +53,19 @@ func (n *node) checkDisk() {
 		n.log.Warn(now.Error(), "code", now.Code(), "advice", now.Hint())
 	case now == nil && before != nil:
 		n.log.Info("the store takes changes again")
+	default:
+		return
+	}
+	if n.cluster != nil {
+		n.cluster.SetUnfit(now != nil)
+	}
+}
+
+// yieldIfUnfit hands the lead over while the store takes no changes, so that one disk does not stop all commands.
+func (n *node) yieldIfUnfit(ctx context.Context) {
+	if n.cluster != nil && n.health.unfit.Load() != nil {
+		ctx, cancel := context.WithTimeout(ctx, handoverLimit)
+		defer cancel()
+		n.cluster.HandOver(ctx)
 	}
 }

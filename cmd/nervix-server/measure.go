@@ -2,6 +2,7 @@ package main
 
 import (
 	"net"
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -33,6 +34,11 @@ func (n *node) consensusEvents() consensus.Events {
 		LeadershipChanged: func(l consensus.Leadership) {
 			n.log.Debug("leadership changed", "term", l.Term, "leader", l.Leader, "leading", l.Leading)
 		},
+		MembershipChanged: func(m consensus.Membership) {
+			if n.hub != nil && len(m.Outgoing) == 0 {
+				n.log.Info("the members have changed", "voters", names(m, m.Voters), "learners", names(m, m.Learners))
+			}
+		},
 		Message: func(warning bool, text string) {
 			if warning {
 				n.log.Warn("consensus: " + text)
@@ -41,6 +47,15 @@ func (n *node) consensusEvents() consensus.Events {
 			}
 		},
 	}
+}
+
+func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
+	for _, id := range ids {
+		member, _ := m.Member(id)
+		nodes = append(nodes, member.Node)
+	}
+	slices.Sort(nodes)
+	return nodes
 }
 
 // watch exposes what is read when it is scraped: consensus, the committed state, the store and the

@@ -27,6 +27,7 @@ func (n *node) watchCluster() {
 	if n.hub == nil {
 		return
 	}
+	m.InterconnectCredentialsExpirySeconds.Watch(func() float64 { return float64(n.hub.Expires().Unix()) })
 	m.InterconnectCredentialsGeneration.Watch(func() float64 { return float64(n.hub.Stats().Generation) })
 	for i, budget := range operation.Budgets {
 		m.InterconnectMemoryBytes.Watch(metric.BudgetLabels{Budget: budget.Name}, func() float64 { return float64(n.hub.Stats().Memory[i]) })

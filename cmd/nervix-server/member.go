@@ -74,11 +74,7 @@ func (n *node) openHub() error {
 		return nil
 	}
 	endpoint := advertised(c.advertise.interconnect, c.listen.interconnect, l.interconnect, "")
-	bundle, err := c.identity.Read()
-	if err != nil {
-		return err
-	}
-	credentials, err := interconnect.NewCredentials(interconnect.Identity{Cluster: c.cluster, Node: c.consensus.Self.Node, Endpoint: endpoint}, bundle, nil)
+	credentials, err := readCredentials(c.identity, interconnect.Identity{Cluster: c.cluster, Node: c.consensus.Self.Node, Endpoint: endpoint})
 	if err != nil {
 		return err
 	}
@@ -211,7 +207,7 @@ func (n *node) status() *inspect.Cluster {
 		c.Peers = slices.DeleteFunc(n.cluster.Peers(), func(p cluster.Peer) bool {
 			return p.Node == c.Self || status.Membership.Excludes(p.Node, p.Incarnation) && !p.Available
 		})
-		c.Now = time.Now()
+		c.Now, c.Expiring = time.Now(), n.expiring()
 	}
 	return c
 }

@@ -77,7 +77,7 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 func (n *node) tasks() []func(context.Context) {
 	tasks := []func(context.Context){n.budget.Run, n.frontend.Run, n.watchDisk}
 	if n.cluster != nil {
-		tasks = append(tasks, n.awaitFollowing, n.countInterconnect)
+		tasks = append(tasks, n.awaitFollowing, n.countInterconnect, n.watchExpiry)
 	}
 	return tasks
 }

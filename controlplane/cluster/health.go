@@ -77,9 +77,22 @@ func (c *Cluster) probeRounds() {
 				c.mu.Lock()
 				defer c.mu.Unlock()
 				p.health.observe(outcome, time.Now(), c.config.Unavailability)
+				c.logAvailability(p)
 			})
 		}
 		round.Wait()
+	}
+}
+
+// logAvailability writes one line when a peer goes and one when it returns. The caller holds the mutex.
+func (c *Cluster) logAvailability(p *peer) {
+	switch {
+	case !p.missed && p.health.Outcome == Failed && !p.available(time.Now(), c.config.Unavailability) && c.life.Err() == nil:
+		p.missed = true
+		c.config.Logger.Warn("a node is unavailable", "node", p.target.Node, "endpoint", p.target.Endpoint)
+	case p.missed && p.health.Outcome == Healthy:
+		p.missed = false
+		c.config.Logger.Info("a node is available again", "node", p.target.Node)
 	}
 }
 

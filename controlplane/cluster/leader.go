@@ -22,6 +22,17 @@ func (c *Cluster) Leader() (node string, at Addresses) {
 	return m.Node, Addresses{}
 }
 
+// SetUnfit tells the others whether the store of this node takes changes. Nobody hands over to an unfit node.
+func (c *Cluster) SetUnfit(unfit bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if unfit {
+		c.publish(keyUnfit, 1)
+	} else {
+		c.publish(keyUnfit, 0)
+	}
+}
+
 // HandOver lets another voter lead, which spares the cluster an election timeout. It returns when this node leads
 // no more, when no voter could, or when the context ends.
 func (c *Cluster) HandOver(ctx context.Context) {
@@ -29,7 +40,8 @@ func (c *Cluster) HandOver(ctx context.Context) {
 	status := c.node.Status()
 	peers := c.Peers()
 	next := slices.IndexFunc(peers, func(p Peer) bool {
-		return p.Member != status.Self && status.Membership.IsVoter(p.Member) && slices.Contains(following, p.Member) && p.Health.Outcome != Failed
+		return p.Member != status.Self && status.Membership.IsVoter(p.Member) && slices.Contains(following, p.Member) &&
+			p.Health.Outcome != Failed && !p.Unfit
 	})
 	if err != nil || next < 0 || c.node.TransferLeadership(ctx, peers[next].Member) != nil {
 		return

@@ -19,6 +19,7 @@ const (
 	keyEndpoint = "endpoint/interconnect"
 	keyMember   = "raft/member"
 	keyBirth    = "raft/birth"
+	keyUnfit    = "store/unfit"
 )
 
 // Addresses are where a node takes sessions and records. One is empty if its listener is off.
@@ -44,6 +45,8 @@ type Peer struct {
 	Addresses Addresses
 	// Generation counts the processes and endpoints of the node that this process has known, from 1.
 	Generation uint64
+	// Unfit says that its store takes no changes.
+	Unfit bool
 }
 
 // peer belongs to one Target. Another incarnation or endpoint gets a new one, so a late probe changes nothing.
@@ -56,6 +59,8 @@ type peer struct {
 	health        Health
 	addresses     Addresses
 	generation    uint64
+	unfit         bool
+	missed        bool // the log says that it is unavailable
 }
 
 // Peers returns all known nodes in the order of their names, this one included.
@@ -63,7 +68,7 @@ func (c *Cluster) Peers() (list []Peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.sorted() {
-		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health, p.addresses, p.generation})
+		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health, p.addresses, p.generation, p.unfit})
 	}
 	return list
 }
@@ -131,11 +136,12 @@ func (c *Cluster) follow(process gossip.Process) *peer {
 	if p == nil {
 		p = &peer{target: target, generation: 1}
 	} else if p.target != target {
-		p = &peer{target: target, generation: p.generation + 1}
+		p = &peer{target: target, generation: p.generation + 1, missed: p.missed}
 	}
 	for key, address := range p.addresses.byKey() {
 		*address = process.Values[key]
 	}
+	p.unfit = published(process, keyUnfit) != 0
 	p.live, p.wasLive = process.Live, p.wasLive || process.Live
 	if c.birth != 0 && published(process, keyBirth) == c.birth {
 		p.member = consensus.MemberID(published(process, keyMember))

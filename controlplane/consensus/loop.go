@@ -3,6 +3,7 @@ package consensus
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"runtime/debug"
 	"slices"
@@ -156,7 +157,7 @@ func (n *Node) step(m *raftpb.Message) {
 		n.loop.behind = &failure.StoreBehind{}
 	}
 	if err := n.core.raw.Step(m); err != nil && n.cfg.Events.Message != nil {
-		n.cfg.Events.Message(true, fmt.Sprintf("message %s from %s: %v", m.GetType(), MemberID(m.GetFrom()), err))
+		n.cfg.Events.Message(!errors.Is(err, raft.ErrStepPeerNotFound), fmt.Sprintf("message %s from %s: %v", m.GetType(), MemberID(m.GetFrom()), err))
 	}
 	n.loop.behind = nil
 }

@@ -29,6 +29,8 @@ type Cluster struct {
 	// Peers are the other nodes that gossip knows, as they were at Now.
 	Peers []cluster.Peer
 	Now   time.Time
+	// Expiring is the end of the node's certificate when that is near; otherwise zero.
+	Expiring time.Time
 	// Failed has the domains whose last installation on this node failed.
 	Failed []string
 }
@@ -93,6 +95,9 @@ func (c *Cluster) warnings() (lines []string) {
 	if c.Leader == "" {
 		lines = append(lines, "- no leader is known; domains do not run here, and this status may be out of date")
 	}
+	if !c.Expiring.IsZero() {
+		lines = append(lines, fmt.Sprintf("- the certificate of node '%s' ends at %s", c.Self, c.Expiring.UTC().Format(time.RFC3339)))
+	}
 	for _, domain := range c.Failed {
 		lines = append(lines, fmt.Sprintf("- domain '%s' could not be installed; DESCRIBE DOMAIN or the log tells why", domain))
 	}
@@ -108,6 +113,8 @@ func (c *Cluster) warnings() (lines []string) {
 			lines = append(lines, fmt.Sprintf("- member '%s' is not visible in gossip", m.Name))
 		case !c.Peers[at].Available:
 			lines = append(lines, fmt.Sprintf("- member '%s' is unavailable", m.Name))
+		case c.Peers[at].Unfit:
+			lines = append(lines, fmt.Sprintf("- the store of member '%s' takes no changes; its log tells why", m.Name))
 		}
 	}
 	slices.Sort(lines)

@@ -4,8 +4,10 @@ import (
 	"bytes"
 	"context"
 	"os"
+	"time"
 
 	"nervix/generated/operation"
+	"nervix/runtime/charset"
 )
 
 // generation is one publication of credentials. Each connection watches the one that it authenticated with.
@@ -29,6 +31,9 @@ func (h *Hub) Rotate(bundle Bundle) error {
 	close(former.replaced)
 	return nil
 }
+
+// Expires returns when the certificate in use, or one of its chain, stops being valid.
+func (h *Hub) Expires() time.Time { return h.current.Load().expires }
 
 // Watch reads the bundle every second until the hub closes. It rotates to a new one that is valid and
 // the same in two consecutive reads, so that files in the middle of an update are never mixed (IC-557).
@@ -63,7 +68,7 @@ func (b Bundle) equal(other Bundle) bool {
 // Files are the paths of a bundle.
 type Files struct{ CA, Certificate, Key string }
 
-// Read returns what the files hold now.
+// Read returns what the files hold now, without byte order marks.
 func (f Files) Read() (bundle Bundle, err error) {
 	if bundle.CA, err = os.ReadFile(f.CA); err != nil {
 		return Bundle{}, invalid(PartCA, FaultUnreadable)
@@ -74,5 +79,5 @@ func (f Files) Read() (bundle Bundle, err error) {
 	if bundle.Key, err = os.ReadFile(f.Key); err != nil {
 		return Bundle{}, invalid(PartKey, FaultUnreadable)
 	}
-	return bundle, nil
+	return Bundle{charset.Joined(bundle.CA), charset.Joined(bundle.Certificate), charset.Joined(bundle.Key)}, nil
 }

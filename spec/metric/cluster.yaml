@@ -9,4 +9,5 @@ families:
   - {name: interconnect_jobs, type: watched, label_set: Crew, doc: "Jobs that run or wait"}
   - {name: interconnect_refused_total, type: counter, label_set: Quota, doc: "Exchanges that their quota did not admit"}
   - {name: interconnect_connection_failures_total, type: counter, label_set: Reason, doc: "Outbound connections that failed or were lost", basis: [IC-072]}
+  - {name: interconnect_credentials_expiry_seconds, type: watched, doc: "Unix time at which the certificate of the node ends"}
   - {name: interconnect_credentials_generation, type: watched, doc: "Number of the credentials in use; it grows by one with each rotation"}

@@ -86,3 +86,43 @@ func TestMemberRestoredFromACopySaysWhatToDo(t *testing.T) {
 	require.Contains(t, member.Output(), "start it with an empty store")
 	require.NotContains(t, member.Output(), "goroutine")
 }
+
+func TestLeaderWithoutRoomHandsOver(t *testing.T) {
+	c := startCluster(t, steady)
+	full := c.Running(c.settle())[0]
+	c.must(errors.Join(full.Stop(), full.Set(map[string]string{"store-min-free": "1000000GiB"}), full.Start()))
+	warns := func(s trio.Status) bool {
+		return strings.Contains(strings.Join(s.Sections["warnings"], ""), "takes no changes")
+	}
+	leader, other := c.Running(full)[0], c.Running(full)[1]
+	c.shows(leader, "a warning", warns)
+	c.shows(other, "a warning", warns)
+
+	// A store that is gone takes no changes either. Its leader passes over the node without room.
+	c.shows(other, "a leader", func(s trio.Status) bool {
+		if s.Leader == other.Name {
+			leader, other = other, leader
+		}
+		return s.Leader != ""
+	})
+	resources := filepath.Join(leader.Folder, "nervix-data", "resources")
+	c.must(os.Rename(resources, resources+".gone"))
+	c.shows(other, "that it leads", func(s trio.Status) bool { return s.Leader == other.Name })
+	completed(t, c.ctx, c.session(client.Config{Address: other.Session}), createRelay("after"))
+}
+
+func TestCertificateThatEndsSoonIsAnnounced(t *testing.T) {
+	c := startCluster(t, steady)
+	n := c.Nodes[1]
+	c.must(c.CLI(c.ctx, "certify", c.Directory, n.Name, "--days", "3"))
+	// An editor on Windows has saved the authority.
+	authority := filepath.Join(n.Folder, "ca.crt")
+	text, err := os.ReadFile(authority)
+	c.must(err)
+	c.must(os.WriteFile(authority, append([]byte("\ufeff"), text...), 0o600))
+	c.must(errors.Join(n.Stop(), n.Start()))
+	c.shows(n, "a warning", func(s trio.Status) bool {
+		return strings.Contains(strings.Join(s.Sections["warnings"], ""), "the certificate of node 'node-2' ends at")
+	})
+	require.Contains(t, n.Output(), "must be renewed")
+}

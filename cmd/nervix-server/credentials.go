@@ -1,0 +1,60 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/runtime/interconnect"
+)
+
+// The certificates of a cluster often end on one day, and then the whole cluster stops.
+const (
+	expiryNotice   = 30 * 24 * time.Hour
+	expiryReminder = time.Hour
+)
+
+// readCredentials returns those of the node. A failure names the setting to look at.
+func readCredentials(files interconnect.Files, identity interconnect.Identity) (credentials *interconnect.Credentials, _ error) {
+	bundle, err := files.Read()
+	if err == nil {
+		credentials, err = interconnect.NewCredentials(identity, bundle, nil)
+	}
+	fault, is := errors.AsType[*failure.InvalidNodeCredentials](err)
+	if !is {
+		return credentials, err
+	}
+	flags := map[string]string{
+		interconnect.PartCA: "interconnect-ca", interconnect.PartCertificate: "interconnect-certificate", interconnect.PartKey: "interconnect-key",
+	}
+	reason := "the file cannot be used"
+	if fault.Fault == interconnect.FaultIdentity || fault.Fault == interconnect.FaultEndpoint {
+		reason = fmt.Sprintf("it must name %s and the host of %s", identity.URI(), identity.Endpoint)
+	}
+	return nil, invalid(flags[fault.Part], reason).WithCause(err)
+}
+
+// expiring returns the end of the node's certificate when it is near or past, and otherwise zero.
+func (n *node) expiring() time.Time {
+	if end := n.hub.Expires(); time.Until(end) < expiryNotice {
+		return end
+	}
+	return time.Time{}
+}
+
+// watchExpiry warns of the end of the certificate, until the context ends.
+func (n *node) watchExpiry(ctx context.Context) {
+	ticker := time.NewTicker(expiryReminder)
+	defer ticker.Stop()
+	for ctx.Err() == nil {
+		if end := n.expiring(); !end.IsZero() {
+			n.log.Warn("the certificate of this node must be renewed, as with nervix-cli cluster certify; without it the node reaches no other", "ends", end)
+		}
+		select {
+		case <-ticker.C:
+		case <-ctx.Done():
+		}
+	}
+}
