@@ -22,9 +22,10 @@
 // The tests run packages interconnect, gossip, cluster, replication and consensus on three to five
 // hosts, over a state machine that lists its commands. A seed chooses cuts, stalls, resets, rotations,
 // crashes and lost disks. A crash drops what was not synced; it never interrupts a write. No answered
-// command may be lost or repeated, and commands and reads must be linearizable. A seed takes about a second:
+// command may be lost or repeated, and commands and reads must be linearizable. A seed takes 0.6 s of one core.
+// CI runs 300 of them, and make fuzz 10,000:
 //
-//	go test ./tools/simulation -run TestCommandsSurviveFaults -first 1 -seeds 300
+//	tools/check/worlds 1 300
 //
 // A failing seed prints the command that runs it again, several times because of the order of goroutines.
 //
