@@ -25,7 +25,7 @@ func main() {
 		Interruptible: func(ctx context.Context) (context.Context, context.CancelFunc) {
 			return signal.NotifyContext(ctx, os.Interrupt, syscall.SIGTERM)
 		},
-		AskPassword: askPassword,
+		AskPassword: askPassword, Width: width,
 	}))
 }
 
@@ -37,3 +37,12 @@ func askPassword(prompt string) (string, error) {
 }
 
 func isTerminal(file *os.File) bool { return term.IsTerminal(int(file.Fd())) }
+
+// width is 0 when standard output is no terminal.
+func width() int {
+	columns, _, err := term.GetSize(int(os.Stdout.Fd()))
+	if err != nil {
+		return 0
+	}
+	return columns
+}

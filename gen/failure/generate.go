@@ -90,6 +90,8 @@ func classes(set *Set) *jen.File {
 	)
 	file.Add(classMethod(set, "Disposition", "what a failure of the class means for its command", jen.Id("Disposition"),
 		func(c Class) (string, jen.Code) { return c.Disposition, jen.Id("Disposition" + c.Disposition) }, jen.Id("DispositionFailed")))
+	file.Add(classMethod(set, "Meaning", "what the failures of the class have in common", jen.String(),
+		func(c Class) (string, jen.Code) { return c.Doc, jen.Lit(emit.Period(c.Doc)) }, jen.Lit("")))
 	file.Add(classMethod(set, "ExitCode", "the exit code of the terminal client", jen.Int(),
 		func(c Class) (string, jen.Code) { return strconv.Itoa(c.Exit), jen.Lit(c.Exit) }, jen.Lit(1)))
 	file.Add(classMethod(set, "Status", "the gRPC status of a call that ends with the class", jen.Qual("google.golang.org/grpc/codes", "Code"),
@@ -193,6 +195,7 @@ func description(area Area, failure Parsed) jen.Code {
 		jen.Id("Code"):    jen.Id("Code" + failure.Name),
 		jen.Id("Class"):   jen.Id("Class" + failure.Class),
 		jen.Id("Message"): jen.Lit(failure.Failure.Message),
+		jen.Id("Meaning"): jen.Lit(emit.Period(failure.Doc)),
 		jen.Id("New"):     jen.Func().Params().Id("Failure").Block(jen.Return(jen.Op("&").Id(failure.Name).Values())),
 	}
 	if failure.Local {

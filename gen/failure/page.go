@@ -11,7 +11,7 @@ import (
 func page(set *Set) []byte {
 	page := emit.NewPage("Failures", "Every failure has a stable code and a class. Decide on these, never on the text. A failure "+
 		"carries its class, message, hint, place and non-sensitive fields to the client; the text of its untyped causes "+
-		"only where the class says so. Diagnostics link to the row of their code, as in `failures.md#syntax`.")
+		"only where the class says so. `nervix-cli explain CODE` shows the row of a code without a server.")
 	page.Heading(2, "Dispositions")
 	var rows [][]string
 	for _, d := range set.Dispositions {

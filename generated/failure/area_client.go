@@ -65,6 +65,125 @@ func (f *UsageError) WithCause(cause error) *UsageError {
 	return f
 }
 
+// UnknownCode reports: explain was asked for a code that this client does not know. A later
+// server may have more codes.
+//
+// Code unknown_code, class Configuration.
+type UnknownCode struct {
+	Given  string
+	Advice string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnknownCode) Message() string {
+	return "no failure has the code '" + f.Given + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnknownCode) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unknown_code.
+func (f *UnknownCode) Code() Code {
+	return CodeUnknownCode
+}
+
+// Class gives Configuration.
+func (f *UnknownCode) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *UnknownCode) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnknownCode) Fields() []Field {
+	return []Field{
+		{"Given", f.Given},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnknownCode) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnknownCode) Is(target error) bool {
+	return target == CodeUnknownCode || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnknownCode) WithCause(cause error) *UnknownCode {
+	f.cause = cause
+	return f
+}
+
+// InputEndsInTransaction reports: the last file or standard input ended after BEGIN without
+// COMMIT or REVERT. The transaction is reverted.
+//
+// Code input_ends_in_transaction, class Configuration.
+type InputEndsInTransaction struct {
+	Input string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *InputEndsInTransaction) Message() string {
+	return f.Input + " ends inside a transaction; nothing since BEGIN was applied"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InputEndsInTransaction) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives input_ends_in_transaction.
+func (f *InputEndsInTransaction) Code() Code {
+	return CodeInputEndsInTransaction
+}
+
+// Class gives Configuration.
+func (f *InputEndsInTransaction) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do.
+func (f *InputEndsInTransaction) Hint() string {
+	return "end it with COMMIT; to apply the changes, or with REVERT; to drop them"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InputEndsInTransaction) Fields() []Field {
+	return []Field{
+		{"Input", f.Input},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InputEndsInTransaction) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InputEndsInTransaction) Is(target error) bool {
+	return target == CodeInputEndsInTransaction || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InputEndsInTransaction) WithCause(cause error) *InputEndsInTransaction {
+	f.cause = cause
+	return f
+}
+
 // SubscribeTimeout reports: the subscribe command did not receive what it waited for; its exit
 // code is 124.
 //

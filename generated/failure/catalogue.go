@@ -27,15 +27,17 @@ const (
 	CodeUnfitSink        Code = "unfit_sink"
 
 	// Area client.
-	CodeUsageError         Code = "usage_error"
-	CodeSubscribeTimeout   Code = "subscribe_timeout"
-	CodeClusterFolderTaken Code = "cluster_folder_taken"
-	CodeNoClusterFolder    Code = "no_cluster_folder"
-	CodeNoNodeFolder       Code = "no_node_folder"
-	CodeInvalidServerEnv   Code = "invalid_server_env"
-	CodeAuthorityUnusable  Code = "authority_unusable"
-	CodeServerNotStarted   Code = "server_not_started"
-	CodeNodeProcessFailed  Code = "node_process_failed"
+	CodeUsageError             Code = "usage_error"
+	CodeUnknownCode            Code = "unknown_code"
+	CodeInputEndsInTransaction Code = "input_ends_in_transaction"
+	CodeSubscribeTimeout       Code = "subscribe_timeout"
+	CodeClusterFolderTaken     Code = "cluster_folder_taken"
+	CodeNoClusterFolder        Code = "no_cluster_folder"
+	CodeNoNodeFolder           Code = "no_node_folder"
+	CodeInvalidServerEnv       Code = "invalid_server_env"
+	CodeAuthorityUnusable      Code = "authority_unusable"
+	CodeServerNotStarted       Code = "server_not_started"
+	CodeNodeProcessFailed      Code = "node_process_failed"
 
 	// Area codec.
 	CodeDecodeFailed         Code = "decode_failed"
@@ -397,6 +399,7 @@ func All() []Description {
 			Class:   ClassPermission,
 			Code:    CodePermissionDenied,
 			Hint:    "ask an administrator for GRANT {Right} ON {Scope} TO {User}",
+			Meaning: "A user lacks the right for a request.",
 			Message: "{Action} needs the right {Right} ON {Scope}, which user '{User}' does not have",
 			Name:    "PermissionDenied",
 			New: func() Failure {
@@ -407,6 +410,7 @@ func All() []Description {
 			Area:    "access",
 			Class:   ClassAuthentication,
 			Code:    CodeCredentialsEnded,
+			Meaning: "The user was dropped or has another password, or the token expired or was dropped.",
 			Message: "the credentials of this session are no longer valid",
 			Name:    "CredentialsEnded",
 			New: func() Failure {
@@ -417,6 +421,7 @@ func All() []Description {
 			Area:    "access",
 			Class:   ClassNotFound,
 			Code:    CodeUnknownUser,
+			Meaning: "A statement names no existing user.",
 			Message: "unknown user '{User}'",
 			Name:    "UnknownUser",
 			New: func() Failure {
@@ -427,6 +432,7 @@ func All() []Description {
 			Area:    "access",
 			Class:   ClassState,
 			Code:    CodeProtectedUser,
+			Meaning: "A statement would lock the superuser or its sender out.",
 			Message: "user '{User}' {Reason}",
 			Name:    "ProtectedUser",
 			New: func() Failure {
@@ -437,6 +443,7 @@ func All() []Description {
 			Area:    "access",
 			Class:   ClassValidation,
 			Code:    CodeEmptyPassword,
+			Meaning: "An empty password would let anybody in.",
 			Message: "a password must not be empty",
 			Name:    "EmptyPassword",
 			New: func() Failure {
@@ -447,6 +454,7 @@ func All() []Description {
 			Area:    "access",
 			Class:   ClassExists,
 			Code:    CodeDuplicateToken,
+			Meaning: "CREATE TOKEN names one that has not expired.",
 			Message: "user '{User}' already has a token '{Token}'",
 			Name:    "DuplicateToken",
 			New: func() Failure {
@@ -458,6 +466,7 @@ func All() []Description {
 			Class:   ClassNotFound,
 			Code:    CodeUnknownToken,
 			Hint:    "SHOW TOKENS lists the names",
+			Meaning: "DROP TOKEN names none of the user.",
 			Message: "user '{User}' has no token of that name",
 			Name:    "UnknownToken",
 			New: func() Failure {
@@ -469,6 +478,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeTokenLimit,
 			Hint:    "drop one first",
+			Meaning: "No room for another token of the user.",
 			Message: "a user has at most {Limit} tokens",
 			Name:    "TokenLimit",
 			New: func() Failure {
@@ -480,6 +490,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeTokenNotShown,
 			Hint:    "drop it and create it again",
+			Meaning: "The answer to CREATE TOKEN was lost; only the hash of a token is stored.",
 			Message: "token '{Token}' was created by an earlier try of this request, and its text cannot be shown again",
 			Name:    "TokenNotShown",
 			New: func() Failure {
@@ -491,6 +502,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeMisplacedSecret,
 			Hint:    "a secret is a user, password, token or key; in a URL it stands between :// and @",
+			Meaning: "A client names a secret outside of its credentials.",
 			Message: "setting '{Setting}' of client '{Client}' cannot hold a secret there, because errors may repeat it",
 			Name:    "MisplacedSecret",
 			New: func() Failure {
@@ -502,6 +514,7 @@ func All() []Description {
 			Class:   ClassExternal,
 			Code:    CodeSecretUnavailable,
 			Hint:    "put it in the file {Domain}/{Secret} below --secrets-dir",
+			Meaning: "A node cannot read a secret; its connector tries again.",
 			Message: "secret '{Secret}' is not available: {Reason}",
 			Name:    "SecretUnavailable",
 			New: func() Failure {
@@ -513,6 +526,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeForeignOperation,
 			Hint:    "only the operations of its own kind alter a model",
+			Meaning: "An operation belongs to another kind of model.",
 			Message: "{Operation} does not apply to {Owner}",
 			Name:    "ForeignOperation",
 			New: func() Failure {
@@ -525,6 +539,7 @@ func All() []Description {
 			Code:    CodePartExists,
 			Hint:    "{Advice}",
 			Local:   true,
+			Meaning: "An operation adds a part that is there, or gives it a name that is taken.",
 			Message: "{Owner} already has {Part}",
 			Name:    "PartExists",
 			New: func() Failure {
@@ -538,6 +553,7 @@ func All() []Description {
 			Code:    CodePartMissing,
 			Hint:    "it has {Present}",
 			Local:   true,
+			Meaning: "An operation changes or drops a part that is not there.",
 			Message: "{Owner} has no {Part}",
 			Name:    "PartMissing",
 			New: func() Failure {
@@ -551,6 +567,7 @@ func All() []Description {
 			Code:    CodeAmbiguousRoute,
 			Hint:    "drop and create the model in one batch to change one of them",
 			Local:   true,
+			Meaning: "A route is named by a relay that several routes lead to.",
 			Message: "{Owner} has {Count} routes to '{Relay}'",
 			Name:    "AmbiguousRoute",
 			New: func() Failure {
@@ -564,6 +581,7 @@ func All() []Description {
 			Code:    CodeLastPart,
 			Hint:    "add another one first, or drop the model",
 			Local:   true,
+			Meaning: "An ALTER leaves a list empty that needs an element.",
 			Message: "{Owner} would be left without {Part}",
 			Name:    "LastPart",
 			New: func() Failure {
@@ -576,6 +594,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnfitSink,
 			Hint:    "{Advice}",
+			Meaning: "An operation of an emitter needs another sink.",
 			Message: "{Clause} does not fit the {Sink} sink of {Owner}",
 			Name:    "UnfitSink",
 			New: func() Failure {
@@ -587,6 +606,7 @@ func All() []Description {
 			Class:   ClassConfiguration,
 			Code:    CodeUsageError,
 			Hint:    "nervix-cli --help lists commands and flags",
+			Meaning: "The command line cannot be understood.",
 			Message: "invalid command line: {Reason}",
 			Name:    "UsageError",
 			New: func() Failure {
@@ -595,8 +615,33 @@ func All() []Description {
 		},
 		{
 			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeUnknownCode,
+			Hint:    "{Advice}",
+			Meaning: "explain was asked for a code that this client does not know. A later server may have more codes.",
+			Message: "no failure has the code '{Given}'",
+			Name:    "UnknownCode",
+			New: func() Failure {
+				return &UnknownCode{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeInputEndsInTransaction,
+			Hint:    "end it with COMMIT; to apply the changes, or with REVERT; to drop them",
+			Meaning: "The last file or standard input ended after BEGIN without COMMIT or REVERT. The transaction is reverted.",
+			Message: "{Input} ends inside a transaction; nothing since BEGIN was applied",
+			Name:    "InputEndsInTransaction",
+			New: func() Failure {
+				return &InputEndsInTransaction{}
+			},
+		},
+		{
+			Area:    "client",
 			Class:   ClassTimeout,
 			Code:    CodeSubscribeTimeout,
+			Meaning: "The subscribe command did not receive what it waited for; its exit code is 124.",
 			Message: "timed out after {Timeout} with {Received} rows; wanted {Wanted}",
 			Name:    "SubscribeTimeout",
 			New: func() Failure {
@@ -608,6 +653,7 @@ func All() []Description {
 			Class:   ClassExists,
 			Code:    CodeClusterFolderTaken,
 			Hint:    "choose another folder; nervix-cli cluster certify adds a node to a cluster that exists",
+			Meaning: "cluster init and cluster certify never overwrite a cluster or a folder that they did not make.",
 			Message: "'{Path}' exists already, and nothing was written",
 			Name:    "ClusterFolderTaken",
 			New: func() Failure {
@@ -619,6 +665,7 @@ func All() []Description {
 			Class:   ClassConfiguration,
 			Code:    CodeNoClusterFolder,
 			Hint:    "name the folder of the whole cluster; nervix-cli cluster init makes one",
+			Meaning: "The folder is not one that cluster init made.",
 			Message: "'{Path}' holds no folder with a server.env",
 			Name:    "NoClusterFolder",
 			New: func() Failure {
@@ -630,6 +677,7 @@ func All() []Description {
 			Class:   ClassConfiguration,
 			Code:    CodeNoNodeFolder,
 			Hint:    "nervix-cli cluster certify makes the files of a further node",
+			Meaning: "cluster run names a node without a folder.",
 			Message: "'{Path}' has no node '{Node}'; it has {Known}",
 			Name:    "NoNodeFolder",
 			New: func() Failure {
@@ -641,6 +689,7 @@ func All() []Description {
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidServerEnv,
 			Hint:    "each line is NAME=value, a comment or empty; put a value with blanks in quotes",
+			Meaning: "The settings file of a node cannot be understood. The failure holds no value of it.",
 			Message: "'{Path}' is not usable: {Reason}",
 			Name:    "InvalidServerEnv",
 			New: func() Failure {
@@ -652,6 +701,7 @@ func All() []Description {
 			Class:   ClassConfiguration,
 			Code:    CodeAuthorityUnusable,
 			Hint:    "cluster certify needs the files ca.crt and ca.key that cluster init made",
+			Meaning: "The certificate or key of the cluster's authority is missing, damaged or expired.",
 			Message: "the authority in '{Path}' cannot sign: {Reason}",
 			Name:    "AuthorityUnusable",
 			New: func() Failure {
@@ -663,6 +713,7 @@ func All() []Description {
 			Class:   ClassConfiguration,
 			Code:    CodeServerNotStarted,
 			Hint:    "put nervix-server beside nervix-cli or on PATH; make build builds both",
+			Meaning: "cluster run finds no server program, or the system refuses to run it.",
 			Message: "nervix-server cannot be started: {Reason}",
 			Name:    "ServerNotStarted",
 			New: func() Failure {
@@ -674,6 +725,7 @@ func All() []Description {
 			Class:   ClassExternal,
 			Code:    CodeNodeProcessFailed,
 			Hint:    "its last lines above tell why",
+			Meaning: "A server of cluster run did not stop cleanly, or none is left.",
 			Message: "node '{Node}' ended with exit code {Exit}",
 			Name:    "NodeProcessFailed",
 			New: func() Failure {
@@ -684,6 +736,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeDecodeFailed,
+			Meaning: "A payload was not admitted; the cause says why.",
 			Message: "failed to decode {Format} payload for ingestor '{Ingestor}'",
 			Name:    "DecodeFailed",
 			New: func() Failure {
@@ -694,6 +747,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeEncodeFailed,
+			Meaning: "A row was not published; the cause says why.",
 			Message: "failed to encode {Format} payload for emitter '{Emitter}'",
 			Name:    "EncodeFailed",
 			New: func() Failure {
@@ -704,6 +758,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeMalformedPayload,
+			Meaning: "The bytes are not a document of the format.",
 			Message: "malformed {Format}{ at byte ?Offset}: {Reason}",
 			Name:    "MalformedPayload",
 			New: func() Failure {
@@ -714,6 +769,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeInPayload,
+			Meaning: "Where a record fails in its payload or file; the cause says why.",
 			Message: "line {Line}{, column ?Column}",
 			Name:    "InPayload",
 			New: func() Failure {
@@ -724,6 +780,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeNotAnObject,
+			Meaning: "A schemaful codec needs an object at the top.",
 			Message: "the payload is not an object",
 			Name:    "NotAnObject",
 			New: func() Failure {
@@ -734,6 +791,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeUndeclaredField,
+			Meaning: "A STRICT wire schema met an unknown field.",
 			Message: "the payload has a field that the STRICT schema does not declare: '{Name}'",
 			Name:    "UndeclaredField",
 			New: func() Failure {
@@ -744,6 +802,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeMissingField,
+			Meaning: "A required field is not in the payload.",
 			Message: "required field '{Name}' is missing",
 			Name:    "MissingField",
 			New: func() Failure {
@@ -754,6 +813,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeNullField,
+			Meaning: "A required field is null in the payload or the row.",
 			Message: "field '{Name}': null is incompatible with required field",
 			Name:    "NullField",
 			New: func() Failure {
@@ -764,6 +824,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeFieldType,
+			Meaning: "A value has another type than the schema, or is out of range.",
 			Message: "field '{Name}': expected {Expected}",
 			Name:    "FieldType",
 			New: func() Failure {
@@ -774,6 +835,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeDuplicateKey,
+			Meaning: "A declared field is repeated in one object.",
 			Message: "field '{Name}' stands twice in the payload",
 			Name:    "DuplicateKey",
 			New: func() Failure {
@@ -784,6 +846,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeNonFiniteNumber,
+			Meaning: "NaN or an infinity cannot be encoded.",
 			Message: "field '{Name}': a non-finite number has no {Format} form",
 			Name:    "NonFiniteNumber",
 			New: func() Failure {
@@ -794,6 +857,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassLimit,
 			Code:    CodePayloadTooLarge,
+			Meaning: "A payload is above its bound.",
 			Message: "the payload has more than {Limit} bytes",
 			Name:    "PayloadTooLarge",
 			New: func() Failure {
@@ -804,6 +868,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodePayloadTooDeep,
+			Meaning: "A payload is above the nesting bound.",
 			Message: "the payload nests deeper than {Limit} levels",
 			Name:    "PayloadTooDeep",
 			New: func() Failure {
@@ -814,6 +879,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeTooManyValues,
+			Meaning: "The tree that a jaq program would get is above its bound.",
 			Message: "the payload has too many values: parsing it would take more than {Limit} MiB; split it into smaller records",
 			Name:    "TooManyValues",
 			New: func() Failure {
@@ -824,6 +890,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeNotRepresentable,
+			Meaning: "The value that a jaq program gave cannot be written in the format of its codec.",
 			Message: "the value has no {Format} form: {Reason}",
 			Name:    "NotRepresentable",
 			New: func() Failure {
@@ -834,6 +901,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeTransformationFailed,
+			Meaning: "A jaq program gave no value, several, an error or none within its MAX FUEL. What it said is left out, since it may repeat the record.",
 			Message: "the jaq program {Reason}",
 			Name:    "TransformationFailed",
 			New: func() Failure {
@@ -844,6 +912,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassInternal,
 			Code:    CodeCodecMismatch,
+			Meaning: "A committed codec contradicts its schema; validation should have refused it.",
 			Message: "codec '{Codec}' does not fit its schema",
 			Name:    "CodecMismatch",
 			New: func() Failure {
@@ -854,6 +923,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassInvalidReference,
 			Code:    CodeInvalidExecutionReference,
+			Meaning: "The reference is no UUIDv7, or was created too far in the future.",
 			Message: "invalid execution reference: {Reason}",
 			Name:    "InvalidExecutionReference",
 			New: func() Failure {
@@ -864,6 +934,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassReferenceExpired,
 			Code:    CodeExecutionReferenceExpired,
+			Meaning: "The reference lies behind the retry fence or its result is gone.",
 			Message: "execution reference {Reference} has expired",
 			Name:    "ExecutionReferenceExpired",
 			New: func() Failure {
@@ -874,6 +945,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassReferenceConflict,
 			Code:    CodeExecutionReferenceConflict,
+			Meaning: "The reference is bound to another request.",
 			Message: "execution reference {Reference} was used with another {Differing}",
 			Name:    "ExecutionReferenceConflict",
 			New: func() Failure {
@@ -885,6 +957,7 @@ func All() []Description {
 			Class:   ClassHistoryFull,
 			Code:    CodeExecutionHistoryFull,
 			Hint:    "repeat the command later under the same reference",
+			Meaning: "No room for another execution.",
 			Message: "the execution history is full ({Capacity} executions)",
 			Name:    "ExecutionHistoryFull",
 			New: func() Failure {
@@ -896,6 +969,7 @@ func All() []Description {
 			Class:   ClassOutcomeUnknown,
 			Code:    CodeStillApplying,
 			Hint:    "repeat it under the same reference to read its result",
+			Meaning: "The execution goes on without its waiter.",
 			Message: "the command is still being applied",
 			Name:    "StillApplying",
 			New: func() Failure {
@@ -906,6 +980,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassOutcomeUnknown,
 			Code:    CodeLeadershipLost,
+			Meaning: "The node no longer leads; the next leader resumes the execution.",
 			Message: "leadership changed while the command was applied",
 			Name:    "LeadershipLost",
 			New: func() Failure {
@@ -916,6 +991,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassOutcomeUnknown,
 			Code:    CodeTransportLost,
+			Meaning: "The waiter lost its transport after admission.",
 			Message: "the connection was lost while the command was applied",
 			Name:    "TransportLost",
 			New: func() Failure {
@@ -926,6 +1002,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassOutcomeUnknown,
 			Code:    CodeWaitDeadline,
+			Meaning: "The waiter's deadline passed.",
 			Message: "the command did not finish within {Waited}",
 			Name:    "WaitDeadline",
 			New: func() Failure {
@@ -936,6 +1013,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassOutcomeUnknown,
 			Code:    CodeViewUnconfirmed,
+			Meaning: "The visibility barrier did not complete.",
 			Message: "the effect is committed but not confirmed by every live node",
 			Name:    "ViewUnconfirmed",
 			New: func() Failure {
@@ -946,6 +1024,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassRedirect,
 			Code:    CodeNotLeader,
+			Meaning: "Another node must run the command.",
 			Message: "not-a-leader: node '{Leader}' at {Address} leads",
 			Name:    "NotLeader",
 			New: func() Failure {
@@ -957,6 +1036,7 @@ func All() []Description {
 			Class:   ClassRedirect,
 			Code:    CodeNoLeaderAddress,
 			Hint:    "a leader needs more than half of the voters; SHOW CLUSTER STATUS tells which nodes this one reaches",
+			Meaning: "This node does not lead and cannot tell where the leader takes sessions, as during an election.",
 			Message: "not-a-leader: {Reason}",
 			Name:    "NoLeaderAddress",
 			New: func() Failure {
@@ -967,6 +1047,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassUnavailable,
 			Code:    CodeLeaderUnknown,
+			Meaning: "The cluster has no leader now.",
 			Message: "no leader is known",
 			Name:    "LeaderUnknown",
 			New: func() Failure {
@@ -977,6 +1058,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassCancelled,
 			Code:    CodeCommandCancelled,
+			Meaning: "The caller went away before admission.",
 			Message: "the command was cancelled before it was admitted",
 			Name:    "CommandCancelled",
 			New: func() Failure {
@@ -988,6 +1070,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeProposalTooLarge,
 			Hint:    "split the change into smaller transactions",
+			Meaning: "A command does not fit one log entry.",
 			Message: "the change needs {Size} bytes in the log, at most {Limit} are accepted",
 			Name:    "ProposalTooLarge",
 			New: func() Failure {
@@ -999,6 +1082,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodePublicationFailed,
 			Hint:    "nothing has changed; the cause tells whether to repeat the command",
+			Meaning: "The log refused the change with the schedule that follows from it; models, schedule and execution are as before.",
 			Message: "failed to publish schedule for domain '{Domain}'",
 			Name:    "PublicationFailed",
 			New: func() Failure {
@@ -1009,6 +1093,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassState,
 			Code:    CodeStepFailed,
+			Meaning: "A step of a committed batch failed definitively.",
 			Message: "statement {Statement} failed",
 			Name:    "StepFailed",
 			New: func() Failure {
@@ -1019,6 +1104,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassInternal,
 			Code:    CodeUnknownExecution,
+			Meaning: "A replicated command names an execution that cannot take it.",
 			Message: "execution {Reference} does not exist or is finished",
 			Name:    "UnknownExecution",
 			New: func() Failure {
@@ -1029,6 +1115,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassState,
 			Code:    CodeInvalidTransition,
+			Meaning: "A state machine has no such transition.",
 			Message: "{Subject} is {State} and refuses {Event}",
 			Name:    "InvalidTransition",
 			New: func() Failure {
@@ -1040,6 +1127,7 @@ func All() []Description {
 			Class:   ClassBusy,
 			Code:    CodeInputsChanging,
 			Hint:    "repeat the command",
+			Meaning: "Every planning attempt met newer state before its effect was recorded.",
 			Message: "the inputs of the change kept changing over {Attempts} attempts",
 			Name:    "InputsChanging",
 			New: func() Failure {
@@ -1051,6 +1139,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeCommandFatal,
 			Hint:    "look for the cause in the log of the server before you send it again",
+			Meaning: "A command was interrupted twice by the death of the process.",
 			Message: "the server died twice while it performed this command; the command is not repeated",
 			Name:    "CommandFatal",
 			New: func() Failure {
@@ -1061,6 +1150,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassInternal,
 			Code:    CodeNotExecutable,
+			Meaning: "A statement of another class was given to the executor.",
 			Message: "{Form} is no ordered command",
 			Name:    "NotExecutable",
 			New: func() Failure {
@@ -1071,6 +1161,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassUnsupported,
 			Code:    CodeMachineryMissing,
+			Meaning: "A statement was checked as far as possible, and what would execute it does not exist; nothing changed.",
 			Message: "{Form} needs {Machinery}, which this release does not have",
 			Name:    "MachineryMissing",
 			New: func() Failure {
@@ -1082,6 +1173,7 @@ func All() []Description {
 			Class:   ClassNotFound,
 			Code:    CodeUnknownNode,
 			Hint:    "SHOW CLUSTER STATUS lists the members",
+			Meaning: "A statement names a node that does not exist.",
 			Message: "node '{Node}' is no member of the cluster",
 			Name:    "UnknownNode",
 			New: func() Failure {
@@ -1093,6 +1185,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeLiveNode,
 			Hint:    "stop its process first",
+			Meaning: "DROP NODE names a node that is up.",
 			Message: "cannot drop live node '{Node}'",
 			Name:    "LiveNode",
 			New: func() Failure {
@@ -1103,6 +1196,7 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassValidation,
 			Code:    CodeWrongResetScope,
+			Meaning: "A reset selects a branch of an unbranched processor, or the other way around.",
 			Message: "{Scope} does not fit wasm processor '{Processor}', which is {Branching}",
 			Name:    "WrongResetScope",
 			New: func() Failure {
@@ -1114,6 +1208,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeNotDescribed,
 			Hint:    "use SHOW CREATE",
+			Meaning: "DESCRIBE names a kind that only SHOW CREATE shows.",
 			Message: "a {Kind} has no description",
 			Name:    "NotDescribed",
 			New: func() Failure {
@@ -1124,6 +1219,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeConnectorSettingMissing,
+			Meaning: "A setting that the system requires is absent.",
 			Message: "client '{Client}' needs the setting '{Setting}'",
 			Name:    "ConnectorSettingMissing",
 			New: func() Failure {
@@ -1134,6 +1230,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeConnectorSetting,
+			Meaning: "A setting has a value that the connector cannot use.",
 			Message: "client '{Client}': setting '{Setting}' {Reason}",
 			Name:    "ConnectorSetting",
 			New: func() Failure {
@@ -1144,6 +1241,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeClientTemplate,
+			Meaning: "A template of a client cannot be expanded where the client is used.",
 			Message: "client '{Client}': the template in setting '{Setting}' {Reason}",
 			Name:    "ClientTemplate",
 			New: func() Failure {
@@ -1154,6 +1252,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeSourceNotStarted,
+			Meaning: "The client of a source cannot be used as it is; it is tried again with backoff.",
 			Message: "failed to initialize ingestor '{Ingestor}'",
 			Name:    "SourceNotStarted",
 			New: func() Failure {
@@ -1164,6 +1263,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeSinkNotStarted,
+			Meaning: "The client of a sink cannot be used as it is; it is tried again with every delivery.",
 			Message: "failed to initialize emitter '{Emitter}'",
 			Name:    "SinkNotStarted",
 			New: func() Failure {
@@ -1174,6 +1274,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassLimit,
 			Code:    CodeSlowConsumer,
+			Meaning: "A source without flow control overran its bounded buffer.",
 			Message: "ingestor '{Ingestor}' did not keep up: {Dropped} messages were dropped",
 			Name:    "SlowConsumer",
 			New: func() Failure {
@@ -1184,6 +1285,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassLimit,
 			Code:    CodeHoldOverflow,
+			Meaning: "Messages arrived during a hold and the quiesce mode dropped them.",
 			Message: "a hold of ingestor '{Ingestor}' dropped {Dropped} messages",
 			Name:    "HoldOverflow",
 			New: func() Failure {
@@ -1195,6 +1297,7 @@ func All() []Description {
 			Class:   ClassExternal,
 			Code:    CodeNoOffset,
 			Hint:    "commit an offset, or set auto.offset.reset to earliest or latest",
+			Meaning: "Nobody says where a Kafka partition is to be read from.",
 			Message: "topic '{Topic}' has a partition without a usable committed offset, and auto.offset.reset is error",
 			Name:    "NoOffset",
 			New: func() Failure {
@@ -1206,6 +1309,7 @@ func All() []Description {
 			Class:   ClassExternal,
 			Code:    CodeNoStream,
 			Hint:    "create the stream; publishing continues then",
+			Meaning: "A confirming NATS emitter needs a JetStream stream on its subject.",
 			Message: "no stream found for given subject '{Subject}'",
 			Name:    "NoStream",
 			New: func() Failure {
@@ -1216,6 +1320,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassRow,
 			Code:    CodeInvalidHeader,
+			Meaning: "A header cannot be written to the sink.",
 			Message: "a message header is not valid: {Reason}",
 			Name:    "InvalidHeader",
 			New: func() Failure {
@@ -1226,6 +1331,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassRow,
 			Code:    CodeMessageTooLarge,
+			Meaning: "The size of one record was refused definitively.",
 			Message: "the message is larger than the sink accepts",
 			Name:    "MessageTooLarge",
 			New: func() Failure {
@@ -1236,6 +1342,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeUnconfirmed,
+			Meaning: "A confirmation did not arrive in time; the message is sent again.",
 			Message: "the sink did not confirm the message within {Waited}",
 			Name:    "Unconfirmed",
 			New: func() Failure {
@@ -1246,6 +1353,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassUnsupported,
 			Code:    CodeConnectorMissing,
+			Meaning: "The build of the server does not hold the connector.",
 			Message: "this server has no {Side} connector for {System}",
 			Name:    "ConnectorMissing",
 			New: func() Failure {
@@ -1256,6 +1364,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassRow,
 			Code:    CodeUnknownSchemaID,
+			Meaning: "Neither the uploaded schemas nor the registry of the client have the id of a Confluent header.",
 			Message: "schema id {ID} is unknown",
 			Name:    "UnknownSchemaID",
 			New: func() Failure {
@@ -1266,6 +1375,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassRow,
 			Code:    CodeUnfitSchema,
+			Meaning: "The schema of a Confluent header is faulty, of another format, or cannot be resolved against the codec.",
 			Message: "schema {ID} does not fit the codec: {Reason}",
 			Name:    "UnfitSchema",
 			New: func() Failure {
@@ -1276,6 +1386,7 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeSchemaRegistryUnavailable,
+			Meaning: "A schema registry gives no usable answer; the records wait and it is asked again.",
 			Message: "schema registry of client '{Client}' is not available",
 			Name:    "SchemaRegistryUnavailable",
 			New: func() Failure {
@@ -1286,6 +1397,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassRedirect,
 			Code:    CodeNotConsensusLeader,
+			Meaning: "Another member accepts proposals; nothing was proposed.",
 			Message: "node '{Leader}' leads consensus term {Term}",
 			Name:    "NotConsensusLeader",
 			New: func() Failure {
@@ -1296,6 +1408,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassOutcomeUnknown,
 			Code:    CodeProposalOutcomeUnknown,
+			Meaning: "The waiter ended before the outcome was known; the proposal may still commit.",
 			Message: "the outcome of the proposal is unknown",
 			Name:    "ProposalOutcomeUnknown",
 			New: func() Failure {
@@ -1307,6 +1420,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeConsensusOverloaded,
 			Hint:    "repeat the command later",
+			Meaning: "A bound of the consensus node is reached; nothing was proposed.",
 			Message: "{Work} in flight reached the limit of {Limit}",
 			Name:    "ConsensusOverloaded",
 			New: func() Failure {
@@ -1318,6 +1432,7 @@ func All() []Description {
 			Class:   ClassUnavailable,
 			Code:    CodeReadInterrupted,
 			Hint:    "read again",
+			Meaning: "A read barrier lost its leader; it has no effect.",
 			Message: "leadership changed during a linearizable read",
 			Name:    "ReadInterrupted",
 			New: func() Failure {
@@ -1328,6 +1443,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassState,
 			Code:    CodeMembershipRefused,
+			Meaning: "The change is invalid for the committed membership, or an earlier one is not applied yet; nothing changed.",
 			Message: "the membership change was refused: {Reason}",
 			Name:    "MembershipRefused",
 			New: func() Failure {
@@ -1338,6 +1454,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassConfiguration,
 			Code:    CodeForeignCluster,
+			Meaning: "Two clusters share a name and a CA. They exchange nothing; a node changes sides only with an empty store.",
 			Message: "node '{Node}' belongs to a cluster that was founded separately",
 			Name:    "ForeignCluster",
 			New: func() Failure {
@@ -1348,6 +1465,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassConfiguration,
 			Code:    CodeProcessReplaced,
+			Meaning: "Two processes share a node name, or the clock went back between two starts. The one with the earlier start time ends.",
 			Message: "a process that started later also runs as node '{Node}'",
 			Name:    "ProcessReplaced",
 			New: func() Failure {
@@ -1358,6 +1476,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassProtocol,
 			Code:    CodeSnapshotRefused,
+			Meaning: "An inbound snapshot is damaged, superseded or for another member.",
 			Message: "the consensus snapshot was refused: {Reason}",
 			Name:    "SnapshotRefused",
 			New: func() Failure {
@@ -1368,6 +1487,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassProtocol,
 			Code:    CodeMessageRefused,
+			Meaning: "An inbound message is for another member or of a type that members do not exchange.",
 			Message: "the consensus message was refused: {Reason}",
 			Name:    "MessageRefused",
 			New: func() Failure {
@@ -1378,6 +1498,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassStorage,
 			Code:    CodeConsensusMismatch,
+			Meaning: "The consensus database, the state store and the member disagree in a way no crash explains.",
 			Message: "consensus storage and state do not belong together: {Reason}",
 			Name:    "ConsensusMismatch",
 			New: func() Failure {
@@ -1389,6 +1510,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeStoreBehind,
 			Hint:    "a member of a cluster cannot be restored from a copy; start it with an empty store",
+			Meaning: "The store of a member was replaced by an older one.",
 			Message: "the store lacks entries that this member has confirmed to the leader",
 			Name:    "StoreBehind",
 			New: func() Failure {
@@ -1399,6 +1521,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidConsensusConfig,
+			Meaning: "A consensus node cannot be opened with this configuration.",
 			Message: "the consensus configuration is invalid: {Reason}",
 			Name:    "InvalidConsensusConfig",
 			New: func() Failure {
@@ -1409,6 +1532,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassUnavailable,
 			Code:    CodeConsensusStopped,
+			Meaning: "The node was closed or ended by a fault; nothing was started.",
 			Message: "the consensus node is stopped",
 			Name:    "ConsensusStopped",
 			New: func() Failure {
@@ -1419,6 +1543,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassStorage,
 			Code:    CodeConsensusFaulted,
+			Meaning: "A failed write, a corrupt record or a state machine that could not apply ended the node.",
 			Message: "the consensus node failed",
 			Name:    "ConsensusFaulted",
 			New: func() Failure {
@@ -1430,6 +1555,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeFaultyProgram,
 			Local:   true,
+			Meaning: "A jaq program of a codec or signaling protocol is faulty.",
 			Message: "the jaq program does not compile: {Reason}",
 			Name:    "FaultyProgram",
 			New: func() Failure {
@@ -1440,6 +1566,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeCodecDirection,
+			Meaning: "A codec is used in a direction for which it has no jaq program.",
 			Message: "codec '{Codec}' cannot {Use}: it has no {Clause} program",
 			Name:    "CodecDirection",
 			New: func() Failure {
@@ -1450,6 +1577,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeSyslogField,
+			Meaning: "The schema of a SYSLOG codec declares something that syslog records do not have.",
 			Message: "field '{Name}' does not fit a syslog record: {Reason}",
 			Name:    "SyslogField",
 			New: func() Failure {
@@ -1460,6 +1588,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeInvalidWireName,
+			Meaning: "NAMED gives a key that the wire format does not allow or that another field has.",
 			Message: "'{Key}' cannot be the payload key of field '{Name}': {Reason}",
 			Name:    "InvalidWireName",
 			New: func() Failure {
@@ -1470,6 +1599,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeUnfitClient,
+			Meaning: "A source or sink needs something of the settings of its client.",
 			Message: "setting '{Setting}' of client '{Client}' {Requirement}",
 			Name:    "UnfitClient",
 			New: func() Failure {
@@ -1481,6 +1611,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnfitEntity,
 			Hint:    "its source makes it {Fitting}",
+			Meaning: "The entity prefix of a statement does not fit the source of the ingestor.",
 			Message: "ingestor '{Ingestor}' is no {Entity} INGESTOR",
 			Name:    "UnfitEntity",
 			New: func() Failure {
@@ -1491,6 +1622,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeUnfitRequest,
+			Meaning: "A written part of an HTTP request breaks the rules of HTTP sinks.",
 			Message: "{Part} {Requirement}",
 			Name:    "UnfitRequest",
 			New: func() Failure {
@@ -1501,6 +1633,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeMissingTimestamp,
+			Meaning: "The clock of a paced domain needs the event time of every ingestor.",
 			Message: "paced domain '{Domain}' requires ingestor '{Ingestor}' to declare TIMESTAMP NOW or TIMESTAMP AT <field>",
 			Name:    "MissingTimestamp",
 			New: func() Failure {
@@ -1511,6 +1644,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeMissingColumn,
+			Meaning: "The columns of a row sink do not fit its conflict clause.",
 			Message: "{Clause} needs {Requirement}",
 			Name:    "MissingColumn",
 			New: func() Failure {
@@ -1521,6 +1655,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodePlacementMember,
+			Meaning: "A placement names something that is not placed, or is not one thing.",
 			Message: "'{Member}' cannot be a member of placement '{Placement}': {Reason}",
 			Name:    "PlacementMember",
 			New: func() Failure {
@@ -1532,6 +1667,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodePlacementConflict,
 			Hint:    "give one of them another RANK",
+			Meaning: "Two placements of one rank decide about the same pair of nodes.",
 			Message: "placements '{Placement}' and '{Other}' have the same rank and ask different things of {First} and {Second}",
 			Name:    "PlacementConflict",
 			New: func() Failure {
@@ -1542,6 +1678,7 @@ func All() []Description {
 			Area:    "declaration",
 			Class:   ClassValidation,
 			Code:    CodeUnboundResource,
+			Meaning: "REBIND RESOURCE names a model that does not use the resource.",
 			Message: "{Owner} does not bind resource '{Resource}'",
 			Name:    "UnboundResource",
 			New: func() Failure {
@@ -1553,6 +1690,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeResourceWithoutVersion,
 			Hint:    "UPLOAD RESOURCE {Resource} VERSION '<directory>';",
+			Meaning: "LATEST has nothing to lead to.",
 			Message: "resource '{Resource}' has no version yet",
 			Name:    "ResourceWithoutVersion",
 			New: func() Failure {
@@ -1563,6 +1701,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodeDomainRunning,
+			Meaning: "START on a running domain.",
 			Message: "domain '{Domain}' is already running",
 			Name:    "DomainRunning",
 			New: func() Failure {
@@ -1573,6 +1712,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodeDomainStopped,
+			Meaning: "STOP on a stopped domain.",
 			Message: "domain '{Domain}' is already stopped",
 			Name:    "DomainStopped",
 			New: func() Failure {
@@ -1583,6 +1723,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodeDomainPaused,
+			Meaning: "A lifecycle statement meets an alteration.",
 			Message: "domain '{Domain}' is paused for a model alteration",
 			Name:    "DomainPaused",
 			New: func() Failure {
@@ -1594,6 +1735,7 @@ func All() []Description {
 			Class:   ClassBusy,
 			Code:    CodeAlterationInProgress,
 			Hint:    "try again when it has ended; one that cannot drain ends at its timeout",
+			Meaning: "Another alteration holds the lock of the domain.",
 			Message: "domain '{Domain}' already has a model alteration in progress",
 			Name:    "AlterationInProgress",
 			New: func() Failure {
@@ -1605,6 +1747,7 @@ func All() []Description {
 			Class:   ClassTimeout,
 			Code:    CodeDrainTimeout,
 			Hint:    "if a sink is down for good, first replace it with ALTER EMITTER ... FORCE",
+			Meaning: "Work did not leave a paused domain in time; the old graph resumed.",
 			Message: "timed out draining domain '{Domain}' on node '{Node}': {Outstanding} outstanding work item(s) ({Detail}){Emitters}",
 			Name:    "DrainTimeout",
 			New: func() Failure {
@@ -1616,6 +1759,7 @@ func All() []Description {
 			Class:   ClassTimeout,
 			Code:    CodeEntityDrainTimeout,
 			Hint:    "if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction",
+			Meaning: "Work did not leave the affected nodes in time; the old tasks resumed.",
 			Message: "timed out draining domain '{Domain}' for entity alteration: {Detail}",
 			Name:    "EntityDrainTimeout",
 			New: func() Failure {
@@ -1627,6 +1771,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeForceWithDomainPause,
 			Hint:    "create a new client, set the emitter to it with FORCE, and make the other changes afterwards",
+			Meaning: "FORCE hands rows over within a running graph; a domain pause rebuilds the graph.",
 			Message: "emitter '{Emitter}' cannot be forced in a change that pauses all of domain '{Domain}'",
 			Name:    "ForceWithDomainPause",
 			New: func() Failure {
@@ -1637,6 +1782,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodePauseScopeMismatch,
+			Meaning: "An identity is bound to the scope of its first engagement.",
 			Message: "pause {Pause} was engaged with another scope",
 			Name:    "PauseScopeMismatch",
 			New: func() Failure {
@@ -1647,6 +1793,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodePauseEnded,
+			Meaning: "The pause was released, or its lease ran out.",
 			Message: "pause {Pause} has ended",
 			Name:    "PauseEnded",
 			New: func() Failure {
@@ -1658,6 +1805,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodePauseBusy,
 			Hint:    "try again when that change has ended",
+			Meaning: "A domain has one pause at a time.",
 			Message: "domain '{Domain}' is paused for another change",
 			Name:    "PauseBusy",
 			New: func() Failure {
@@ -1668,6 +1816,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodeActivationFailed,
+			Meaning: "The committed state could not be applied on a node; the cause says why.",
 			Message: "the change of domain '{Domain}' is committed, but could not be activated",
 			Name:    "ActivationFailed",
 			New: func() Failure {
@@ -1679,6 +1828,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeDomainComingUp,
 			Hint:    "wait until the server is ready, or STOP the domain and repair it",
+			Meaning: "The server has started and has not installed the domain yet.",
 			Message: "domain '{Domain}' is still coming up",
 			Name:    "DomainComingUp",
 			New: func() Failure {
@@ -1690,6 +1840,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeDomainDown,
 			Hint:    "STOP the domain, repair its definitions, and START it",
+			Meaning: "The domain is not installed, so that it cannot end the process again. Its definitions can be read and changed.",
 			Message: "domain '{Domain}' stays down until its next START: the server died twice while bringing it up",
 			Name:    "DomainDown",
 			New: func() Failure {
@@ -1700,6 +1851,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidNodeCredentials,
+			Meaning: "The credentials of this node cannot be used. The failure holds no path and no content of a file.",
 			Message: "the {Part} is {Fault}",
 			Name:    "InvalidNodeCredentials",
 			New: func() Failure {
@@ -1710,6 +1862,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidPeerEndpoint,
+			Meaning: "An endpoint lacks its host or a port from 1 to 65535.",
 			Message: "the interconnect endpoint '{Endpoint}' is not host:port",
 			Name:    "InvalidPeerEndpoint",
 			New: func() Failure {
@@ -1720,6 +1873,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassInternal,
 			Code:    CodeOperationRegistered,
+			Meaning: "The first handler stays.",
 			Message: "operation '{Operation}' has a handler already",
 			Name:    "OperationRegistered",
 			New: func() Failure {
@@ -1730,6 +1884,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassUnavailable,
 			Code:    CodePeerUnresolved,
+			Meaning: "The lookup for one connection attempt failed.",
 			Message: "the host of '{Endpoint}' does not resolve",
 			Name:    "PeerUnresolved",
 			New: func() Failure {
@@ -1740,6 +1895,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassUnavailable,
 			Code:    CodePeerUnreachable,
+			Meaning: "The endpoint refused the connection, or the setup deadline passed.",
 			Message: "no connection to '{Endpoint}' was set up",
 			Name:    "PeerUnreachable",
 			New: func() Failure {
@@ -1751,6 +1907,7 @@ func All() []Description {
 			Class:   ClassUnavailable,
 			Code:    CodePeerHandshakeFailed,
 			Hint:    "check that both nodes have valid certificates of the same cluster",
+			Meaning: "One end did not accept the certificate or the hello of the other.",
 			Message: "the handshake with '{Endpoint}' failed",
 			Name:    "PeerHandshakeFailed",
 			New: func() Failure {
@@ -1762,6 +1919,7 @@ func All() []Description {
 			Class:   ClassProtocol,
 			Code:    CodeWireContractMismatch,
 			Hint:    "run the same release on all nodes",
+			Meaning: "The fingerprints of two nodes differ. Nodes never negotiate.",
 			Message: "the node at '{Endpoint}' uses another wire contract",
 			Name:    "WireContractMismatch",
 			New: func() Failure {
@@ -1772,6 +1930,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassUnavailable,
 			Code:    CodePeerDeparted,
+			Meaning: "The node is unknown, left, or has a new incarnation or endpoint. An operation in flight may have run.",
 			Message: "node '{Node}' is not a current target",
 			Name:    "PeerDeparted",
 			New: func() Failure {
@@ -1782,6 +1941,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassUnavailable,
 			Code:    CodeInterconnectClosed,
+			Meaning: "This node starts no more operations; nothing was sent.",
 			Message: "the interconnect is shut down",
 			Name:    "InterconnectClosed",
 			New: func() Failure {
@@ -1792,6 +1952,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassLimit,
 			Code:    CodeInterconnectFull,
+			Meaning: "A quota, memory budget, worker queue or connection limit is reached. If that hit the answer, the operation has run.",
 			Message: "node '{Node}' has no capacity left: {Resource}",
 			Name:    "InterconnectFull",
 			New: func() Failure {
@@ -1802,6 +1963,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassTimeout,
 			Code:    CodeExchangeTimeout,
+			Meaning: "The deadline includes all queueing. The operation may have run.",
 			Message: "operation '{Operation}' with node '{Node}' passed its deadline",
 			Name:    "ExchangeTimeout",
 			New: func() Failure {
@@ -1812,6 +1974,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassTimeout,
 			Code:    CodeExchangeStalled,
+			Meaning: "No bytes moved within the progress bound, and the stream was reset.",
 			Message: "operation '{Operation}' with node '{Node}' makes no progress",
 			Name:    "ExchangeStalled",
 			New: func() Failure {
@@ -1822,6 +1985,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassUnavailable,
 			Code:    CodeExchangeBroken,
+			Meaning: "The stream or its connection ended. The operation may have run.",
 			Message: "operation '{Operation}' with node '{Node}' was interrupted",
 			Name:    "ExchangeBroken",
 			New: func() Failure {
@@ -1832,6 +1996,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassProtocol,
 			Code:    CodeExchangeUnencodable,
+			Meaning: "The message is invalid or too large, or the worker queue is full. None of its bytes was sent.",
 			Message: "a message of operation '{Operation}' was not encoded",
 			Name:    "ExchangeUnencodable",
 			New: func() Failure {
@@ -1842,6 +2007,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassProtocol,
 			Code:    CodeExchangeMalformed,
+			Meaning: "The transport refused the message, and no handler saw it.",
 			Message: "a message between nodes breaks the wire contract: {Reason}",
 			Name:    "ExchangeMalformed",
 			New: func() Failure {
@@ -1852,6 +2018,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassProtocol,
 			Code:    CodeOperationUnserved,
+			Meaning: "The operation has no handler, or belongs to another traffic class.",
 			Message: "node '{Node}' does not serve operation '{Operation}' on this connection",
 			Name:    "OperationUnserved",
 			New: func() Failure {
@@ -1862,6 +2029,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassState,
 			Code:    CodeRemoteRejected,
+			Meaning: "The caller must find the owner again.",
 			Message: "the node does not serve {Subject}",
 			Name:    "RemoteRejected",
 			New: func() Failure {
@@ -1872,6 +2040,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassNotFound,
 			Code:    CodeRemoteUnavailable,
+			Meaning: "The answering node has no such subject.",
 			Message: "{Subject} does not exist on the node",
 			Name:    "RemoteUnavailable",
 			New: func() Failure {
@@ -1882,6 +2051,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassUnavailable,
 			Code:    CodeRemoteNotReady,
+			Meaning: "The same request can succeed later.",
 			Message: "{Subject} is not ready on the node",
 			Name:    "RemoteNotReady",
 			New: func() Failure {
@@ -1892,6 +2062,7 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassState,
 			Code:    CodeRemoteFailed,
+			Meaning: "The operation ran and failed. The reason is for operators.",
 			Message: "{Subject} failed on the node: {Reason}",
 			Name:    "RemoteFailed",
 			New: func() Failure {
@@ -1903,6 +2074,7 @@ func All() []Description {
 			Class:   ClassSyntax,
 			Code:    CodeSyntax,
 			Hint:    "did you mean {Suggestion}?",
+			Meaning: "The parser cannot continue at the place.",
 			Message: "unexpected {Found}, expected {Expected}",
 			Name:    "Syntax",
 			New: func() Failure {
@@ -1913,6 +2085,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeMissingSemicolon,
+			Meaning: "A statement is complete and another one follows without the mark between them.",
 			Message: "a ';' is missing before {Found}",
 			Name:    "MissingSemicolon",
 			New: func() Failure {
@@ -1924,6 +2097,7 @@ func All() []Description {
 			Class:   ClassSyntax,
 			Code:    CodeLexicalError,
 			Hint:    "did you mean {Suggestion}?",
+			Meaning: "No token of the language starts at the place.",
 			Message: "unrecognized text {Found}",
 			Name:    "LexicalError",
 			New: func() Failure {
@@ -1934,6 +2108,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeUnterminatedText,
+			Meaning: "A quoted or dollar-quoted text has no end.",
 			Message: "unterminated {Form}",
 			Name:    "UnterminatedText",
 			New: func() Failure {
@@ -1944,6 +2119,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeInvalidLiteral,
+			Meaning: "A number, duration, size, instant or string literal is out of range or malformed.",
 			Message: "invalid {Form} '{Text}': {Reason}",
 			Name:    "InvalidLiteral",
 			New: func() Failure {
@@ -1955,6 +2131,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeInvalidInstant,
 			Hint:    "an instant is written like 2030-01-31T00:00:00Z",
+			Meaning: "START AT names an instant that cannot be read or stored.",
 			Message: "'{Text}' is no instant: {Reason}",
 			Name:    "InvalidInstant",
 			New: func() Failure {
@@ -1965,6 +2142,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeInvalidName,
+			Meaning: "A word is reserved or malformed in a position that needs a name.",
 			Message: "'{Name}' is not usable as {Use}: {Reason}",
 			Name:    "InvalidName",
 			New: func() Failure {
@@ -1975,6 +2153,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeInvalidClause,
+			Meaning: "A clause parses but must not stand there, stand twice, or be missing.",
 			Message: "{Clause} {Reason}",
 			Name:    "InvalidClause",
 			New: func() Failure {
@@ -1985,6 +2164,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeNestingTooDeep,
+			Meaning: "The text nests deeper than the reader's bound.",
 			Message: "nesting is deeper than {Limit} levels",
 			Name:    "NestingTooDeep",
 			New: func() Failure {
@@ -1995,6 +2175,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassLimit,
 			Code:    CodeTextTooLarge,
+			Meaning: "A request text is above the bound for one request.",
 			Message: "the request text has {Size} bytes, at most {Limit} are accepted",
 			Name:    "TextTooLarge",
 			New: func() Failure {
@@ -2005,6 +2186,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassLimit,
 			Code:    CodeStatementTooLong,
+			Meaning: "A statement is above the bound for one statement.",
 			Message: "a statement has more than {Limit} words and marks",
 			Name:    "StatementTooLong",
 			New: func() Failure {
@@ -2016,6 +2198,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeRequestTooComplex,
 			Hint:    "send fewer statements at a time, and nest long lists less deeply",
+			Meaning: "A request has about a million words and marks, or fewer that are deeply nested.",
 			Message: "the request is too complex: its statements need more than {Limit} bytes of memory",
 			Name:    "RequestTooComplex",
 			New: func() Failure {
@@ -2026,6 +2209,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassLimit,
 			Code:    CodeTooManyStatements,
+			Meaning: "A request is above the bound for one request.",
 			Message: "the request has more than {Limit} statements",
 			Name:    "TooManyStatements",
 			New: func() Failure {
@@ -2036,6 +2220,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeInvalidEncoding,
+			Meaning: "The submitted bytes are not UTF-8.",
 			Message: "the text is not valid UTF-8",
 			Name:    "InvalidEncoding",
 			New: func() Failure {
@@ -2046,6 +2231,7 @@ func All() []Description {
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeClientStatement,
+			Meaning: "A statement that only a client understands reached a server.",
 			Message: "{Form} is answered by the client and never sent to a server",
 			Name:    "ClientStatement",
 			New: func() Failure {
@@ -2058,6 +2244,7 @@ func All() []Description {
 			Code:    CodeDuplicateModel,
 			Hint:    "use CREATE IF NOT EXISTS to accept an existing one",
 			Local:   true,
+			Meaning: "CREATE names an existing model of the kind.",
 			Message: "model '{Model}' already exists in domain '{Domain}'",
 			Name:    "DuplicateModel",
 			New: func() Failure {
@@ -2069,6 +2256,7 @@ func All() []Description {
 			Class:   ClassNotFound,
 			Code:    CodeUnknownModel,
 			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "A statement addresses a model that does not exist.",
 			Message: "unknown {Kind} '{Model}' in domain '{Domain}'",
 			Name:    "UnknownModel",
 			New: func() Failure {
@@ -2080,6 +2268,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnknownReference,
 			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "A model names another one that does not exist.",
 			Message: "{Referrer} names the unknown {Kind} '{Model}'",
 			Name:    "UnknownReference",
 			New: func() Failure {
@@ -2090,6 +2279,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeWrongReferenceKind,
+			Meaning: "A model names another one of the wrong kind.",
 			Message: "{Referrer} needs a {Kind}, but '{Model}' is a {Found}",
 			Name:    "WrongReferenceKind",
 			New: func() Failure {
@@ -2102,6 +2292,7 @@ func All() []Description {
 			Code:    CodeModelInUse,
 			Hint:    "drop the dependents first, or in the same batch",
 			Local:   true,
+			Meaning: "DROP names a model that others require.",
 			Message: "{Kind} '{Model}' in domain '{Domain}' is used by {Dependents}",
 			Name:    "ModelInUse",
 			New: func() Failure {
@@ -2112,6 +2303,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeBranchMismatch,
+			Meaning: "A node and a relay do not agree on the branch.",
 			Message: "{Referrer} needs {Expected}, but {Relay} is {Found}",
 			Name:    "BranchMismatch",
 			New: func() Failure {
@@ -2122,6 +2314,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeSchemaMismatch,
+			Meaning: "Two schemas that must agree differ.",
 			Message: "{Subject} does not fit {Target}: {Reason}",
 			Name:    "SchemaMismatch",
 			New: func() Failure {
@@ -2132,6 +2325,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeEndpointCollision,
+			Meaning: "A host name or path is bound twice.",
 			Message: "{Subject} '{Value}' is already served by domain '{Domain}'",
 			Name:    "EndpointCollision",
 			New: func() Failure {
@@ -2143,6 +2337,7 @@ func All() []Description {
 			Class:   ClassExists,
 			Code:    CodeDuplicateUser,
 			Hint:    "use CREATE IF NOT EXISTS to accept an existing one",
+			Meaning: "CREATE USER names an existing user.",
 			Message: "user '{User}' already exists",
 			Name:    "DuplicateUser",
 			New: func() Failure {
@@ -2154,6 +2349,7 @@ func All() []Description {
 			Class:   ClassExists,
 			Code:    CodeDuplicateDomain,
 			Hint:    "use CREATE IF NOT EXISTS to accept an existing one",
+			Meaning: "CREATE DOMAIN names an existing domain.",
 			Message: "domain '{Domain}' already exists",
 			Name:    "DuplicateDomain",
 			New: func() Failure {
@@ -2165,6 +2361,7 @@ func All() []Description {
 			Class:   ClassNotFound,
 			Code:    CodeUnknownDomain,
 			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "A statement or session names a domain that does not exist.",
 			Message: "unknown domain '{Domain}'",
 			Name:    "UnknownDomain",
 			New: func() Failure {
@@ -2176,6 +2373,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeNoSelectedDomain,
 			Hint:    "select one with USE <domain>;",
+			Meaning: "A statement needs the session's domain.",
 			Message: "no domain is selected",
 			Name:    "NoSelectedDomain",
 			New: func() Failure {
@@ -2187,6 +2385,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeInvalidBindings,
 			Hint:    "name every field of the relay's branch once, with a literal",
+			Meaning: "DESCRIBE RELAY … WHERE does not name exactly one concrete branch.",
 			Message: "relay '{Relay}' cannot be described by these bindings: {Reason}",
 			Name:    "InvalidBindings",
 			New: func() Failure {
@@ -2198,6 +2397,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeWrongResetKey,
 			Hint:    "give every field of its branch a value once, with a literal",
+			Meaning: "RESET … FOR BRANCH VALUES does not name exactly one concrete branch.",
 			Message: "these values name no branch of wasm processor '{Processor}': {Reason}",
 			Name:    "WrongResetKey",
 			New: func() Failure {
@@ -2208,6 +2408,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeWrongLookupKey,
+			Meaning: "The literal of LOOKUP is of another type than the key field.",
 			Message: "the key of hash map '{HashMap}' is its field '{Field}', and this is no {Type}",
 			Name:    "WrongLookupKey",
 			New: func() Failure {
@@ -2218,6 +2419,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeRelocationMember,
+			Meaning: "A relocation names something that has no owner of its own, or an exception for something that does not move.",
 			Message: "{Member} cannot be named here: {Reason}",
 			Name:    "RelocationMember",
 			New: func() Failure {
@@ -2228,6 +2430,7 @@ func All() []Description {
 			Area:    "planner",
 			Class:   ClassInternal,
 			Code:    CodeMissingPlanPart,
+			Meaning: "A scheduled model names another one that the schedule does not hold.",
 			Message: "{Kind} '{Name}' is missing in the schedule",
 			Name:    "MissingPlanPart",
 			New: func() Failure {
@@ -2238,6 +2441,7 @@ func All() []Description {
 			Area:    "planner",
 			Class:   ClassInternal,
 			Code:    CodeUnplacedNode,
+			Meaning: "A node of the models has no entry in the schedule, or an entry belongs to no node.",
 			Message: "{Node} has no placement",
 			Name:    "UnplacedNode",
 			New: func() Failure {
@@ -2248,6 +2452,7 @@ func All() []Description {
 			Area:    "planner",
 			Class:   ClassInternal,
 			Code:    CodeDigestFailed,
+			Meaning: "A canonical encoding failed, so that no identity can be given.",
 			Message: "the digest of {Subject} cannot be computed",
 			Name:    "DigestFailed",
 			New: func() Failure {
@@ -2259,6 +2464,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeNoSchedulableNode,
 			Hint:    "wait for a node to become available, or uncordon one",
+			Meaning: "Every voter is gone, cordoned or terminating.",
 			Message: "no live node may run domain '{Domain}'",
 			Name:    "NoSchedulableNode",
 			New: func() Failure {
@@ -2270,6 +2476,7 @@ func All() []Description {
 			Class:   ClassUnsupported,
 			Code:    CodeEngineMissing,
 			Hint:    "the definition is kept; the domain can run without it",
+			Meaning: "A domain that runs, or is to run, needs something that has no engine. Every missing one is reported and nothing changes.",
 			Message: "{Node} needs {Engine}, which this release does not run",
 			Name:    "EngineMissing",
 			New: func() Failure {
@@ -2280,6 +2487,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeBrokenModel,
+			Meaning: "A model that the request does not touch would become invalid; the cause tells how.",
 			Message: "the change breaks {Owner}",
 			Name:    "BrokenModel",
 			New: func() Failure {
@@ -2291,6 +2499,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeMissingPart,
 			Local:   true,
+			Meaning: "A list that must not be empty is.",
 			Message: "at least one {Part} is needed",
 			Name:    "MissingPart",
 			New: func() Failure {
@@ -2302,6 +2511,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeOutOfRange,
 			Local:   true,
+			Meaning: "A count, size, span or length is outside of its range.",
 			Message: "{Subject} {Requirement}",
 			Name:    "OutOfRange",
 			New: func() Failure {
@@ -2313,6 +2523,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeInvalidModelName,
 			Local:   true,
+			Meaning: "A stored name breaks the rules of names.",
 			Message: "'{Name}' cannot name a {Kind}: {Reason}",
 			Name:    "InvalidModelName",
 			New: func() Failure {
@@ -2324,6 +2535,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeDuplicateItem,
 			Local:   true,
+			Meaning: "A list that must not repeat an item does.",
 			Message: "{Item} '{Name}' is named twice",
 			Name:    "DuplicateItem",
 			New: func() Failure {
@@ -2334,6 +2546,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeCodecField,
+			Meaning: "The fields of the two sides of a codec are different sets.",
 			Message: "field '{Name}' is declared by {Present}, but not by {Absent}",
 			Name:    "CodecField",
 			New: func() Failure {
@@ -2345,6 +2558,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeCodecType,
 			Hint:    "{Advice}",
+			Meaning: "A wire type and a schema type do not convert into each other.",
 			Message: "wire type {Wire} of field '{Name}' cannot carry {Type}",
 			Name:    "CodecType",
 			New: func() Failure {
@@ -2355,6 +2569,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeCodecOptional,
+			Meaning: "The two sides of a codec differ in OPTIONAL.",
 			Message: "field '{Name}' is OPTIONAL in {Side} only",
 			Name:    "CodecOptional",
 			New: func() Failure {
@@ -2365,6 +2580,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeCodecEncoding,
+			Meaning: "ENCODE names a field that it does not apply to.",
 			Message: "'{Name}' cannot be encoded AS RFC3339: {Reason}",
 			Name:    "CodecEncoding",
 			New: func() Failure {
@@ -2375,6 +2591,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeIncompatibleClient,
+			Meaning: "A source or sink names a client of another system.",
 			Message: "{Clause} needs a {Expected} client, but '{Client}' has TYPE {Found}",
 			Name:    "IncompatibleClient",
 			New: func() Failure {
@@ -2387,6 +2604,7 @@ func All() []Description {
 			Code:    CodeUnsupportedMode,
 			Hint:    "offered: {Offered}",
 			Local:   true,
+			Meaning: "A source or sink does not know the mode.",
 			Message: "{System} does not offer MODE {Mode}",
 			Name:    "UnsupportedMode",
 			New: func() Failure {
@@ -2399,6 +2617,7 @@ func All() []Description {
 			Code:    CodeMissingQuiesce,
 			Hint:    "{Source} offers: {Offered}",
 			Local:   true,
+			Meaning: "An ingestor does not say what its source meets during a pause.",
 			Message: "ON QUIESCE is missing",
 			Name:    "MissingQuiesce",
 			New: func() Failure {
@@ -2411,6 +2630,7 @@ func All() []Description {
 			Code:    CodeUnsupportedQuiesce,
 			Hint:    "{Source} offers: {Offered}",
 			Local:   true,
+			Meaning: "A source does not know the quiesce mode.",
 			Message: "{Source} does not offer ON QUIESCE {Mode}",
 			Name:    "UnsupportedQuiesce",
 			New: func() Failure {
@@ -2422,6 +2642,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeQuiesceOverflow,
 			Local:   true,
+			Meaning: "A quiesce buffer lacks its overflow policy, or has one that the source does not know.",
 			Message: "ON OVERFLOW {Requirement} for {Source}",
 			Name:    "QuiesceOverflow",
 			New: func() Failure {
@@ -2432,6 +2653,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassValidation,
 			Code:    CodeMisplacedClause,
+			Meaning: "A clause is missing where it is needed, or present where it has no meaning.",
 			Message: "{Clause} {Requirement}",
 			Name:    "MisplacedClause",
 			New: func() Failure {
@@ -2442,6 +2664,7 @@ func All() []Description {
 			Area:    "registry",
 			Class:   ClassInternal,
 			Code:    CodeNoModelMutation,
+			Meaning: "Something other than a model mutation was given to the registry.",
 			Message: "a model batch holds a statement that creates or drops no model",
 			Name:    "NoModelMutation",
 			New: func() Failure {
@@ -2453,6 +2676,7 @@ func All() []Description {
 			Class:   ClassExists,
 			Code:    CodeDuplicateResource,
 			Hint:    "use CREATE IF NOT EXISTS to accept an existing one",
+			Meaning: "CREATE RESOURCE names an existing one.",
 			Message: "resource '{Resource}' already exists",
 			Name:    "DuplicateResource",
 			New: func() Failure {
@@ -2464,6 +2688,7 @@ func All() []Description {
 			Class:   ClassNotFound,
 			Code:    CodeUnknownResource,
 			Hint:    "CREATE RESOURCE {Resource};",
+			Meaning: "A statement names a resource that was not declared.",
 			Message: "resource '{Resource}' does not exist in domain '{Domain}'",
 			Name:    "UnknownResource",
 			New: func() Failure {
@@ -2474,6 +2699,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassNotFound,
 			Code:    CodeUnknownResourceVersion,
+			Meaning: "A statement names a version that was not uploaded.",
 			Message: "resource '{Resource}@{Version}' does not exist",
 			Name:    "UnknownResourceVersion",
 			New: func() Failure {
@@ -2484,6 +2710,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassValidation,
 			Code:    CodeUploadRefused,
+			Meaning: "The description of an uploaded directory is not acceptable: a path that leaves it, a duplicate, or content that does not match.",
 			Message: "the upload was refused: {Reason}",
 			Name:    "UploadRefused",
 			New: func() Failure {
@@ -2494,6 +2721,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassLimit,
 			Code:    CodeUploadTooLarge,
+			Meaning: "A directory is above the bounds of resources.",
 			Message: "an upload holds at most {Limit} {Unit}",
 			Name:    "UploadTooLarge",
 			New: func() Failure {
@@ -2505,6 +2733,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeUploadBusy,
 			Hint:    "repeat the upload later under the same reference",
+			Meaning: "No room for another upload.",
 			Message: "the node takes at most {Limit} uploads at a time",
 			Name:    "UploadBusy",
 			New: func() Failure {
@@ -2516,6 +2745,7 @@ func All() []Description {
 			Class:   ClassTimeout,
 			Code:    CodeUploadStalled,
 			Hint:    "repeat the upload",
+			Meaning: "An upload made no progress for the idle time of sessions.",
 			Message: "the upload was ended: fewer than {Bytes} bytes arrived in {Within}",
 			Name:    "UploadStalled",
 			New: func() Failure {
@@ -2526,6 +2756,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassLimit,
 			Code:    CodeContentTooCostly,
+			Meaning: "Reading a file would take too much memory or time.",
 			Message: "file '{File}' exceeds the limit of {Limit} {Unit}",
 			Name:    "ContentTooCostly",
 			New: func() Failure {
@@ -2537,6 +2768,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeClientFileOutside,
 			Hint:    "upload the file as a resource, MOUNT it, and begin the path with its template",
+			Meaning: "A client names a local file that the server does not offer. The failure is the same whether or not the file exists.",
 			Message: "client '{Client}': setting '{Setting}' must name a path in its mounted resource or in a folder of --client-files",
 			Name:    "ClientFileOutside",
 			New: func() Failure {
@@ -2548,6 +2780,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeResourceMissing,
 			Hint:    "upload the same files again",
+			Meaning: "A version is recorded, but its content is missing or damaged.",
 			Message: "the content of resource '{Resource}@{Version}' is not on this node",
 			Name:    "ResourceMissing",
 			New: func() Failure {
@@ -2559,6 +2792,7 @@ func All() []Description {
 			Class:   ClassNotFound,
 			Code:    CodeUnknownResourceFile,
 			Hint:    "DESCRIBE RESOURCE {Resource} VERSION {Version} lists its files",
+			Meaning: "A model names a file that the bound version does not hold.",
 			Message: "resource '{Resource}@{Version}' has no file '{File}'",
 			Name:    "UnknownResourceFile",
 			New: func() Failure {
@@ -2569,6 +2803,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassLimit,
 			Code:    CodeResourceFileTooLarge,
+			Meaning: "A file that is read as a whole is above its bound.",
 			Message: "file '{File}' of resource '{Resource}@{Version}' has more than {Limit} bytes",
 			Name:    "ResourceFileTooLarge",
 			New: func() Failure {
@@ -2579,6 +2814,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassValidation,
 			Code:    CodeHashMapContent,
+			Meaning: "A record does not decode, or has no key; the cause says which. Records are counted from 1.",
 			Message: "hash map '{HashMap}' cannot take record {Record} of file '{File}'",
 			Name:    "HashMapContent",
 			New: func() Failure {
@@ -2589,6 +2825,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassValidation,
 			Code:    CodeUnboundContent,
+			Meaning: "What a model takes from a resource is missing or not usable; the cause says why.",
 			Message: "{Owner} cannot bind its content",
 			Name:    "UnboundContent",
 			New: func() Failure {
@@ -2600,6 +2837,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeCertificateBundle,
 			Hint:    "a bundle holds tls.crt, its private key tls.key and optionally ca.crt, as PEM",
+			Meaning: "A virtual host binds files that are no certificate with its key.",
 			Message: "resource '{Resource}@{Version}' is not a TLS bundle: {File} {Reason}",
 			Name:    "CertificateBundle",
 			New: func() Failure {
@@ -2610,6 +2848,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassNotFound,
 			Code:    CodeUnknownLookupKey,
+			Meaning: "LOOKUP finds no record; the key of a sensitive field is not repeated.",
 			Message: "hash map '{HashMap}' has no entry for key '{Key}'",
 			Name:    "UnknownLookupKey",
 			New: func() Failure {
@@ -2620,6 +2859,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassValidation,
 			Code:    CodeProtobufSource,
+			Meaning: "A schema of a Protobuf codec is faulty or imports what is not there.",
 			Message: "proto file '{File}' does not compile: {Reason}",
 			Name:    "ProtobufSource",
 			New: func() Failure {
@@ -2630,6 +2870,7 @@ func All() []Description {
 			Area:    "resource",
 			Class:   ClassNotFound,
 			Code:    CodeUnknownMessage,
+			Meaning: "A Protobuf codec names a message that its files do not have.",
 			Message: "the proto files declare no message '{Symbol}'",
 			Name:    "UnknownMessage",
 			New: func() Failure {
@@ -2640,6 +2881,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeDivisionByZero,
+			Meaning: "An integer is divided by zero.",
 			Message: "division by zero",
 			Name:    "DivisionByZero",
 			New: func() Failure {
@@ -2650,6 +2892,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeOverflow,
+			Meaning: "An integer result does not fit its type.",
 			Message: "{Operation} overflows {Type}",
 			Name:    "Overflow",
 			New: func() Failure {
@@ -2660,6 +2903,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeCastFailed,
+			Meaning: "A value has no counterpart in the target type.",
 			Message: "cannot cast value to {Type}",
 			Name:    "CastFailed",
 			New: func() Failure {
@@ -2670,6 +2914,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeInvalidArgument,
+			Meaning: "An operation is not defined for the value.",
 			Message: "invalid argument of {Operation}: {Reason}",
 			Name:    "InvalidArgument",
 			New: func() Failure {
@@ -2680,6 +2925,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeFinalization,
+			Meaning: "A required output field ended up null.",
 			Message: "required fields are null: {Names}",
 			Name:    "Finalization",
 			New: func() Failure {
@@ -2690,6 +2936,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeWindowNullArgument,
+			Meaning: "A window aggregate got a null; the message is not added.",
 			Message: "argument of {Function} is null",
 			Name:    "WindowNullArgument",
 			New: func() Failure {
@@ -2701,6 +2948,7 @@ func All() []Description {
 			Class:   ClassRow,
 			Code:    CodeLateRow,
 			Hint:    "declare a larger LATENESS, or keep such rows with ON MESSAGE ERROR SEND TO",
+			Meaning: "The watermark had passed all ALIGNED windows of a row when it came.",
 			Message: "the row is late: every window that covers its time has closed",
 			Name:    "LateRow",
 			New: func() Failure {
@@ -2711,6 +2959,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeTombstone,
+			Meaning: "A Kafka record is a tombstone, and its ingestor says ON TOMBSTONE FAIL.",
 			Message: "the record has no value",
 			Name:    "Tombstone",
 			New: func() Failure {
@@ -2721,6 +2970,7 @@ func All() []Description {
 			Area:    "row",
 			Class:   ClassRow,
 			Code:    CodeNullTimestamp,
+			Meaning: "A record has no event time; it is not admitted.",
 			Message: "the event timestamp of ingestor '{Ingestor}' is null",
 			Name:    "NullTimestamp",
 			New: func() Failure {
@@ -2732,6 +2982,7 @@ func All() []Description {
 			Class:   ClassRow,
 			Code:    CodeEventOutsideTicks,
 			Hint:    "its time is farther than SKEW from every tick that the clock has reached; send it when the clock is there, or declare a larger SKEW",
+			Meaning: "The time of an event is not that of its domain.",
 			Message: "paced domain '{Domain}' rejected ingestor '{Ingestor}' event outside any tick window",
 			Name:    "EventOutsideTicks",
 			New: func() Failure {
@@ -2742,6 +2993,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassInternal,
 			Code:    CodeInternal,
+			Meaning: "A defect; the cause stays in the log of the node.",
 			Message: "internal error",
 			Name:    "Internal",
 			New: func() Failure {
@@ -2752,6 +3004,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassState,
 			Code:    CodeBuildFailed,
+			Meaning: "A node could not bind a committed revision; it stays unapplied and is retried.",
 			Message: "failed to build the execution of domain '{Domain}'",
 			Name:    "BuildFailed",
 			New: func() Failure {
@@ -2762,6 +3015,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassState,
 			Code:    CodeCertificateInstallation,
+			Meaning: "A revision is not applied, and what was presented before stays; the cause says why.",
 			Message: "the HTTPS listener of node '{Node}' cannot install the certificates of domain '{Domain}'",
 			Name:    "CertificateInstallation",
 			New: func() Failure {
@@ -2773,6 +3027,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeSecureListenerOff,
 			Hint:    "start the server with an address in --https-listen",
+			Meaning: "A running domain is to take records for a virtual host with TLS on a node that does not listen for them.",
 			Message: "{Node} needs the HTTPS listener, which is off",
 			Name:    "SecureListenerOff",
 			New: func() Failure {
@@ -2783,6 +3038,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassExternal,
 			Code:    CodeBuildStep,
+			Meaning: "The step of a build that failed.",
 			Message: "{Step}: {Subject} is not usable",
 			Name:    "BuildStep",
 			New: func() Failure {
@@ -2793,6 +3049,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassState,
 			Code:    CodePlanningFailed,
+			Meaning: "A committed schedule could not be lowered to a revision.",
 			Message: "failed to plan {Section} of domain '{Domain}' for {Subject}",
 			Name:    "PlanningFailed",
 			New: func() Failure {
@@ -2803,6 +3060,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassInternal,
 			Code:    CodeInvalidProgram,
+			Meaning: "A lowered program does not pass verification.",
 			Message: "program {Program} is not executable: {Reason}",
 			Name:    "InvalidProgram",
 			New: func() Failure {
@@ -2813,6 +3071,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassExternal,
 			Code:    CodeSourceUnavailable,
+			Meaning: "An external source cannot be reached; it is retried with backoff.",
 			Message: "source of ingestor '{Ingestor}' is not available",
 			Name:    "SourceUnavailable",
 			New: func() Failure {
@@ -2823,6 +3082,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassExternal,
 			Code:    CodeSinkUnavailable,
+			Meaning: "An external sink cannot be reached; delivery is retried with backoff.",
 			Message: "sink of emitter '{Emitter}' is not available",
 			Name:    "SinkUnavailable",
 			New: func() Failure {
@@ -2833,6 +3093,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassRow,
 			Code:    CodeSinkRejected,
+			Meaning: "The sink refused one record definitively.",
 			Message: "sink of emitter '{Emitter}' rejected the record: {Reason}",
 			Name:    "SinkRejected",
 			New: func() Failure {
@@ -2844,6 +3105,7 @@ func All() []Description {
 			Class:   ClassExternal,
 			Code:    CodeExternalMissing,
 			Hint:    "create it first; nothing external is created on the way",
+			Meaning: "A topic, stream or queue must exist and does not.",
 			Message: "{Kind} '{Name}' does not exist",
 			Name:    "ExternalMissing",
 			New: func() Failure {
@@ -2854,6 +3116,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassExternal,
 			Code:    CodeInvalidClientConfiguration,
+			Meaning: "A client configuration fails at run time; values are never shown.",
 			Message: "client '{Client}' cannot be instantiated",
 			Name:    "InvalidClientConfiguration",
 			New: func() Failure {
@@ -2864,6 +3127,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassTimeout,
 			Code:    CodeAckTimeout,
+			Meaning: "A record made no progress for its ACK timeout.",
 			Message: "ack timeout elapsed after {Elapsed}",
 			Name:    "AckTimeout",
 			New: func() Failure {
@@ -2874,6 +3138,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassCancelled,
 			Code:    CodeExecutionStopped,
+			Meaning: "A record was still held when its execution ended; its source delivers it again.",
 			Message: "the domain was stopped",
 			Name:    "ExecutionStopped",
 			New: func() Failure {
@@ -2884,6 +3149,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassCancelled,
 			Code:    CodeBranchEvicted,
+			Meaning: "A record waited in a concrete branch when that ended.",
 			Message: "the branch was evicted",
 			Name:    "BranchEvicted",
 			New: func() Failure {
@@ -2894,6 +3160,7 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassCancelled,
 			Code:    CodeConsumerEnded,
+			Meaning: "A record met the queue of a node that is being replaced; its source delivers it again.",
 			Message: "the consumer of the relay has ended",
 			Name:    "ConsumerEnded",
 			New: func() Failure {
@@ -2904,6 +3171,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassAuthentication,
 			Code:    CodeAuthenticationFailed,
+			Meaning: "Unknown user or wrong password; the text never tells which.",
 			Message: "authentication failed",
 			Name:    "AuthenticationFailed",
 			New: func() Failure {
@@ -2914,6 +3182,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassAuthentication,
 			Code:    CodeAuthenticationThrottled,
+			Meaning: "So many attempts wait that this one was not checked in time.",
 			Message: "authentication failed; too many attempts",
 			Name:    "AuthenticationThrottled",
 			New: func() Failure {
@@ -2924,6 +3193,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassAuthentication,
 			Code:    CodeNotAuthenticated,
+			Meaning: "A request arrived before the session was opened.",
 			Message: "the session is not authenticated",
 			Name:    "NotAuthenticated",
 			New: func() Failure {
@@ -2934,6 +3204,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassProtocol,
 			Code:    CodeMalformedFrame,
+			Meaning: "A frame does not pass verification.",
 			Message: "malformed frame: {Reason}",
 			Name:    "MalformedFrame",
 			New: func() Failure {
@@ -2944,6 +3215,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassProtocol,
 			Code:    CodeUnexpectedFrame,
+			Meaning: "A frame does not fit the state of the session.",
 			Message: "frame {Frame} is not expected now",
 			Name:    "UnexpectedFrame",
 			New: func() Failure {
@@ -2954,6 +3226,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassLimit,
 			Code:    CodeFrameTooLarge,
+			Meaning: "A frame is above its bound.",
 			Message: "a frame has {Size} bytes, at most {Limit} are accepted",
 			Name:    "FrameTooLarge",
 			New: func() Failure {
@@ -2965,6 +3238,7 @@ func All() []Description {
 			Class:   ClassProtocol,
 			Code:    CodeContractMismatch,
 			Hint:    "use a client of the server's release or of an earlier one",
+			Meaning: "The two sides were built from different contracts.",
 			Message: "{Peer} speaks another wire contract ({Found}, not {Expected})",
 			Name:    "ContractMismatch",
 			New: func() Failure {
@@ -2975,6 +3249,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassLimit,
 			Code:    CodeSessionLimit,
+			Meaning: "No room for another session.",
 			Message: "the node holds at most {Limit} sessions",
 			Name:    "SessionLimit",
 			New: func() Failure {
@@ -2986,6 +3261,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeRequestQueueFull,
 			Hint:    "wait for results before sending more",
+			Meaning: "A session sends faster than its commands run.",
 			Message: "the session has {Limit} requests waiting",
 			Name:    "RequestQueueFull",
 			New: func() Failure {
@@ -2996,6 +3272,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassUnavailable,
 			Code:    CodeSessionClosed,
+			Meaning: "The session ended before the request.",
 			Message: "the session is closed",
 			Name:    "SessionClosed",
 			New: func() Failure {
@@ -3006,6 +3283,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassUnavailable,
 			Code:    CodeShuttingDown,
+			Meaning: "The node takes no new work.",
 			Message: "the node is shutting down",
 			Name:    "ShuttingDown",
 			New: func() Failure {
@@ -3016,6 +3294,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassUnavailable,
 			Code:    CodeConnectFailed,
+			Meaning: "No connection to the server.",
 			Message: "cannot connect to {Address}",
 			Name:    "ConnectFailed",
 			New: func() Failure {
@@ -3027,6 +3306,7 @@ func All() []Description {
 			Class:   ClassUnavailable,
 			Code:    CodeLoginDisplaced,
 			Hint:    "connect again",
+			Meaning: "A newer stream took the place of one that had not authenticated.",
 			Message: "too many clients are logging in",
 			Name:    "LoginDisplaced",
 			New: func() Failure {
@@ -3038,6 +3318,7 @@ func All() []Description {
 			Class:   ClassUnavailable,
 			Code:    CodeTLSHandshakeFailed,
 			Hint:    "{Advice}",
+			Meaning: "Only one side speaks TLS, or one does not trust the certificate of the other.",
 			Message: "cannot connect to {Address}: {Reason}",
 			Name:    "TLSHandshakeFailed",
 			New: func() Failure {
@@ -3048,6 +3329,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassConfiguration,
 			Code:    CodeTLSFilesUnusable,
+			Meaning: "A certificate, key or authority is missing, cannot be read or does not fit.",
 			Message: "the TLS files of sessions are not usable: {Reason}",
 			Name:    "TLSFilesUnusable",
 			New: func() Failure {
@@ -3058,6 +3340,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassUnavailable,
 			Code:    CodeConnectionLost,
+			Meaning: "The connection ended while nothing was applied.",
 			Message: "the connection to {Address} was lost",
 			Name:    "ConnectionLost",
 			New: func() Failure {
@@ -3068,6 +3351,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassExists,
 			Code:    CodeDuplicateSubscription,
+			Meaning: "CREATE SUBSCRIPTION names an existing one of the session.",
 			Message: "session subscription '{Subscription}' already exists",
 			Name:    "DuplicateSubscription",
 			New: func() Failure {
@@ -3078,6 +3362,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassNotFound,
 			Code:    CodeUnknownSubscription,
+			Meaning: "DELETE SUBSCRIPTION names none of the session.",
 			Message: "unknown session subscription '{Subscription}'",
 			Name:    "UnknownSubscription",
 			New: func() Failure {
@@ -3088,6 +3373,7 @@ func All() []Description {
 			Area:    "session",
 			Class:   ClassValidation,
 			Code:    CodeSubscriptionInvalid,
+			Meaning: "The predicate of a subscription is not valid; the cause says why.",
 			Message: "failed to compile session subscription '{Subscription}'",
 			Name:    "SubscriptionInvalid",
 			New: func() Failure {
@@ -3099,6 +3385,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeSubscriptionInactive,
 			Hint:    "start the domain first",
+			Meaning: "A subscription of one run (`subscribe --one-run`) needs a running relay.",
 			Message: "relay '{Relay}' of domain '{Domain}' is not active",
 			Name:    "SubscriptionInactive",
 			New: func() Failure {
@@ -3110,6 +3397,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeSubscriptionEnded,
 			Hint:    "create it again",
+			Meaning: "The relay of a subscription was dropped, its predicate no longer compiles, or its one run is over.",
 			Message: "session subscription '{Subscription}' ended: {Reason}",
 			Name:    "SubscriptionEnded",
 			New: func() Failure {
@@ -3121,6 +3409,7 @@ func All() []Description {
 			Class:   ClassLimit,
 			Code:    CodeSubscriptionLimit,
 			Hint:    "delete a subscription first",
+			Meaning: "No room for another subscription of the session.",
 			Message: "a session holds at most {Limit} subscriptions",
 			Name:    "SubscriptionLimit",
 			New: func() Failure {
@@ -3132,6 +3421,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeStoreUnavailable,
 			Hint:    "{Advice}",
+			Meaning: "The storage directory cannot be used.",
 			Message: "the store at '{Path}' cannot be opened",
 			Name:    "StoreUnavailable",
 			New: func() Failure {
@@ -3143,6 +3433,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeStoreFailed,
 			Hint:    "{Advice}; nothing that was saved before is lost",
+			Meaning: "A write or a sync of a database failed, which ends the server.",
 			Message: "the store at '{Path}' cannot be written",
 			Name:    "StoreFailed",
 			New: func() Failure {
@@ -3154,6 +3445,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeStoreDamaged,
 			Hint:    "{Advice}",
+			Meaning: "Files of a database are missing or do not hold what was written.",
 			Message: "{Subject} at '{Path}' is damaged",
 			Name:    "StoreDamaged",
 			New: func() Failure {
@@ -3164,6 +3456,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeJournalDamaged,
+			Meaning: "A journal lacks writes that were synced; no crash explains that.",
 			Message: "the journal '{Path}' is damaged: {Reason}",
 			Name:    "JournalDamaged",
 			New: func() Failure {
@@ -3175,6 +3468,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeStoreUnfit,
 			Hint:    "{Advice}",
+			Meaning: "A directory of the running server has little room, or is missing, replaced or read-only.",
 			Message: "the store takes no changes: '{Path}' {Condition}",
 			Name:    "StoreUnfit",
 			New: func() Failure {
@@ -3186,6 +3480,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeLogNotRebuilt,
 			Hint:    "{Advice}",
+			Meaning: "A new log can start only from the whole state of a cluster's only member.",
 			Message: "the consensus log is not rebuilt: {Reason}",
 			Name:    "LogNotRebuilt",
 			New: func() Failure {
@@ -3196,6 +3491,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeStoreLocked,
+			Meaning: "Two processes share one storage directory.",
 			Message: "the store at '{Path}' is in use by another process",
 			Name:    "StoreLocked",
 			New: func() Failure {
@@ -3206,6 +3502,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeStoreWrite,
+			Meaning: "A durable write failed; nothing of it is visible.",
 			Message: "{Operation} could not be made durable",
 			Name:    "StoreWrite",
 			New: func() Failure {
@@ -3216,6 +3513,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeStoreRead,
+			Meaning: "A durable read failed.",
 			Message: "{Subject} could not be read",
 			Name:    "StoreRead",
 			New: func() Failure {
@@ -3227,6 +3525,7 @@ func All() []Description {
 			Class:   ClassStorage,
 			Code:    CodeForeignStore,
 			Hint:    "use the release that wrote it, or a later one",
+			Meaning: "Stored data was written by a later release, or by a build that is no release.",
 			Message: "the store at '{Path}' was written by another shape ({Found}, not {Expected})",
 			Name:    "ForeignStore",
 			New: func() Failure {
@@ -3237,6 +3536,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassState,
 			Code:    CodeForeignState,
+			Meaning: "Saved rows, keys or windows were laid out by a definition that has changed since; their node starts without them.",
 			Message: "{State} belongs to another definition and is dropped",
 			Name:    "ForeignState",
 			New: func() Failure {
@@ -3247,6 +3547,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassStorage,
 			Code:    CodeCorruptRecord,
+			Meaning: "Bytes of a record do not decode.",
 			Message: "{Record} is corrupt: {Reason}",
 			Name:    "CorruptRecord",
 			New: func() Failure {
@@ -3257,6 +3558,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassLimit,
 			Code:    CodeRecordTooLarge,
+			Meaning: "An encoded record is above its bound.",
 			Message: "{Record} has {Size} bytes, at most {Limit} are accepted",
 			Name:    "RecordTooLarge",
 			New: func() Failure {
@@ -3267,6 +3569,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidSetting,
+			Meaning: "A setting of a binary is not usable; values of secrets are never shown.",
 			Message: "{Flag} ({Environment}): {Reason}",
 			Name:    "InvalidSetting",
 			New: func() Failure {
@@ -3277,6 +3580,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassUnavailable,
 			Code:    CodeListenFailed,
+			Meaning: "A listener cannot be bound.",
 			Message: "cannot listen on {Address} for {Purpose}",
 			Name:    "ListenFailed",
 			New: func() Failure {
@@ -3287,6 +3591,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassConfiguration,
 			Code:    CodeReadFailed,
+			Meaning: "A file given to a binary cannot be read.",
 			Message: "cannot read '{Path}'",
 			Name:    "ReadFailed",
 			New: func() Failure {
@@ -3297,6 +3602,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassConfiguration,
 			Code:    CodeWriteFailed,
+			Meaning: "A file given to a binary cannot be written.",
 			Message: "cannot write '{Path}'",
 			Name:    "WriteFailed",
 			New: func() Failure {
@@ -3307,6 +3613,7 @@ func All() []Description {
 			Area:    "storage",
 			Class:   ClassTimeout,
 			Code:    CodeShutdownDeadline,
+			Meaning: "Graceful shutdown passed its single deadline.",
 			Message: "the node did not stop within {Deadline}",
 			Name:    "ShutdownDeadline",
 			New: func() Failure {
@@ -3317,6 +3624,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassState,
 			Code:    CodeTransactionActive,
+			Meaning: "BEGIN inside a transaction.",
 			Message: "transaction is already active",
 			Name:    "TransactionActive",
 			New: func() Failure {
@@ -3327,6 +3635,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassState,
 			Code:    CodeNoTransaction,
+			Meaning: "COMMIT or REVERT outside of a transaction.",
 			Message: "no transaction is active",
 			Name:    "NoTransaction",
 			New: func() Failure {
@@ -3337,6 +3646,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassState,
 			Code:    CodeImplicitBatch,
+			Meaning: "Several statements outside of a transaction.",
 			Message: "multiple commands require BEGIN",
 			Name:    "ImplicitBatch",
 			New: func() Failure {
@@ -3347,6 +3657,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassPermission,
 			Code:    CodeTransactionNotOwner,
+			Meaning: "Attach or inspection by another user.",
 			Message: "transaction '{Transaction}' belongs to another user",
 			Name:    "TransactionNotOwner",
 			New: func() Failure {
@@ -3357,6 +3668,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassNotFound,
 			Code:    CodeUnknownTransaction,
+			Meaning: "The transaction never existed or its record is gone.",
 			Message: "unknown or reclaimed transaction '{Transaction}'",
 			Name:    "UnknownTransaction",
 			New: func() Failure {
@@ -3367,6 +3679,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassDetached,
 			Code:    CodeTransactionTakenOver,
+			Meaning: "Another session attached to the transaction.",
 			Message: "transaction '{Transaction}' was taken over by another session",
 			Name:    "TransactionTakenOver",
 			New: func() Failure {
@@ -3377,6 +3690,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassValidation,
 			Code:    CodeTransactionWrongDomain,
+			Meaning: "A statement selects another domain.",
 			Message: "the transaction is bound to domain '{Domain}'",
 			Name:    "TransactionWrongDomain",
 			New: func() Failure {
@@ -3387,6 +3701,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassValidation,
 			Code:    CodeNotQueueable,
+			Meaning: "A read-only, administrative or immediate statement inside a transaction.",
 			Message: "{Form} cannot be part of a transaction",
 			Name:    "NotQueueable",
 			New: func() Failure {
@@ -3397,6 +3712,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionStatementLimit,
+			Meaning: "T1 limit on statements.",
 			Message: "a transaction holds at most {Limit} statements",
 			Name:    "TransactionStatementLimit",
 			New: func() Failure {
@@ -3407,6 +3723,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionSourceLimit,
+			Meaning: "T1 limit on source bytes.",
 			Message: "a transaction holds at most {Limit} bytes of statements",
 			Name:    "TransactionSourceLimit",
 			New: func() Failure {
@@ -3417,6 +3734,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionOpenLimit,
+			Meaning: "T1 limit on live transactions.",
 			Message: "the cluster holds at most {Limit} live transactions",
 			Name:    "TransactionOpenLimit",
 			New: func() Failure {
@@ -3427,6 +3745,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassLimit,
 			Code:    CodeTransactionOwnerLimit,
+			Meaning: "T1 limit on live transactions of one owner.",
 			Message: "a user holds at most {Limit} live transactions",
 			Name:    "TransactionOwnerLimit",
 			New: func() Failure {
@@ -3437,6 +3756,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassValidation,
 			Code:    CodeInvalidStatement,
+			Meaning: "A statement does not hold against the queued prefix; the cause says why.",
 			Message: "statement {Statement} was not queued",
 			Name:    "InvalidStatement",
 			New: func() Failure {
@@ -3447,6 +3767,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassReferenceConflict,
 			Code:    CodeAppendConflict,
+			Meaning: "A reused reference carries other content or another position.",
 			Message: "the append differs from the one admitted under its reference",
 			Name:    "AppendConflict",
 			New: func() Failure {
@@ -3457,6 +3778,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassPreview,
 			Code:    CodePreviewIncomplete,
+			Meaning: "COMMIT before its preview could be computed.",
 			Message: "the transaction has no complete preview",
 			Name:    "PreviewIncomplete",
 			New: func() Failure {
@@ -3468,6 +3790,7 @@ func All() []Description {
 			Class:   ClassPreview,
 			Code:    CodePreviewStale,
 			Hint:    "inspect the transaction again before COMMIT",
+			Meaning: "Something the preview depends on changed.",
 			Message: "the preview is stale: it was {Expected}, it is {Current}",
 			Name:    "PreviewStale",
 			New: func() Failure {
@@ -3478,6 +3801,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassPreview,
 			Code:    CodePreviewMismatch,
+			Meaning: "COMMIT names another preview.",
 			Message: "COMMIT names preview {Expected}, the transaction has {Current}",
 			Name:    "PreviewMismatch",
 			New: func() Failure {
@@ -3488,6 +3812,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassState,
 			Code:    CodeTransactionTerminal,
+			Meaning: "An operation on a finished transaction.",
 			Message: "transaction '{Transaction}' is already {Outcome}",
 			Name:    "TransactionTerminal",
 			New: func() Failure {
@@ -3498,6 +3823,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassState,
 			Code:    CodeTransactionCommitting,
+			Meaning: "APPEND or REVERT while COMMIT runs.",
 			Message: "transaction '{Transaction}' is committing",
 			Name:    "TransactionCommitting",
 			New: func() Failure {
@@ -3508,6 +3834,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassValidation,
 			Code:    CodeNotAlone,
+			Meaning: "A statement that must stand alone is paired with others.",
 			Message: "{Form} must be the only statement of its request",
 			Name:    "NotAlone",
 			New: func() Failure {
@@ -3519,6 +3846,7 @@ func All() []Description {
 			Class:   ClassState,
 			Code:    CodeNoAttachedTransaction,
 			Hint:    "name one: DESCRIBE TRANSACTION '<id>'",
+			Meaning: "An inspection without an id outside of a transaction.",
 			Message: "the session has no attached transaction",
 			Name:    "NoAttachedTransaction",
 			New: func() Failure {
@@ -3529,6 +3857,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassValidation,
 			Code:    CodeOperationOutOfRange,
+			Meaning: "An inspection names an operation that was never accepted.",
 			Message: "transaction '{Transaction}' has {Accepted} operation(s), not {Operation}",
 			Name:    "OperationOutOfRange",
 			New: func() Failure {
@@ -3539,6 +3868,7 @@ func All() []Description {
 			Area:    "transaction",
 			Class:   ClassState,
 			Code:    CodeNoReadableReport,
+			Meaning: "A transaction that ended before any operation was planned.",
 			Message: "transaction '{Transaction}' is {State} and has no readable report",
 			Name:    "NoReadableReport",
 			New: func() Failure {
@@ -3550,6 +3880,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnknownIdentifier,
 			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "An expression names a field that its scope does not have.",
 			Message: "unknown field '{Name}'",
 			Name:    "UnknownIdentifier",
 			New: func() Failure {
@@ -3561,6 +3892,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeWrongStream,
 			Hint:    "available scopes: {Available}",
+			Meaning: "An expression reads a scope that its context does not offer.",
 			Message: "scope '{Scope}' is not available in {Context}",
 			Name:    "WrongStream",
 			New: func() Failure {
@@ -3572,6 +3904,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnknownSet,
 			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "An assignment targets an unknown output field.",
 			Message: "SET names the field '{Name}', which {Target} does not have",
 			Name:    "UnknownSet",
 			New: func() Failure {
@@ -3582,6 +3915,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeMissingSet,
+			Meaning: "A branch or error construction leaves a required field out.",
 			Message: "field '{Name}' of {Target} must be set",
 			Name:    "MissingSet",
 			New: func() Failure {
@@ -3593,6 +3927,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeTypeMismatch,
 			Hint:    "{Advice}",
+			Meaning: "Two types that must be identical differ; there is no implicit conversion.",
 			Message: "expected {Expected}, found {Found}",
 			Name:    "TypeMismatch",
 			New: func() Failure {
@@ -3603,6 +3938,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedUnary,
+			Meaning: "A unary operator is applied to a type it does not know.",
 			Message: "operator {Operator} is not defined for {Type}",
 			Name:    "UnsupportedUnary",
 			New: func() Failure {
@@ -3613,6 +3949,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedBinary,
+			Meaning: "A binary operator is applied to a type it does not know.",
 			Message: "operator {Operator} is not defined for {Type}",
 			Name:    "UnsupportedBinary",
 			New: func() Failure {
@@ -3623,6 +3960,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedCast,
+			Meaning: "No conversion is defined between the types.",
 			Message: "{From} cannot be cast to {To}",
 			Name:    "UnsupportedCast",
 			New: func() Failure {
@@ -3634,6 +3972,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedFunction,
 			Hint:    "accepted: {Signatures}",
+			Meaning: "No signature of a function takes the argument types.",
 			Message: "function {Function} does not accept ({Arguments})",
 			Name:    "UnsupportedFunction",
 			New: func() Failure {
@@ -3645,6 +3984,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUnknownFunction,
 			Hint:    "{Advice}",
+			Meaning: "No built-in function has the name.",
 			Message: "unknown function '{Function}'",
 			Name:    "UnknownFunction",
 			New: func() Failure {
@@ -3655,6 +3995,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidFunctionArity,
+			Meaning: "A function is called with a number of arguments it does not take.",
 			Message: "function {Function} takes {Expected} arguments, found {Found}",
 			Name:    "InvalidFunctionArity",
 			New: func() Failure {
@@ -3665,6 +4006,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedFunctionContext,
+			Meaning: "A function is used where the language does not allow it.",
 			Message: "function {Function} is not available in {Context}",
 			Name:    "UnsupportedFunctionContext",
 			New: func() Failure {
@@ -3675,6 +4017,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedInvokeContext,
+			Meaning: "Headers are written to a sink that has none.",
 			Message: "INVOKE is not available for {Sink}",
 			Name:    "UnsupportedInvokeContext",
 			New: func() Failure {
@@ -3685,6 +4028,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedInvocation,
+			Meaning: "INVOKE names something other than a side-effect call.",
 			Message: "{Function} cannot be invoked",
 			Name:    "UnsupportedInvocation",
 			New: func() Failure {
@@ -3695,6 +4039,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeNullableHeaderArgument,
+			Meaning: "A header name or value is not statically non-null.",
 			Message: "argument {Argument} of write_header may be null",
 			Name:    "NullableHeaderArgument",
 			New: func() Failure {
@@ -3705,6 +4050,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidSideEffectCall,
+			Meaning: "A side-effect call is part of an expression.",
 			Message: "{Function} may only stand as a complete INVOKE call",
 			Name:    "InvalidSideEffectCall",
 			New: func() Failure {
@@ -3715,6 +4061,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidFilter,
+			Meaning: "A predicate is not BOOL.",
 			Message: "WHERE needs BOOL, found {Found}",
 			Name:    "InvalidFilter",
 			New: func() Failure {
@@ -3725,6 +4072,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidCondition,
+			Meaning: "The condition of IF or a searched CASE is not BOOL.",
 			Message: "a condition needs BOOL, found {Found}",
 			Name:    "InvalidCondition",
 			New: func() Failure {
@@ -3735,6 +4083,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidCase,
+			Meaning: "The arms of a CASE do not fit together.",
 			Message: "invalid CASE: {Reason}",
 			Name:    "InvalidCase",
 			New: func() Failure {
@@ -3746,6 +4095,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUntypedNull,
 			Hint:    "NULL may stand as a complete assigned value or as a result of CASE or IF with a typed sibling",
+			Meaning: "NULL stands where nothing gives it a type.",
 			Message: "NULL has no type here",
 			Name:    "UntypedNull",
 			New: func() Failure {
@@ -3756,6 +4106,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedType,
+			Meaning: "A construct does not take values of the type.",
 			Message: "{Construct} does not support {Type}",
 			Name:    "UnsupportedType",
 			New: func() Failure {
@@ -3767,6 +4118,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeNullForRequiredField,
 			Hint:    "give a default with coalesce, or declare the field OPTIONAL",
+			Meaning: "A value that may be null is assigned to a required field.",
 			Message: "field '{Name}' is required, but the value may be null",
 			Name:    "NullForRequiredField",
 			New: func() Failure {
@@ -3778,6 +4130,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUninitializedRequiredField,
 			Hint:    "add it to {Clauses}",
+			Meaning: "A construction ends without a value for a required field.",
 			Message: "required field '{Name}' of {Target} is never assigned",
 			Name:    "UninitializedRequiredField",
 			New: func() Failure {
@@ -3789,6 +4142,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeSensitiveLeak,
 			Hint:    "declassify it with leak_sensitive(…) or INHERIT … LEAK SENSITIVE if that is intended",
+			Meaning: "A sensitive value flows to a place that is not declared sensitive.",
 			Message: "a sensitive value would reach {Target}",
 			Name:    "SensitiveLeak",
 			New: func() Failure {
@@ -3799,6 +4153,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnknownSensitiveField,
+			Meaning: "A declassification names a field that needs none.",
 			Message: "LEAK SENSITIVE names '{Name}', which is not a sensitive input field",
 			Name:    "UnknownSensitiveField",
 			New: func() Failure {
@@ -3809,6 +4164,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeDuplicateField,
+			Meaning: "A list that must name every field once repeats one.",
 			Message: "field '{Name}' is named twice in {Construct}",
 			Name:    "DuplicateField",
 			New: func() Failure {
@@ -3819,6 +4175,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInheritMismatch,
+			Meaning: "INHERIT selects a field that input and output do not declare alike.",
 			Message: "field '{Name}' cannot be inherited: {Reason}",
 			Name:    "InheritMismatch",
 			New: func() Failure {
@@ -3829,6 +4186,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeMissingAggregate,
+			Meaning: "A window route reads no aggregate.",
 			Message: "the rows for '{Name}' need at least one aggregate",
 			Name:    "MissingAggregate",
 			New: func() Failure {
@@ -3839,6 +4197,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeNestedAggregate,
+			Meaning: "Aggregates nest.",
 			Message: "aggregate {Function} must not stand inside another aggregate",
 			Name:    "NestedAggregate",
 			New: func() Failure {
@@ -3849,6 +4208,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUninitializedRead,
+			Meaning: "An expression reads an output field that no earlier step initialised.",
 			Message: "field '{Name}' is read before it is assigned",
 			Name:    "UninitializedRead",
 			New: func() Failure {
@@ -3859,6 +4219,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeExpressionTooDeep,
+			Meaning: "An expression is above the bound of the checker.",
 			Message: "the expression nests deeper than {Limit} levels",
 			Name:    "ExpressionTooDeep",
 			New: func() Failure {
@@ -3870,6 +4231,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeUndeclaredState,
 			Hint:    "{Advice}",
+			Meaning: "An expression reads the materialized state of a relay that its node does not depend on.",
 			Message: "relay_state.{Relay} is not declared",
 			Name:    "UndeclaredState",
 			New: func() Failure {
@@ -3880,6 +4242,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeConstantArgument,
+			Meaning: "An argument that must be a constant is none, or is out of its range.",
 			Message: "argument {Position} of {Function} must be {Requirement}",
 			Name:    "ConstantArgument",
 			New: func() Failure {
@@ -3890,6 +4253,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeNestedLookup,
+			Meaning: "Hash map lookups nest.",
 			Message: "lookup_hash_map must not stand inside the key of another lookup",
 			Name:    "NestedLookup",
 			New: func() Failure {
@@ -3900,6 +4264,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeMisplacedArrayLiteral,
+			Meaning: "An array literal is an operand, an argument or a value of another clause.",
 			Message: "an array literal may only stand as a value in SET of a window processor",
 			Name:    "MisplacedArrayLiteral",
 			New: func() Failure {
@@ -3911,6 +4276,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeStateNotMaterialized,
 			Hint:    "create it WITH MATERIALIZED STATE, or add that with ALTER RELAY",
+			Meaning: "A node depends on state that its relay does not keep.",
 			Message: "relay '{Relay}' is not materialized; it must declare materialized state",
 			Name:    "StateNotMaterialized",
 			New: func() Failure {
@@ -3921,6 +4287,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeInvalidTensor,
+			Meaning: "The tensors of an inferencer do not fit together.",
 			Message: "tensor '{Name}' {Requirement}",
 			Name:    "InvalidTensor",
 			New: func() Failure {

@@ -289,6 +289,67 @@ func (c Class) Disposition() Disposition {
 	return DispositionFailed
 }
 
+// Meaning gives what the failures of the class have in common.
+func (c Class) Meaning() string {
+	switch c {
+	case ClassInternal:
+		return "A defect of the product; the text stays in the log of the node."
+	case ClassSyntax:
+		return "The text is not a statement of the language."
+	case ClassUnsupported:
+		return "The statement is part of the language, but this release does not execute it."
+	case ClassValidation:
+		return "The statement was understood and breaks a rule; nothing was changed."
+	case ClassNotFound:
+		return "The statement names something that does not exist."
+	case ClassExists:
+		return "The statement creates something that exists."
+	case ClassState:
+		return "The subject is not in a state that allows the request."
+	case ClassPermission:
+		return "The user lacks a right, or the subject belongs to another user."
+	case ClassLimit:
+		return "A configured limit is reached."
+	case ClassTimeout:
+		return "Work did not end before its deadline and was undone or abandoned as described."
+	case ClassCancelled:
+		return "The caller or a shutdown ended the work before it was admitted."
+	case ClassAuthentication:
+		return "The session is not authenticated."
+	case ClassProtocol:
+		return "A frame or record breaks the contract between the two sides."
+	case ClassUnavailable:
+		return "The node or the way to it is not available now; nothing was started."
+	case ClassExternal:
+		return "A system outside of the cluster refused or failed."
+	case ClassRow:
+		return "One message failed by its own content; the error policy of its route applies, and its source does not deliver it again."
+	case ClassStorage:
+		return "Durable state cannot be read or written."
+	case ClassConfiguration:
+		return "A flag, environment variable or file given to a binary is not usable."
+	case ClassPreview:
+		return "COMMIT does not match the preview the client has seen."
+	case ClassOutcomeUnknown:
+		return "The cluster may still complete the command."
+	case ClassRedirect:
+		return "Another node must answer the request."
+	case ClassDetached:
+		return "The session's transaction is bound elsewhere or nowhere."
+	case ClassReferenceExpired:
+		return "The execution reference is no longer usable."
+	case ClassReferenceConflict:
+		return "The execution reference belongs to another request."
+	case ClassHistoryFull:
+		return "The execution history is full."
+	case ClassInvalidReference:
+		return "The execution reference is not acceptable."
+	case ClassBusy:
+		return "Another mutation holds the domain."
+	}
+	return ""
+}
+
 // ExitCode gives the exit code of the terminal client.
 func (c Class) ExitCode() int {
 	switch c {

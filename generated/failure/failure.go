@@ -92,6 +92,8 @@ type Description struct {
 	Class   Class
 	Message string
 	Hint    string
+	// Meaning says when the failure occurs.
+	Meaning string
 	// Local marks a mistake that a model makes whatever it depends on, so that it is no follow-on error.
 	Local bool
 	// OfParts marks a mistake that depends on which parts the model has.

@@ -68,6 +68,9 @@ type CLI struct {
 	// Color: colours and styles; auto follows the terminal and NO_COLOR. Flag --color, environment
 	// NERVIX_COLOR, default auto, one of auto, always, never.
 	Color string
+	// Details: shows every property and metric in the tables of DESCRIBE on a terminal. Flag
+	// --details, environment NERVIX_DETAILS, default false.
+	Details bool
 	// Quiet: leaves out banners, progress and notices. Flag --quiet, environment NERVIX_QUIET,
 	// default false.
 	Quiet bool
@@ -81,6 +84,7 @@ func NewCLI() *CLI {
 		Address:        "127.0.0.1:47391",
 		Color:          "auto",
 		ConnectTimeout: 10 * time.Second,
+		Details:        false,
 		Output:         "table",
 		Quiet:          false,
 		TLS:            false,
@@ -111,6 +115,7 @@ func (s *CLI) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.History, "history", "", s.History, "File of the input history; empty keeps it in the user's state directory. Environment: NERVIX_HISTORY")
 	flags.StringVarP(&s.Output, "output", "o", s.Output, "Form of results: tables for people, JSON lines for programs, or the plain text of the server. Environment: NERVIX_OUTPUT")
 	flags.StringVarP(&s.Color, "color", "", s.Color, "Colours and styles; auto follows the terminal and NO_COLOR. Environment: NERVIX_COLOR")
+	flags.BoolVarP(&s.Details, "details", "", s.Details, "Shows every property and metric in the tables of DESCRIBE on a terminal. Environment: NERVIX_DETAILS")
 	flags.BoolVarP(&s.Quiet, "quiet", "q", s.Quiet, "Leaves out banners, progress and notices. Environment: NERVIX_QUIET")
 }
 
@@ -281,6 +286,13 @@ func CLISettings() []Description {
 			Flag:        "color",
 			Group:       "Output",
 			Type:        "choice",
+		},
+		{
+			Default:     "false",
+			Environment: "NERVIX_DETAILS",
+			Flag:        "details",
+			Group:       "Output",
+			Type:        "bool",
 		},
 		{
 			Default:     "false",

@@ -15,15 +15,14 @@ import (
 const (
 	// widest is the number of columns of an excerpt; longer lines show the part around the fault.
 	widest = 100
+	// narrowest is the least number of columns of an excerpt.
+	narrowest = 16
 	// tab is the width at which tabs are shown.
 	tab = 4
 )
 
-// Reference is the generated page that explains every code.
-const Reference = "generated/reference/failures.md"
-
-// Link leads to the explanation of a code on the reference page.
-func Link(code failure.Code) string { return Reference + "#" + string(code) }
+// reference is the generated page that explains every code.
+const reference = "generated/reference/failures.md"
 
 // Options choose the look of a diagnostic.
 type Options struct {
@@ -31,6 +30,18 @@ type Options struct {
 	Color bool
 	// File names where the text is from; empty when there is no doubt.
 	File string
+	// Page points to the reference page instead of the command that explains a code.
+	Page bool
+	// Width is the number of columns of the terminal; 0 without one.
+	Width int
+}
+
+// see tells where a code is explained.
+func (o Options) see(code failure.Code) string {
+	if o.Page {
+		return reference + "#" + string(code)
+	}
+	return "nervix-cli explain " + string(code)
 }
 
 // Render shows every failure with the place in the text that it names, and where its code is
@@ -82,13 +93,14 @@ func (p *printer) failure(f failure.Projection) {
 	p.causes(f.Causes, f.Place, margin)
 	if code := origin(f).Code; !p.linked[code] {
 		p.linked[code] = true
-		fmt.Fprintf(&p.out, "%s%s %s\n", margin, p.paint(blue, "= see:"), clean(Link(code)))
+		fmt.Fprintf(&p.out, "%s%s %s\n", margin, p.paint(blue, "= see:"), clean(p.options.see(code)))
 	}
 }
 
-// origin returns the failure that all others follow from.
+// origin returns the failure that all others follow from. An error of the system or of a library is
+// projected as internal; it has no explanation of its own, and the failure above it has.
 func origin(f failure.Projection) failure.Projection {
-	for len(f.Causes) > 0 {
+	for len(f.Causes) > 0 && f.Causes[0].Code != failure.CodeInternal {
 		f = f.Causes[0]
 	}
 	return f
@@ -130,8 +142,12 @@ func (p *printer) excerpt(place failure.Place) string {
 	} else {
 		after = clean(p.text[end:last])
 	}
-	before, marked, after = narrow(before, marked, after)
 	number := fmt.Sprint(line)
+	columns := widest
+	if p.options.Width > 0 {
+		columns = min(widest, max(narrowest, p.options.Width-len(number)-width(" | ……")))
+	}
+	before, marked, after = narrow(before, marked, after, columns)
 	margin := strings.Repeat(" ", len(number)+1)
 	bar := p.paint(blue, "|")
 	file := p.options.File
@@ -169,14 +185,14 @@ func clean(text string) string {
 }
 
 // narrow shortens a long line around its marked part.
-func narrow(before, marked, after string) (string, string, string) {
-	if width(before)+width(marked)+width(after) <= widest {
+func narrow(before, marked, after string, columns int) (string, string, string) {
+	if width(before)+width(marked)+width(after) <= columns {
 		return before, marked, after
 	}
-	if width(marked) > widest/2 {
-		marked = head(marked, widest/2) + "…"
+	if width(marked) > columns/2 {
+		marked = head(marked, columns/2) + "…"
 	}
-	room := widest - width(marked)
+	room := columns - width(marked)
 	left := min(width(before), max(room/2, room-width(after)))
 	if left < width(before) {
 		before = "…" + tail(before, left)

@@ -2,6 +2,7 @@ package diagnostic_test
 
 import (
 	"errors"
+	"io"
 	"strings"
 	"testing"
 
@@ -29,7 +30,7 @@ func TestCausesAndMissingPlaces(t *testing.T) {
 	err := (&failure.TextTooLarge{Size: 9, Limit: 8}).WithCause(&failure.Syntax{Found: "a", Expected: "b", Suggestion: "c"})
 	require.Equal(t, "error[text_too_large]: the request text has 9 bytes, at most 8 are accepted\n"+
 		"  = caused by: unexpected a, expected b\n  = help: did you mean c?\n"+
-		"  = see: "+diagnostic.Link(failure.CodeSyntax)+"\n",
+		"  = see: nervix-cli explain syntax\n",
 		diagnostic.Render("text", failure.Project(err), diagnostic.Options{}))
 }
 
@@ -37,7 +38,7 @@ func TestCausesAndMissingPlaces(t *testing.T) {
 func TestCausesHavePlaces(t *testing.T) {
 	cause := &failure.UnknownModel{Kind: "relay", Model: "r", Domain: "d", Place: failure.AtSpan(5, 12)}
 	const excerpt = " --> 1:6\n  |\n1 | DROP RELAY r;\n  |      ^^^^^^^\n"
-	see := "  = see: " + diagnostic.Link(failure.CodeUnknownModel) + "\n"
+	see := "  = see: nervix-cli explain unknown_model\n"
 	require.Equal(t, "error[invalid_statement]: statement 2 was not queued\n"+
 		"  = caused by: unknown relay 'r' in domain 'd'\n"+excerpt+see,
 		diagnostic.Render("DROP RELAY r;", failure.Project((&failure.InvalidStatement{Statement: 2}).WithCause(cause)), diagnostic.Options{}))
@@ -45,6 +46,20 @@ func TestCausesHavePlaces(t *testing.T) {
 	require.Equal(t, "error[broken_model]: the change breaks codec 'c'\n"+excerpt+
 		"  = caused by: unknown relay 'r' in domain 'd'\n"+see,
 		diagnostic.Render("DROP RELAY r;", failure.Project(broken), diagnostic.Options{}))
+}
+
+func TestAnErrorOfTheSystemIsExplainedByTheFailureAboveIt(t *testing.T) {
+	failures := failure.Project((&failure.ConnectFailed{Address: "a:1"}).WithCause(failure.Safe(io.EOF)))
+	const head = "error[connect_failed]: cannot connect to a:1\n  = caused by: EOF\n  = see: "
+	require.Equal(t, head+"nervix-cli explain connect_failed\n", diagnostic.Render("", failures, diagnostic.Options{}))
+	require.Equal(t, head+"generated/reference/failures.md#connect_failed\n", diagnostic.Render("", failures, diagnostic.Options{Page: true}))
+}
+
+func TestAnExcerptFitsTheTerminal(t *testing.T) {
+	text := strings.Repeat("a", 40) + " fault " + strings.Repeat("b", 40)
+	failures := failure.Project(&failure.UnknownModel{Place: failure.AtSpan(41, 46)})
+	require.Contains(t, diagnostic.Render(text, failures, diagnostic.Options{Width: 30}),
+		"\n1 | …aaaaaaaa fault bbbbbbbbb…\n  |           ^^^^^\n")
 }
 
 func TestColorIsOptional(t *testing.T) {

@@ -25,6 +25,7 @@ settings:
   - {flag: history, type: path, group: Input, doc: "File of the input history; empty keeps it in the user's state directory."}
   - {flag: output, shorthand: o, type: choice, group: Output, default: table, choices: [table, json, plain], doc: "Form of results: tables for people, JSON lines for programs, or the plain text of the server."}
   - {flag: color, type: choice, group: Output, default: auto, choices: [auto, always, never], doc: "Colours and styles; auto follows the terminal and NO_COLOR."}
+  - {flag: details, type: bool, group: Output, default: "false", doc: "Shows every property and metric in the tables of DESCRIBE on a terminal."}
   - {flag: quiet, shorthand: q, type: bool, group: Output, default: "false", doc: "Leaves out banners, progress and notices."}
 rules:
   - {exclusive: [password, password-file], doc: "must not be given together with --password-file"}

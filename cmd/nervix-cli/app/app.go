@@ -23,6 +23,8 @@ type Environment struct {
 	Out, Err io.Writer
 	// InTerminal, OutTerminal and ErrTerminal tell which streams are terminals.
 	InTerminal, OutTerminal, ErrTerminal bool
+	// Width gives the columns of the terminal of Out, or 0; it may be nil.
+	Width func() int
 	// Interruptible derives a context that ends when the user interrupts. Outside of its life an
 	// interruption ends the process.
 	Interruptible func(context.Context) (context.Context, context.CancelFunc)
@@ -89,7 +91,7 @@ func (a *application) prepare() error {
 func (a *application) options() output.Options {
 	return output.Options{
 		Format: output.Format(a.settings.Output), Terminal: a.OutTerminal, Quiet: a.settings.Quiet,
-		Color: a.color(a.OutTerminal), ErrColor: a.color(a.ErrTerminal),
+		Color: a.color(a.OutTerminal), ErrColor: a.color(a.ErrTerminal), Details: a.settings.Details, Width: a.Width,
 	}
 }
 

@@ -40,6 +40,7 @@ func (a *application) root() *cobra.Command {
 	a.settings.Register(root.PersistentFlags())
 	root.PersistentFlags().SortFlags = false
 	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.clusterCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
+	root.AddCommand(a.explainCommand())
 	return root
 }
 

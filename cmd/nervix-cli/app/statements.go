@@ -27,9 +27,23 @@ func (a *application) statements(ctx context.Context) error {
 	case a.interactive():
 		return a.prompt(ctx)
 	}
-	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
-		return a.piped(ctx, talk)
+	return a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {
+		if err := a.piped(ctx, talk); err != nil {
+			return err
+		}
+		return concluded(c, "-")
 	})
+}
+
+// concluded fails when the last input leaves a transaction open, which the end of the session reverts.
+func concluded(c *client.Client, path string) error {
+	switch {
+	case c.Transaction() == "":
+		return nil
+	case path == "-":
+		return &failure.InputEndsInTransaction{Input: "standard input"}
+	}
+	return &failure.InputEndsInTransaction{Input: "'" + path + "'"}
 }
 
 // given runs the commands, then the files. The files are read first, so that a mistake in one is
@@ -44,7 +58,7 @@ func (a *application) given(ctx context.Context) error {
 	}
 	ctx, stop := a.Interruptible(ctx)
 	defer stop()
-	return a.connected(ctx, func(ctx context.Context, _ *client.Client, talk *runner.Runner) error {
+	return a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {
 		for _, text := range a.settings.Command {
 			if err := talk.Request(ctx, text); err != nil {
 				return err
@@ -54,6 +68,9 @@ func (a *application) given(ctx context.Context) error {
 			if err := a.file(ctx, talk, file, files[i]); err != nil {
 				return err
 			}
+		}
+		if len(files) > 0 {
+			return concluded(c, a.settings.File[len(files)-1])
 		}
 		return nil
 	})

@@ -33,7 +33,7 @@ func (p *Printer) Findings(file, text string, findings []check.Finding) error {
 	for i, f := range findings {
 		failures[i] = f.Failure
 	}
-	shown := diagnostic.Render(text, failures, diagnostic.Options{Color: p.options.Color, File: file})
+	shown := diagnostic.Render(text, failures, diagnostic.Options{Color: p.options.Color, File: file, Width: p.width()})
 	if p.found {
 		shown = "\n" + shown
 	}

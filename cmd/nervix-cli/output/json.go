@@ -25,6 +25,8 @@ type resultDocument struct {
 	// Columns and Rows are the same as typed cells, for results that are tables.
 	Columns []columnDocument    `json:"columns,omitempty"`
 	Rows    []map[string]string `json:"rows,omitempty"`
+	// Fields are the properties that DESCRIBE shows.
+	Fields map[string]any `json:"fields,omitempty"`
 	// AlreadyExisted tells that IF NOT EXISTS found the object.
 	AlreadyExisted bool `json:"already_existed,omitempty"`
 	// Quiesce is how much of the domain a change had to pause; absent when nothing changed.

@@ -5,9 +5,7 @@ import (
 	"io"
 	"strings"
 	"sync"
-
-	"github.com/jedib0t/go-pretty/v6/table"
-	"github.com/jedib0t/go-pretty/v6/text"
+	"sync/atomic"
 
 	"nervix/controlplane/client"
 	wire "nervix/generated/session"
@@ -33,6 +31,10 @@ type Options struct {
 	Color, ErrColor bool
 	// Quiet leaves out notices and remarks.
 	Quiet bool
+	// Details shows all of a description.
+	Details bool
+	// Width gives the columns that the terminal of Out has now; nil or 0 is no bound.
+	Width func() int
 }
 
 // Printer writes results and rows to one stream, notices and failures to another. Its methods may
@@ -43,11 +45,15 @@ type Printer struct {
 	options  Options
 	// found tells that mistakes of another file stand above.
 	found bool
+	// details starts as Options.Details; a person may switch it.
+	details atomic.Bool
 }
 
 // New makes a printer.
 func New(out, err io.Writer, options Options) *Printer {
-	return &Printer{out: out, err: err, options: options}
+	p := &Printer{out: out, err: err, options: options}
+	p.details.Store(options.Details)
+	return p
 }
 
 // Result writes how a completed request ended. The error is that of the stream.
@@ -130,35 +136,13 @@ func (p *Printer) Problem(problem *Problem) {
 		}
 		return
 	}
-	shown := diagnostic.Render(problem.Text, problem.Failures, diagnostic.Options{Color: p.options.ErrColor, File: problem.File})
+	shown := diagnostic.Render(problem.Text, problem.Failures, diagnostic.Options{
+		Color: p.options.ErrColor, File: problem.File, Page: p.options.Format == Plain, Width: p.width(),
+	})
 	if problem.Where != "" {
 		shown += "  = in " + clean(problem.Where) + "\n"
 	}
 	_ = p.text(&p.err, shown)
-}
-
-// table lays out a typed result.
-func (p *Printer) table(t *wire.Table) string {
-	style := table.StyleLight
-	style.Format.Header = text.FormatDefault
-	if p.options.Color {
-		style.Color.Header = text.Colors{text.Bold}
-	}
-	writer := table.NewWriter()
-	writer.SetStyle(style)
-	header := make(table.Row, len(t.Columns))
-	for i, column := range t.Columns {
-		header[i] = clean(column.Name)
-	}
-	writer.AppendHeader(header)
-	for row := range int(t.Rows) {
-		cells := make(table.Row, len(t.Columns))
-		for i, column := range t.Columns {
-			cells[i] = clean(cell(column, row))
-		}
-		writer.AppendRow(cells)
-	}
-	return writer.Render() + "\n"
 }
 
 // cell is empty where a column is shorter than its table.

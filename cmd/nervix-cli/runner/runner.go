@@ -48,7 +48,8 @@ func (c *Runner) Request(ctx context.Context, text string) error {
 
 // Statement runs one statement of a longer text.
 func (c *Runner) Statement(ctx context.Context, statement script.Statement) error {
-	result, err := c.answer(ctx, statement.Text)
+	alone := sole(statement.Text)
+	result, err := c.answer(ctx, statement.Text, alone)
 	if err != nil {
 		return output.Because(statement.Whole, err)
 	}
@@ -58,18 +59,40 @@ func (c *Runner) Statement(ctx context.Context, statement script.Statement) erro
 	if result.Disposition != wire.DispositionCompleted {
 		return output.Refused(statement.Whole, statement.Offset, result)
 	}
+	if describes(alone) {
+		return c.printer.Description(result)
+	}
 	return c.printer.Result(result)
+}
+
+// sole returns the statement of a text; nil when the text has mistakes or another number of statements.
+func sole(text string) statement.Statement {
+	request, err := grammar.Parse(text)
+	if err != nil || len(request.Statements) != 1 {
+		return nil
+	}
+	return request.Statements[0].Statement
+}
+
+// describes reports whether a statement is answered with lines of properties.
+func describes(s statement.Statement) bool {
+	switch s := s.(type) {
+	case *statement.DescribeDomain, *statement.DescribeResource:
+		return true
+	case *statement.DescribeModel:
+		return s.Format != statement.FormatJson
+	case *statement.DescribeTransaction:
+		return s.Format != statement.FormatJson
+	}
+	return false
 }
 
 // answer asks the server. What only clients execute has requests of its
 // own, or none while nothing executes it; a text with mistakes is left to the server, which reports them all.
-func (c *Runner) answer(ctx context.Context, text string) (*client.Result, error) {
-	request, err := grammar.Parse(text)
-	if err == nil && len(request.Statements) == 1 {
-		if alone, is := request.Statements[0].Statement.(statement.ClientStatement); is {
-			a := statement.VisitClientStatement(alone, local{ctx, c})
-			return a.result, a.err
-		}
+func (c *Runner) answer(ctx context.Context, text string, alone statement.Statement) (*client.Result, error) {
+	if own, is := alone.(statement.ClientStatement); is {
+		a := statement.VisitClientStatement(own, local{ctx, c})
+		return a.result, a.err
 	}
 	return c.client.Run(ctx, client.Command{Text: text, Wait: c.wait})
 }
