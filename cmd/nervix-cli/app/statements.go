@@ -183,7 +183,7 @@ func (a *application) prompt(ctx context.Context) error {
 	}
 	var session *client.Client
 	terminal := shell.NewTerminal(shell.TerminalConfig{
-		History: history, Color: a.options().Color,
+		In: os.Stdin, Out: os.Stdout, History: history, Color: a.options().Color,
 		Prompt:       func() string { return shell.Prompt(session.Domain(), session.Transaction()) },
 		Continuation: func() string { return shell.Continuation(session.Domain(), session.Transaction()) },
 		Ask: func(text string, cursor int) (*wire.Completions, error) {
@@ -197,9 +197,31 @@ func (a *application) prompt(ctx context.Context) error {
 		session = c
 		welcome := c.Welcome()
 		a.printer.Remark(fmt.Sprintf("Connected to %s (%s) as %s. Type help for help.", welcome.Node, welcome.Server, a.settings.User))
-		s := &shell.Shell{Editor: terminal, Conversation: talk, Printer: a.printer, Interruptible: a.Interruptible}
-		return s.Run(ctx)
+		err := a.converse(ctx, terminal, talk)
+		if c.Transaction() != "" {
+			a.printer.Remark("The open transaction is reverted.")
+		}
+		return err
 	})
+}
+
+// converse runs the prompt. The terminal is taken only now, because a password is read before.
+func (a *application) converse(ctx context.Context, terminal *shell.Terminal, talk *runner.Runner) error {
+	if err := terminal.Open(); err != nil {
+		return (&failure.ReadFailed{Path: "standard input"}).WithCause(failure.Safe(err))
+	}
+	defer terminal.Close()
+	s := &shell.Shell{Editor: terminal, Conversation: talk, Printer: a.printer}
+	s.Interruptible = func(ctx context.Context) (context.Context, context.CancelFunc) {
+		ctx, stopSignals := a.Interruptible(ctx)
+		ctx, stopKeys := terminal.Interruptible(ctx)
+		return ctx, func() { stopKeys(); stopSignals() }
+	}
+	err := s.Run(ctx)
+	if signal, is := errors.AsType[shell.Signalled](err); is {
+		return ended(128 + int(signal))
+	}
+	return err
 }
 
 // historyPath is where typed statements are kept; empty without a home.

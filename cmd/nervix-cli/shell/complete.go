@@ -9,11 +9,14 @@ import (
 	"nervix/grammar/completion"
 )
 
+// keywords is the group of the words of the language.
+const keywords = "keywords"
+
 // Candidate is one way to go on.
 type Candidate struct {
 	// Value replaces the blank-separated word before the cursor; Shown is what the list displays.
 	Value, Shown string
-	// Detail explains it, Group is the heading it is listed under.
+	// Detail explains it, Group tells keywords from names.
 	Detail, Group string
 }
 
@@ -55,7 +58,7 @@ func Complete(line []rune, cursor int, ask Ask) Candidates {
 		candidate := Candidate{Shown: item.Text, Detail: item.Detail, Group: "names"}
 		insert := item.Text
 		if item.Kind == wire.CompletionKindKeyword {
-			candidate.Group = "keywords"
+			candidate.Group = keywords
 			insert = inCase(item.Text, text[start:at])
 		}
 		candidate.Value = text[word:start] + insert

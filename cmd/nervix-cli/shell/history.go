@@ -108,16 +108,5 @@ func encode(text string) []byte {
 	return append(line, '\n')
 }
 
-// GetLine returns a text by its position from zero.
-func (h *History) GetLine(i int) (string, error) {
-	if i < 0 || i >= len(h.texts) {
-		return "", errors.New("no such text in the history")
-	}
-	return h.texts[i], nil
-}
-
-// Len is the number of texts.
-func (h *History) Len() int { return len(h.texts) }
-
-// Dump returns all texts.
-func (h *History) Dump() any { return slices.Clone(h.texts) }
+// Texts returns all texts, oldest first. The caller must not change them.
+func (h *History) Texts() []string { return h.texts }

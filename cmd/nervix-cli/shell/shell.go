@@ -31,8 +31,11 @@ type Shell struct {
 
 // help is what the word help shows.
 const help = `Statements end with a semicolon and may span lines.
-  help, quit        this text; leave (also Ctrl-D)
-  Tab               complete keywords and names
+  help, \?          this text
+  quit, \q          leave (also Ctrl-D)
+  \details          switch the details of DESCRIBE on or off
+  Tab               complete keywords and names; again for the next choice
+  Up, Down, Ctrl-R  earlier statements; search them
   Ctrl-C            give up the line, or stop waiting for the running command
   LIST DOMAINS;     domains to select with USE name;
   BEGIN; … COMMIT;  change several things together
@@ -51,48 +54,109 @@ func (s *Shell) Run(ctx context.Context) error {
 		case err != nil:
 			return err
 		}
-		switch word(typed) {
-		case "help":
-			s.Printer.Remark(help)
-		case "quit":
+		if s.answer(ctx, typed) {
 			return nil
-		default:
-			s.run(ctx, typed)
 		}
 	}
 }
 
-// run runs what was typed, a statement at a time, up to the first failure.
-func (s *Shell) run(ctx context.Context, typed string) {
-	statements, err := script.Split(typed)
-	if err != nil {
-		s.Printer.Problem(output.Because(typed, err))
-		return
+// answer does what was typed, up to the first failure, and reports whether the user leaves.
+func (s *Shell) answer(ctx context.Context, typed string) (leaves bool) {
+	for typed != "" {
+		statements, command, rest := cutWord(typed)
+		if !script.Finished(statements) && command == "quit" {
+			s.Printer.Remark("The unfinished statement was not run.")
+			return true
+		}
+		if !s.run(ctx, statements) {
+			return false
+		}
+		switch typed = rest; command {
+		case "":
+		case "quit":
+			return true
+		case "help":
+			s.Printer.Remark(help)
+		case "details":
+			s.Printer.Remark(map[bool]string{true: "Details are on.", false: "Details are off."}[s.Printer.SwitchDetails()])
+		default:
+			s.Printer.Remark(`The prompt knows \q, \details and \? for help.`)
+		}
+	}
+	return false
+}
+
+// run runs a text, a statement at a time, and reports whether all succeeded.
+func (s *Shell) run(ctx context.Context, typed string) bool {
+	if strings.TrimSpace(typed) == "" {
+		return true
 	}
 	ctx, stop := s.Interruptible(ctx)
 	defer stop()
-	for _, statement := range statements {
-		if err := s.Conversation.Statement(ctx, statement); err != nil {
-			s.Printer.Problem(output.Because(typed, err))
-			return
-		}
+	statements, err := script.Split(typed)
+	for i := 0; err == nil && i < len(statements); i++ {
+		err = s.Conversation.Statement(ctx, statements[i])
 	}
+	if err != nil {
+		s.Printer.Problem(output.Because(typed, err))
+	}
+	return err == nil
 }
 
-// word returns the word that a text consists of when the prompt answers it itself.
-func word(typed string) string {
-	switch typed = strings.ToLower(strings.TrimRight(strings.TrimSpace(typed), "; \t")); typed {
-	case "help", "?":
+// cutWord cuts a text around the first line that the prompt answers itself. Such a line stands between
+// statements; only \q also gives up an unfinished one.
+func cutWord(typed string) (before, command, after string) {
+	at := 0
+	for line := range strings.Lines(typed) {
+		before, at = typed[:at], at+len(line)
+		if command = word(line); command == "" {
+			continue
+		}
+		if script.Finished(before) || strings.TrimSpace(line) == `\q` && !inText(before) {
+			return before, command, typed[at:]
+		}
+	}
+	return typed, "", ""
+}
+
+// word returns what a line asks of the prompt; empty when it is for the server.
+func word(line string) string {
+	switch line = strings.ToLower(strings.TrimRight(strings.TrimSpace(line), "; \t")); line {
+	case "help", "?", `\?`, `\h`:
 		return "help"
-	case "quit", "exit":
+	case "quit", "exit", `\q`, `\quit`:
 		return "quit"
+	case `\details`:
+		return "details"
+	}
+	if strings.HasPrefix(line, `\`) {
+		return "unknown"
 	}
 	return ""
 }
 
-// Finished reports whether typed text can be handed over: it is a word of the prompt, blank, or ends
-// with a semicolon.
-func Finished(typed string) bool { return word(typed) != "" || script.Finished(typed) }
+// inText reports whether a semicolon would end nothing, because a text or comment of several lines is open.
+func inText(typed string) bool { return !script.Finished(typed + "\n;") }
+
+// Finished reports whether typed text can be handed over: it is blank, or ends with a semicolon or
+// with a word of the prompt.
+func Finished(typed string) bool {
+	for {
+		statements, command, rest := cutWord(typed)
+		if command == "" {
+			return script.Finished(statements)
+		}
+		typed = rest
+	}
+}
+
+// unfinished tells what a statement waits for.
+func unfinished(typed string) string {
+	if inText(typed) {
+		return "unfinished: a text or comment is open"
+	}
+	return "unfinished: ; runs it, Ctrl-C drops it"
+}
 
 // Prompt shows the selected domain and, with a star, an open transaction.
 func Prompt(domain, transaction string) string {

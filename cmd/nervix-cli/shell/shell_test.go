@@ -86,7 +86,10 @@ func TestPrompt(t *testing.T) {
 }
 
 func TestFinished(t *testing.T) {
-	for text, want := range map[string]bool{"help": true, "QUIT ;": true, "exit": true, "": true, "STOP;": true, "STOP": false, "helping": false} {
+	for text, want := range map[string]bool{
+		"help": true, "QUIT ;": true, "exit": true, "": true, "STOP;": true, "STOP": false, "helping": false,
+		`\q`: true, "CREATE RELAY\n \\q": true, "CREATE RELAY\nquit": false, "CREATE UDF $a$\n\\q": false, "STOP;\nquit\n": true, `\dt`: true,
+	} {
 		require.Equal(t, want, shell.Finished(text), text)
 	}
 }
@@ -166,7 +169,7 @@ func TestHistoryLastsWithoutPasswords(t *testing.T) {
 		_, err := h.Write(text)
 		require.NoError(t, err)
 	}
-	require.Equal(t, 2, h.Len())
+	require.Equal(t, 2, len(h.Texts()))
 	stored, err := os.ReadFile(path)
 	require.NoError(t, err)
 	require.NotContains(t, string(stored), "secret")
@@ -174,12 +177,7 @@ func TestHistoryLastsWithoutPasswords(t *testing.T) {
 
 	again, err := shell.OpenHistory(path)
 	require.NoError(t, err)
-	require.Equal(t, []string{"STOP;", "CREATE SCHEMA s (\n  x I64\n);"}, again.Dump())
-	text, err := again.GetLine(1)
-	require.NoError(t, err)
-	require.Contains(t, text, "SCHEMA")
-	_, err = again.GetLine(2)
-	require.Error(t, err)
+	require.Equal(t, []string{"STOP;", "CREATE SCHEMA s (\n  x I64\n);"}, again.Texts())
 	info, err := os.Stat(path)
 	require.NoError(t, err)
 	require.Equal(t, os.FileMode(0o600), info.Mode().Perm())
@@ -190,7 +188,7 @@ func TestHistoryIsBounded(t *testing.T) {
 	require.NoError(t, os.WriteFile(path, bytes.Repeat([]byte("\"STOP;\"\n"), 10_005), 0o600))
 	h, err := shell.OpenHistory(path)
 	require.NoError(t, err)
-	require.Equal(t, 10_000, h.Len())
+	require.Equal(t, 10_000, len(h.Texts()))
 	stored, err := os.ReadFile(path)
 	require.NoError(t, err)
 	require.Equal(t, 10_000, bytes.Count(stored, []byte("\n")))
@@ -201,7 +199,7 @@ func TestHistoryWorksWithoutItsFile(t *testing.T) {
 	require.ErrorIs(t, err, failure.CodeReadFailed)
 	_, err = h.Write("STOP;")
 	require.NoError(t, err)
-	require.Equal(t, 1, h.Len())
+	require.Equal(t, 1, len(h.Texts()))
 }
 
 func FuzzHistory(f *testing.F) {
@@ -211,7 +209,7 @@ func FuzzHistory(f *testing.F) {
 		require.NoError(t, os.WriteFile(path, stored, 0o600))
 		h, err := shell.OpenHistory(path)
 		require.NoError(t, err)
-		for _, text := range h.Dump().([]string) {
+		for _, text := range h.Texts() {
 			require.NotEmpty(t, strings.TrimSpace(text))
 			require.NotContains(t, strings.ToUpper(text), "PASSWORD")
 		}

@@ -1,99 +1,176 @@
 package shell
 
 import (
-	"bytes"
-	"errors"
+	"cmp"
+	"context"
+	"fmt"
 	"io"
+	"os"
+	"os/signal"
 	"strings"
-	"sync"
+	"syscall"
+	"time"
 
-	"github.com/reeflective/readline"
+	"golang.org/x/term"
 )
 
-// Terminal is an Editor on the terminal of the process.
+// usualPause is longer than the gaps in text that a program sends, and shorter than those between a person's keys.
+const usualPause = 40 * time.Millisecond
+
+// Terminal is an Editor on a terminal. From Open to Close the terminal stays raw and is read all the
+// time, so that keys mean the same whenever they arrive.
 type Terminal struct {
-	readline *readline.Shell
-	mu       sync.Mutex
-	reading  bool
+	config   TerminalConfig
+	screen   *screen
+	keyboard *keyboard
+	// clipboard lasts from one text to the next.
+	clipboard string
 }
 
 // TerminalConfig says how a Terminal behaves.
 type TerminalConfig struct {
+	In, Out *os.File
 	History *History
 	// Prompt and Continuation give the text before the first and further lines.
 	Prompt, Continuation func() string
 	Ask                  Ask
 	// Color colours what is typed.
 	Color bool
+	// Pause is the silence after a Tab that asks for completion; without it the tab is text. 0 is the usual one.
+	Pause time.Duration
 }
 
-// NewTerminal prepares the terminal.
+// Signalled tells that a signal ended the process at the prompt.
+type Signalled syscall.Signal
+
+func (s Signalled) Error() string { return fmt.Sprint("ended by signal ", int(s)) }
+
+// NewTerminal leaves the terminal as it is until Open.
 func NewTerminal(config TerminalConfig) *Terminal {
-	t := &Terminal{readline: readline.NewShell()}
-	t.readline.History.Delete()
-	t.readline.History.Add("statements", config.History)
-	t.readline.Prompt.Primary(config.Prompt)
-	t.readline.Prompt.Secondary(config.Continuation)
-	t.readline.AcceptMultiline = func(line []rune) bool { return Finished(string(line)) }
-	t.readline.Completer = func(line []rune, cursor int) readline.Completions {
-		return completions(Complete(line, cursor, config.Ask))
-	}
-	if config.Color {
-		t.readline.SyntaxHighlighter = Highlight
-	}
-	return t
+	config.Pause = cmp.Or(config.Pause, usualPause)
+	return &Terminal{config: config, screen: &screen{in: config.In, out: config.Out}}
 }
 
-// completions hands candidates to the line editor.
-func completions(found Candidates) readline.Completions {
-	list := make([]readline.Completion, len(found.List))
-	for i, candidate := range found.List {
-		list[i] = readline.Completion{
-			Value: candidate.Value, Display: candidate.Shown, Description: candidate.Detail, Tag: candidate.Group,
-		}
+// Open takes the terminal. Without an error the caller closes it.
+func (t *Terminal) Open() (err error) {
+	t.screen.mu.Lock()
+	defer t.screen.mu.Unlock()
+	if err := t.screen.take(); err != nil {
+		return err
 	}
-	if len(list) == 0 && found.Hint != "" {
-		return readline.CompleteMessage("%s", found.Hint)
+	if t.keyboard, err = openKeyboard(t.config.In, t.screen.suspend); err != nil {
+		t.screen.release()
+		return err
 	}
-	result := readline.CompleteRaw(list).NoSort()
-	result.PREFIX = found.Word
-	return result
+	// What waits in the terminal was typed ahead of the first prompt.
+	t.keyboard.follows(usualPause)
+	return nil
 }
 
-// Read reads one finished text.
-func (t *Terminal) Read() (string, error) {
-	t.read(true)
-	defer t.read(false)
-	line, err := t.readline.Readline()
-	if errors.Is(err, readline.ErrInterrupt) {
-		return "", ErrInterrupt
-	}
-	return line, err
-}
-
-func (t *Terminal) read(reading bool) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	t.reading = reading
+// Close gives the terminal back as it was.
+func (t *Terminal) Close() {
+	t.keyboard.close()
+	t.screen.mu.Lock()
+	defer t.screen.mu.Unlock()
+	t.screen.release()
 }
 
 // Above returns a writer for whole lines. While a text is being typed they appear above it.
-func (t *Terminal) Above(to io.Writer) io.Writer { return &above{t, to} }
-
-type above struct {
-	terminal *Terminal
-	to       io.Writer
+func (t *Terminal) Above(to io.Writer) io.Writer {
+	file, isFile := to.(*os.File)
+	return above{t.screen, to, isFile && term.IsTerminal(int(file.Fd()))}
 }
 
-func (a *above) Write(lines []byte) (int, error) {
-	a.terminal.mu.Lock()
-	defer a.terminal.mu.Unlock()
-	if !a.terminal.reading {
-		return a.to.Write(lines)
+// Interruptible derives a context that Ctrl-C ends; a raw terminal sends no signal for it. Read must not be
+// called before the context is cancelled.
+func (t *Terminal) Interruptible(ctx context.Context) (context.Context, context.CancelFunc) {
+	ctx, cancel := context.WithCancel(ctx)
+	t.keyboard.onInterrupt(cancel)
+	return ctx, func() {
+		t.keyboard.onInterrupt(nil)
+		cancel()
 	}
-	shown := strings.TrimSuffix(string(bytes.Clone(lines)), "\n")
-	if _, err := a.terminal.readline.PrintTransientf("%s", shown); err != nil {
-		return 0, err
+}
+
+// Read reads one finished text. Besides the errors of an Editor it returns Signalled.
+func (t *Terminal) Read() (string, error) {
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	defer signal.Stop(signals)
+	history := t.config.History.Texts()
+	e := &editor{history: history, recalled: len(history), clipboard: t.clipboard}
+	t.keyboard.ahead = t.keyboard.waiting()
+	err := t.edit(e, signals)
+	t.clipboard = e.clipboard
+	mark := ""
+	if err == ErrInterrupt {
+		mark = "^C"
 	}
-	return len(lines), nil
+	t.screen.leave(t.view(e), mark)
+	if err != nil {
+		return "", err
+	}
+	// The statement counts more than its entry in the history, which stays in memory.
+	_, _ = t.config.History.Write(e.String())
+	return e.String(), nil
+}
+
+// edit applies keys until the text is finished or given up. It draws only when no key waits.
+func (t *Terminal) edit(e *editor, signals <-chan os.Signal) error {
+	for {
+		if t.keyboard.waiting() == 0 {
+			t.screen.show(t.view(e))
+		}
+		k, ahead, err := t.keyboard.next(signals)
+		switch {
+		case err != nil:
+			return err
+		case k.action == actionInterrupt:
+			return ErrInterrupt
+		case k.action == actionDeleteOrLeave && len(e.text) == 0:
+			return io.EOF
+		case k.action == actionClear:
+			t.screen.clear()
+		case k.action == actionTab:
+			t.tab(e, ahead)
+		case k.action == actionBackTab && e.choosing():
+			e.choose(-1)
+		case e.apply(k):
+			return nil
+		}
+	}
+}
+
+// tab completes for a person who sees the prompt and waits. Any other tab is text.
+func (t *Terminal) tab(e *editor, ahead bool) {
+	e.search = nil
+	switch {
+	case e.choosing():
+		e.choose(1)
+	case ahead || e.indenting() || t.keyboard.follows(t.config.Pause):
+		e.apply(key{actionText, "\t"})
+	default:
+		e.complete(Complete(e.text, e.cursor, t.config.Ask))
+	}
+}
+
+func (t *Terminal) view(e *editor) *view {
+	v := &view{
+		prompt: t.config.Prompt(), continuation: t.config.Continuation(),
+		text: visible(e.String()), cursor: e.cursor, color: t.config.Color,
+	}
+	switch {
+	case e.choices != nil:
+		v.choices = new(*e.choices)
+	case e.search != nil && e.search.failed:
+		v.note = "not found: " + e.search.wanted
+	case e.search != nil:
+		v.note = "search: " + e.search.wanted
+	case strings.HasSuffix(v.text, "\n") && !Finished(e.String()):
+		v.note = unfinished(e.String())
+	}
+	if v.color {
+		v.text = Highlight([]rune(v.text))
+	}
+	return v
 }

@@ -1,0 +1,6 @@
+//go:build !unix
+
+package shell
+
+// stopProcess does nothing: the system has no job control.
+func stopProcess() {}
