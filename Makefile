@@ -5,11 +5,12 @@ export CGO_ENABLED ?= 0
 # The toolchain of go.mod has the security fixes. A machine that pins its own Go ignores that line without this one.
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
+VERSION ?= $(shell ./tools/pack/version)
 
 .PHONY: build demo cluster-demo test invariants simulation race generate toolchain check compat bench microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
-	go build -trimpath -o $(BIN)/ ./cmd/...
+	go build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
 
 demo: build ## Send 20,000 flights through a running server and check every total
 	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
@@ -19,9 +20,35 @@ cluster-demo: build ## Send the flights through three nodes, kill the leader in 
 	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
 	$(BIN)/nervix-demo -bin $(BIN) -cluster
 
+PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
+PREFIX ?= /usr/local
+MAINTAINER ?= Nervix
+SOURCE_DATE_EPOCH ?= $(shell git -c log.showSignature=false log -1 --format=%ct 2>/dev/null || echo 315532800)
+HOST = $(shell go env GOHOSTOS)/$(shell go env GOHOSTARCH)
+PACK = $(BIN)/pack -programs $(BIN)/release -version '$(VERSION)' -time $(SOURCE_DATE_EPOCH)
+# The programs of this machine are always built, because they write the completions and manual pages.
+define stripped
+	for platform in $(sort $(HOST) $(1)); do \
+	  GOOS=$${platform%/*} GOARCH=$${platform#*/} go build -trimpath -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)' \
+	    -o $(BIN)/release/$${platform%/*}-$${platform#*/}/ ./cmd/... || exit; \
+	done
+	cd tools/pack && go build -trimpath -buildvcs=false -o ../../$(BIN)/pack .
+endef
+
+.PHONY: package install
+package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS into dist/
+	$(call stripped,$(PLATFORMS))
+	rm -rf dist
+	$(PACK) -platforms '$(PLATFORMS)' -maintainer '$(MAINTAINER)' -dist dist
+
+install: ## Install the programs, completions, manual pages and the systemd unit below DESTDIR and PREFIX
+	$(call stripped)
+	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
+
 test: ## Run the whole test suite; vet is a gate of its own
 	go test -vet=off -timeout 20m ./...
 	cd tools/bench && go test -vet=off . ./engine ./peers
+	cd tools/pack && go test -vet=off .
 	cd tools/vulnerability && go test -vet=off ./gate
 
 invariants: ## Run the data plane with the checks of its invariants compiled in
@@ -72,4 +99,4 @@ fuzz: ## Run every fuzz target for FUZZTIME, and random graphs for long
 	./tools/check/fuzz $(FUZZTIME)
 
 clean:
-	rm -rf $(BIN)
+	rm -rf $(BIN) dist

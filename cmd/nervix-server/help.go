@@ -18,6 +18,11 @@ const helpWidth = 100
 // showHelp writes the settings under their headings, as the reference page does.
 func showHelp(command *cobra.Command, _ []string) {
 	to := command.OutOrStdout()
+	// The commands that write completions inherit this function, and have no settings.
+	if command.HasParent() {
+		fmt.Fprintf(to, "%s\n%s", command.Long, command.UsageString())
+		return
+	}
 	fmt.Fprintf(to, "%s\n\nUsage:\n  %s\n", command.Long, command.UseLine())
 	columns := width(to)
 	var group string

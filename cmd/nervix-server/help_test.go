@@ -31,3 +31,12 @@ func TestHelpShowsEverySettingWithItsTwinUnderItsHeading(t *testing.T) {
 	require.Contains(t, text, "--help")
 	require.Contains(t, text, "--version")
 }
+
+func TestCompletionHasHelp(t *testing.T) {
+	var out bytes.Buffer
+	command := newCommand(&out, io.Discard)
+	command.SetOut(&out)
+	command.SetArgs([]string{"completion", "--help"})
+	require.NoError(t, command.Execute())
+	require.Contains(t, out.String(), "zsh")
+}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/manpage"
 	"nervix/generated/failure"
 	"nervix/generated/setting"
 )
@@ -96,6 +97,7 @@ func newCommand(out, log io.Writer) *cobra.Command {
 	command.SetFlagErrorFunc(usage)
 	settings.Register(command.Flags())
 	command.SetHelpFunc(showHelp)
+	manpage.Offer(command)
 	return command
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/manpage"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/generated/failure"
 )
@@ -33,12 +34,13 @@ const examples = `  nervix-cli
 func (a *application) root() *cobra.Command {
 	root := &cobra.Command{
 		Use: "nervix-cli", Short: "Terminal client of Nervix", Long: about + "\n" + exitCodes(), Example: examples,
-		Args: cobra.NoArgs, SilenceErrors: true, SilenceUsage: true,
+		Version: a.Version, Args: cobra.NoArgs, SilenceErrors: true, SilenceUsage: true,
 		PersistentPreRunE: func(*cobra.Command, []string) error { return a.prepare() },
 		RunE:              func(c *cobra.Command, _ []string) error { return a.statements(c.Context()) },
 	}
 	a.settings.Register(root.PersistentFlags())
 	root.PersistentFlags().SortFlags = false
+	manpage.Offer(root)
 	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.clusterCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
 	root.AddCommand(a.explainCommand())
 	return root

@@ -16,7 +16,7 @@ import (
 var internals = []string{
 	"kind", "branch-local", "branch-local describe", "outputs", "streams", "persistent state", "replicated state",
 	"state structures", "aggregate structures", "structure", "reconnect wait", "kafka rebalance epoch", "code_hash",
-	"basis", "form", "witness", "rule count",
+	"basis", "form", "witness", "rule count", "node", "edge",
 }
 
 // unset are the values of properties that have nothing to tell.

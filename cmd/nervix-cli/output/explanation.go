@@ -36,7 +36,8 @@ func (p *Printer) Explanation(description failure.Description) error {
 		return p.document(&p.out, d)
 	}
 	lines := []string{d.Code + ": " + d.Meaning, "", "message: " + d.Message}
-	if d.Hint != "" {
+	// A hint that is one field says nothing without its failure.
+	if strings.Contains(d.Hint, " ") {
 		lines = append(lines, "help: "+d.Hint)
 	}
 	lines = append(lines, "class: "+d.Class+". "+d.ClassMeaning, fmt.Sprint("exit code: ", d.ExitCode))
