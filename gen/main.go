@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/gen/cast"
 	"nervix/gen/connector"
 	"nervix/gen/failure"
 	"nervix/gen/frame"
@@ -43,6 +44,7 @@ var families = []family{
 	{"shape", shape.Generate},
 	{"connector", connector.Generate},
 	{"function", function.Generate},
+	{"cast", cast.Generate},
 	{"frame", frame.Generate},
 	{"parser", parser.Generate},
 	{"reference", reference.Generate},

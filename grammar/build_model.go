@@ -167,8 +167,13 @@ type codecs struct {
 func (b codecs) of(wire model.CodecWire, schema nspl.ISchemaRefContext, encode nspl.ICodecEncodeContext) model.Model {
 	result := &model.Codec{Name: b.name, Wire: wire, Schema: b.folded("schema", schema)}
 	if encode != nil {
-		for i, rule := range encode.AllEncodeRule() {
-			result.Encodings = append(result.Encodings, b.folded(list("", "encodings", i), rule.Field()))
+		for _, rule := range encode.AllEncodeRule() {
+			if rule.RFC3339() != nil {
+				result.Encodings = append(result.Encodings, b.folded(list("", "encodings", len(result.Encodings)), rule.Field()))
+				continue
+			}
+			field := b.folded(list("", "epochs", len(result.Epochs))+".field", rule.Field())
+			result.Epochs = append(result.Epochs, model.EpochEncoding{Field: field, Milliseconds: rule.EPOCH_MS() != nil})
 		}
 	}
 	return result

@@ -18,8 +18,23 @@ func (b *builder) junction(tree nspl.ICreateJunctionContext, detached bool) mode
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
-		Routes: b.routes(tree.AllRoute()),
+		Routes: b.routes(tree.AllRoute()), Unnest: b.unnest(tree.Unnest()),
 	}
+}
+
+func (b *builder) unnest(tree nspl.IUnnestContext) (lists []model.UnnestedList) {
+	if tree == nil {
+		return nil
+	}
+	for i, written := range tree.AllUnnestedList() {
+		path := list("", "unnest", i)
+		unnested := model.UnnestedList{Field: b.folded(path+".field", written.Field())}
+		if written.FreshField() != nil {
+			unnested.As = b.folded(path+".as", written.FreshField())
+		}
+		lists = append(lists, unnested)
+	}
+	return lists
 }
 
 func (b *builder) deduplicator(tree nspl.ICreateDeduplicatorContext, detached bool) model.Model {

@@ -54,7 +54,7 @@ func expressWire(m *model.Codec) {
 			wire.Transformation.Emitting = &program
 		}
 	case *model.WireSyslog:
-		m.Encodings = nil
+		m.Encodings, m.Epochs = nil, nil
 	}
 }
 

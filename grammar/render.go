@@ -97,6 +97,8 @@ func (r renderer) VisitCodec(m *model.Codec) string {
 		jaq = transformation(wire.Transformation)
 	}
 	encodings := each(m.Encodings, ", ", func(field string) string { return field + " AS RFC3339" })
+	epochs := each(m.Epochs, ", ", func(e model.EpochEncoding) string { return e.Field + " AS EPOCH" + when(e.Milliseconds, "_MS") })
+	encodings += when(encodings != "" && epochs != "", ", ") + epochs
 	return "CREATE CODEC " + m.Name + " FROM " + model.VisitCodecWire(m.Wire, r) + " TO SCHEMA " + m.Schema + jaq + prefixed(" ENCODE ", encodings)
 }
 

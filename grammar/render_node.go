@@ -34,9 +34,12 @@ func (r renderer) VisitGenerator(m *model.Generator) string {
 
 // VisitJunction renders CREATE JUNCTION.
 func (r renderer) VisitJunction(m *model.Junction) string {
-	return r.create(m.Detached, "JUNCTION", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
+	return r.create(m.Detached, "JUNCTION", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) + prefixed(" UNNEST ", each(m.Unnest, ", ", RenderUnnested)) +
 		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.route)
 }
+
+// RenderUnnested renders one list of UNNEST.
+func RenderUnnested(m model.UnnestedList) string { return m.Field + prefixed(" AS ", m.As) }
 
 // VisitDeduplicator renders CREATE DEDUPLICATOR.
 func (r renderer) VisitDeduplicator(m *model.Deduplicator) string {

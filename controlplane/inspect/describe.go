@@ -187,6 +187,9 @@ func (d *description) junction(m *model.Junction) {
 	d.line("branch", branchName(m.Branching))
 	d.line("mode", attachment(m.Detached))
 	d.line("filter-where", presence(m.Filter != nil))
+	if len(m.Unnest) > 0 {
+		d.line("unnest", join(m.Unnest, grammar.RenderUnnested))
+	}
 	d.line("branch-local", true)
 	d.routes(m.Routes)
 	d.localMetrics()

@@ -33,6 +33,18 @@ func (t *tables) wire(m *model.Codec) revision.CodecWire {
 	return nil
 }
 
+// epochs lowers the fields that are numbers on the wire.
+func (t *tables) epochs(m *model.Codec) (lowered []revision.EpochColumn) {
+	if len(m.Epochs) == 0 {
+		return nil
+	}
+	columns := placesOf(find[*model.Schema](t, model.KindSchema, m.Schema).Fields, func(field model.SchemaField) string { return field.Name })
+	for _, epoch := range m.Epochs {
+		lowered = append(lowered, revision.EpochColumn{Column: uint32(columns[epoch.Field]), Milliseconds: epoch.Milliseconds})
+	}
+	return lowered
+}
+
 // protobufWire reads the entries of CONFIG, of which the later of two forms adds to the earlier.
 func protobufWire(m *model.WireProtobuf) *revision.ProtobufWire {
 	lowered := &revision.ProtobufWire{

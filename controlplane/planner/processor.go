@@ -35,8 +35,8 @@ type operationLowering struct {
 	saved []string
 }
 
-func (l *operationLowering) VisitJunction(*contract.Junction) {
-	l.lowered.Operation = &revision.Junction{}
+func (l *operationLowering) VisitJunction(m *contract.Junction) {
+	l.lowered.Operation = &revision.Junction{Unnest: m.Unnest}
 }
 
 func (l *operationLowering) VisitReingest(*contract.Reingest) {

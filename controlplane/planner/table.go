@@ -100,7 +100,7 @@ func (t *tables) relay(name string) uint32 {
 func (t *tables) codec(name string) uint32 {
 	return t.place(model.KindCodec, name, func() uint32 {
 		m := find[*model.Codec](t, model.KindCodec, name)
-		t.codecs = append(t.codecs, revision.Codec{Name: m.Name, Schema: t.schema(m.Schema), Wire: t.wire(m)})
+		t.codecs = append(t.codecs, revision.Codec{Name: m.Name, Schema: t.schema(m.Schema), Wire: t.wire(m), Epochs: t.epochs(m)})
 		return uint32(len(t.codecs) - 1)
 	})
 }

@@ -8,7 +8,7 @@ import (
 
 // page renders the reference page of all functions.
 func page(catalogue *catalogue) []byte {
-	page := emit.NewPage("Functions", "Function names are case-insensitive. Types match exactly; there is no implicit conversion. In signatures "+
+	page := emit.NewPage("Functions", "Function names are case-insensitive. Types match exactly; only a [number literal](casts.md#number-literals) takes the type of its place. In signatures "+
 		"`any`, `scalar`, `num` and `int` stand for any type of the set, one occurrence independent of the other; the letters "+
 		"`T` (any), `S` (scalar), `N` (numeric) and `I` (integer) stand for one type throughout the call. `?` marks a parameter "+
 		"that may be left out, `...` one that may be repeated, `const` one that must be a literal.")

@@ -20,7 +20,7 @@ var groups = []struct {
 	title string
 	pages []string
 }{
-	{"The language", []string{"language.md", "models.md", "bounds.md", "functions.md", "connectors.md", "shapes.md", "failures.md"}},
+	{"The language", []string{"language.md", "models.md", "bounds.md", "functions.md", "casts.md", "connectors.md", "shapes.md", "failures.md"}},
 	{"Operating", []string{"settings-nervix-server.md", "settings-nervix-cli.md", "metrics.md", "machines.md"}},
 }
 

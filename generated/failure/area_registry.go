@@ -581,8 +581,9 @@ func (f *CodecOptional) Locate(place Place) {
 //
 // Code codec_encoding, class Validation.
 type CodecEncoding struct {
-	Name   string
-	Reason string
+	Name     string
+	Reason   string
+	Encoding string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -590,7 +591,7 @@ type CodecEncoding struct {
 
 // Message gives the text of the failure itself.
 func (f *CodecEncoding) Message() string {
-	return "'" + f.Name + "' cannot be encoded AS RFC3339: " + f.Reason
+	return "'" + f.Name + "' cannot be encoded AS " + f.Encoding + ": " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -618,6 +619,7 @@ func (f *CodecEncoding) Fields() []Field {
 	return []Field{
 		{"Name", f.Name},
 		{"Reason", f.Reason},
+		{"Encoding", f.Encoding},
 	}
 }
 

@@ -459,6 +459,7 @@ func (f *UnsupportedUnary) Locate(place Place) {
 type UnsupportedBinary struct {
 	Operator string
 	Type     string
+	Advice   string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -484,9 +485,12 @@ func (f *UnsupportedBinary) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *UnsupportedBinary) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -494,6 +498,7 @@ func (f *UnsupportedBinary) Fields() []Field {
 	return []Field{
 		{"Operator", f.Operator},
 		{"Type", f.Type},
+		{"Advice", f.Advice},
 	}
 }
 

@@ -2581,7 +2581,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeCodecEncoding,
 			Meaning: "ENCODE names a field that it does not apply to.",
-			Message: "'{Name}' cannot be encoded AS RFC3339: {Reason}",
+			Message: "'{Name}' cannot be encoded AS {Encoding}: {Reason}",
 			Name:    "CodecEncoding",
 			New: func() Failure {
 				return &CodecEncoding{}
@@ -3949,6 +3949,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedBinary,
+			Hint:    "{Advice}",
 			Meaning: "A binary operator is applied to a type it does not know.",
 			Message: "operator {Operator} is not defined for {Type}",
 			Name:    "UnsupportedBinary",

@@ -148,6 +148,32 @@ const (
 	StartsWith
 	// EndsWith: whether the first text ends with the second.
 	EndsWith
+	// ParseTime: the instant that a text gives by a pattern. The zone counts for a text without an
+	// offset. An access log has '%d/%b/%Y:%H:%M:%S %z'.
+	ParseTime
+	// TryParseTime: as parse_time, but null where that fails; coalesce tries several patterns.
+	TryParseTime
+	// FormatTime: the text of an instant by a pattern, in a zone.
+	FormatTime
+	// TimeFloor: the start of the span that holds the instant. Spans are counted from
+	// 1970-01-01T00:00 on the clocks of the zone, so '1d' gives midnight there and '7d' a Thursday.
+	TimeFloor
+	// TimeAdd: the instant plus a span, or plus so many spans.
+	TimeAdd
+	// TimeSub: the instant minus a span, or minus so many spans.
+	TimeSub
+	// TimeDiff: the first instant minus the second in whole spans, cut toward zero; '1ms' gives
+	// milliseconds.
+	TimeDiff
+	// ToEpoch: seconds since 1970-01-01T00:00Z, rounded down.
+	ToEpoch
+	// ToEpochMs: milliseconds since 1970-01-01T00:00Z, rounded down.
+	ToEpochMs
+	// FromEpoch: the instant so many seconds after 1970-01-01T00:00Z; a float counts with the digits
+	// of its text.
+	FromEpoch
+	// FromEpochMs: the instant so many milliseconds after 1970-01-01T00:00Z.
+	FromEpochMs
 	// Avg: mean of the values; integers are added exactly.
 	Avg
 	// Stddev: sample standard deviation (divided by n - 1); 0 for a single row.
@@ -1439,6 +1465,231 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
+		Aliases:  []string{"strptime"},
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       ParseTime,
+		MayError: true,
+		Name:     "parse_time",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{Kind: datatype.KindString}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "(STRING, const STRING, const STRING?) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Aliases:  []string{"try_strptime"},
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       TryParseTime,
+		Name:     "try_parse_time",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{Kind: datatype.KindString}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "(STRING, const STRING, const STRING?) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Aliases:  []string{"strftime"},
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       FormatTime,
+		Name:     "format_time",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result: Result{Kind: datatype.KindString},
+				Text:   "(DATETIME, const STRING, const STRING?) -> STRING",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       TimeFloor,
+		MayError: true,
+		Name:     "time_floor",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "(DATETIME, const STRING, const STRING?) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       TimeAdd,
+		MayError: true,
+		Name:     "time_add",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Set: SetInteger}},
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "(DATETIME, const STRING, int?) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       TimeSub,
+		MayError: true,
+		Name:     "time_sub",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Set: SetInteger}},
+				Result: Result{Kind: datatype.KindDatetime},
+				Text:   "(DATETIME, const STRING, int?) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       TimeDiff,
+		MayError: true,
+		Name:     "time_diff",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}, {Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result: Result{Kind: datatype.KindI64},
+				Text:   "(DATETIME, DATETIME, const STRING) -> I64",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       ToEpoch,
+		Name:     "to_epoch",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}},
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "(DATETIME) -> I64",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       ToEpochMs,
+		Name:     "to_epoch_ms",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindDatetime}},
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "(DATETIME) -> I64",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       FromEpoch,
+		MayError: true,
+		Name:     "from_epoch",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindDatetime},
+				Text:       "(num) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "time",
+		ID:       FromEpochMs,
+		MayError: true,
+		Name:     "from_epoch_ms",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindDatetime},
+				Text:       "(num) -> DATETIME",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
 		Aggregate: true,
 		Contexts:  ContextWindowSet,
 		Group:     "window_statistics",
@@ -1613,6 +1864,9 @@ var scalarNames = map[string]ID{
 	"exp":              Exp,
 	"first":            ListFirst,
 	"floor":            Floor,
+	"format_time":      FormatTime,
+	"from_epoch":       FromEpoch,
+	"from_epoch_ms":    FromEpochMs,
 	"initcap":          InitCap,
 	"is_null":          IsNull,
 	"last":             ListLast,
@@ -1629,6 +1883,7 @@ var scalarNames = map[string]ID{
 	"now":              Now,
 	"nth":              ListNth,
 	"nullif":           NullIf,
+	"parse_time":       ParseTime,
 	"pow":              Pow,
 	"power":            Pow,
 	"read_header":      ReadHeader,
@@ -1646,14 +1901,24 @@ var scalarNames = map[string]ID{
 	"split_part":       SplitPart,
 	"sqrt":             Sqrt,
 	"starts_with":      StartsWith,
+	"strftime":         FormatTime,
 	"strpos":           StrPos,
+	"strptime":         ParseTime,
 	"substr":           Substr,
 	"substring":        Substr,
 	"sum":              ListSum,
 	"tan":              Tan,
+	"time_add":         TimeAdd,
+	"time_diff":        TimeDiff,
+	"time_floor":       TimeFloor,
+	"time_sub":         TimeSub,
+	"to_epoch":         ToEpoch,
+	"to_epoch_ms":      ToEpochMs,
 	"to_hex":           ToHex,
 	"translate":        Translate,
 	"trim":             Trim,
+	"try_parse_time":   TryParseTime,
+	"try_strptime":     TryParseTime,
 	"upper":            Upper,
 	"uuid_v4":          UUIDV4,
 	"uuid_v7":          UUIDV7,

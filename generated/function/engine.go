@@ -129,6 +129,32 @@ type Engine[C any] interface {
 	StartsWith(arguments []C) (C, error)
 	// EndsWith: whether the first text ends with the second.
 	EndsWith(arguments []C) (C, error)
+	// ParseTime: the instant that a text gives by a pattern. The zone counts for a text without an
+	// offset. An access log has '%d/%b/%Y:%H:%M:%S %z'.
+	ParseTime(arguments []C) (C, error)
+	// TryParseTime: as parse_time, but null where that fails; coalesce tries several patterns.
+	TryParseTime(arguments []C) (C, error)
+	// FormatTime: the text of an instant by a pattern, in a zone.
+	FormatTime(arguments []C) (C, error)
+	// TimeFloor: the start of the span that holds the instant. Spans are counted from
+	// 1970-01-01T00:00 on the clocks of the zone, so '1d' gives midnight there and '7d' a Thursday.
+	TimeFloor(arguments []C) (C, error)
+	// TimeAdd: the instant plus a span, or plus so many spans.
+	TimeAdd(arguments []C) (C, error)
+	// TimeSub: the instant minus a span, or minus so many spans.
+	TimeSub(arguments []C) (C, error)
+	// TimeDiff: the first instant minus the second in whole spans, cut toward zero; '1ms' gives
+	// milliseconds.
+	TimeDiff(arguments []C) (C, error)
+	// ToEpoch: seconds since 1970-01-01T00:00Z, rounded down.
+	ToEpoch(arguments []C) (C, error)
+	// ToEpochMs: milliseconds since 1970-01-01T00:00Z, rounded down.
+	ToEpochMs(arguments []C) (C, error)
+	// FromEpoch: the instant so many seconds after 1970-01-01T00:00Z; a float counts with the digits
+	// of its text.
+	FromEpoch(arguments []C) (C, error)
+	// FromEpochMs: the instant so many milliseconds after 1970-01-01T00:00Z.
+	FromEpochMs(arguments []C) (C, error)
 }
 
 // Call evaluates the function of an id. An id that this release does not execute gives false.
@@ -304,6 +330,39 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 		return result, true, err
 	case EndsWith:
 		result, err = engine.EndsWith(arguments)
+		return result, true, err
+	case ParseTime:
+		result, err = engine.ParseTime(arguments)
+		return result, true, err
+	case TryParseTime:
+		result, err = engine.TryParseTime(arguments)
+		return result, true, err
+	case FormatTime:
+		result, err = engine.FormatTime(arguments)
+		return result, true, err
+	case TimeFloor:
+		result, err = engine.TimeFloor(arguments)
+		return result, true, err
+	case TimeAdd:
+		result, err = engine.TimeAdd(arguments)
+		return result, true, err
+	case TimeSub:
+		result, err = engine.TimeSub(arguments)
+		return result, true, err
+	case TimeDiff:
+		result, err = engine.TimeDiff(arguments)
+		return result, true, err
+	case ToEpoch:
+		result, err = engine.ToEpoch(arguments)
+		return result, true, err
+	case ToEpochMs:
+		result, err = engine.ToEpochMs(arguments)
+		return result, true, err
+	case FromEpoch:
+		result, err = engine.FromEpoch(arguments)
+		return result, true, err
+	case FromEpochMs:
+		result, err = engine.FromEpochMs(arguments)
 		return result, true, err
 	}
 	return result, false, nil

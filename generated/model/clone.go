@@ -118,6 +118,19 @@ func (v *Codec) Clone() *Codec {
 	c := *v
 	c.Wire = CloneCodecWire(v.Wire)
 	c.Encodings = slices.Clone(v.Encodings)
+	c.Epochs = slices.Clone(v.Epochs)
+	for i := range c.Epochs {
+		c.Epochs[i] = *v.Epochs[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *EpochEncoding) Clone() *EpochEncoding {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -836,6 +849,19 @@ func (v *Junction) Clone() *Junction {
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
+	c.Unnest = slices.Clone(v.Unnest)
+	for i := range c.Unnest {
+		c.Unnest[i] = *v.Unnest[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *UnnestedList) Clone() *UnnestedList {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

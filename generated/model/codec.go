@@ -178,9 +178,19 @@ func (v *WireAVROField) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Codec) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 4)
+	if len(v.Epochs) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Codec) Encode() ([]byte, error) {
-	return canonical.Encode("Codec", modelwire.NewRootCodec, v.ToWire)
+	return canonical.Encode("Codec", canonical.Root[modelwire.Codec](v.WireSize()), v.ToWire)
 }
 
 // DecodeCodec reads canonical bytes and refuses any others with a *canonical.Error.
@@ -194,6 +204,25 @@ func DecodeCodec(data []byte) (*Codec, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Codec) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *EpochEncoding) Encode() ([]byte, error) {
+	return canonical.Encode("EpochEncoding", modelwire.NewRootEpochEncoding, v.ToWire)
+}
+
+// DecodeEpochEncoding reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeEpochEncoding(data []byte) (*EpochEncoding, error) {
+	v := new(EpochEncoding)
+	if err := canonical.Decode("EpochEncoding", data, modelwire.ReadRootEpochEncoding, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *EpochEncoding) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -1417,9 +1446,19 @@ func (v *Key) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Junction) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 7)
+	if len(v.Unnest) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Junction) Encode() ([]byte, error) {
-	return canonical.Encode("Junction", modelwire.NewRootJunction, v.ToWire)
+	return canonical.Encode("Junction", canonical.Root[modelwire.Junction](v.WireSize()), v.ToWire)
 }
 
 // DecodeJunction reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1433,6 +1472,25 @@ func DecodeJunction(data []byte) (*Junction, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Junction) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *UnnestedList) Encode() ([]byte, error) {
+	return canonical.Encode("UnnestedList", modelwire.NewRootUnnestedList, v.ToWire)
+}
+
+// DecodeUnnestedList reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeUnnestedList(data []byte) (*UnnestedList, error) {
+	v := new(UnnestedList)
+	if err := canonical.Decode("UnnestedList", data, modelwire.ReadRootUnnestedList, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *UnnestedList) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -100,6 +100,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.Codec).Equal,
 		})
 	})
+	t.Run("EpochEncoding", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EpochEncoding]{
+			Clone:  (*model.EpochEncoding).Clone,
+			Decode: model.DecodeEpochEncoding,
+			Draw:   modeltest.EpochEncoding(),
+			Encode: (*model.EpochEncoding).Encode,
+			Equal:  (*model.EpochEncoding).Equal,
+		})
+	})
 	t.Run("WireJSON", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireJSON]{
 			Clone:  (*model.WireJSON).Clone,
@@ -674,6 +683,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   modeltest.Junction(),
 			Encode: (*model.Junction).Encode,
 			Equal:  (*model.Junction).Equal,
+		})
+	})
+	t.Run("UnnestedList", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.UnnestedList]{
+			Clone:  (*model.UnnestedList).Clone,
+			Decode: model.DecodeUnnestedList,
+			Draw:   modeltest.UnnestedList(),
+			Encode: (*model.UnnestedList).Encode,
+			Equal:  (*model.UnnestedList).Equal,
 		})
 	})
 	t.Run("Deduplicator", func(t *testing.T) {

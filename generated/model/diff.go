@@ -214,6 +214,15 @@ func (a *Codec) diff(b *Codec, path string, changes []Change) []Change {
 			Path:   path + "encodings",
 		})
 	}
+	if !slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochEncoding) bool {
+		return x.Equal(&y)
+	}) {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "epochs",
+		})
+	}
 	return changes
 }
 
@@ -711,6 +720,15 @@ func (a *Junction) diff(b *Junction, path string, changes []Change) []Change {
 		for i := range a.Routes {
 			changes = a.Routes[i].diff(&b.Routes[i], path+"routes["+strconv.Itoa(i)+"].", changes)
 		}
+	}
+	if !slices.EqualFunc(a.Unnest, b.Unnest, func(x, y UnnestedList) bool {
+		return x.Equal(&y)
+	}) {
+		changes = append(changes, Change{
+			Aspect: "structure",
+			Level:  LevelEntityPause,
+			Path:   path + "unnest",
+		})
 	}
 	return changes
 }

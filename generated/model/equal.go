@@ -117,7 +117,19 @@ func (a *Codec) Equal(b *Codec) bool {
 	return a.Name == b.Name &&
 		EqualCodecWire(a.Wire, b.Wire) &&
 		a.Schema == b.Schema &&
-		slices.Equal(a.Encodings, b.Encodings)
+		slices.Equal(a.Encodings, b.Encodings) &&
+		slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochEncoding) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *EpochEncoding) Equal(b *EpochEncoding) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Field == b.Field &&
+		a.Milliseconds == b.Milliseconds
 }
 
 // Equal compares all fields deeply.
@@ -766,7 +778,19 @@ func (a *Junction) Equal(b *Junction) bool {
 		}) &&
 		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
 			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Unnest, b.Unnest, func(x, y UnnestedList) bool {
+			return x.Equal(&y)
 		})
+}
+
+// Equal compares all fields deeply.
+func (a *UnnestedList) Equal(b *UnnestedList) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Field == b.Field &&
+		a.As == b.As
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "ed8e4469285e06b46e75290f5ba73363fabbae28f85e10ad977bbfde8b300267"
+const Fingerprint = "d0af1bcb7cb493e467de634323615d731d84ce73f98dd8740b8166d0d1d01e88"

@@ -184,6 +184,8 @@ type Codec struct {
 	Schema string
 	// Encodings: DATETIME fields written as RFC 3339 text; none with a SYSLOG wire.
 	Encodings []string
+	// Epochs: DATETIME fields written as numbers; none with a SYSLOG wire.
+	Epochs []EpochEncoding
 }
 
 // ModelKind gives the kind of this Model.
@@ -202,6 +204,16 @@ func (m *Codec) ModelKey() Key {
 		Kind: KindCodec,
 		Name: m.Name,
 	}
+}
+
+// EpochEncoding: ENCODE AS EPOCH or EPOCH_MS: a DATETIME as the time since 1970-01-01T00:00Z. An
+// INTEGER or LONG is rounded down; a NUMBER, a DOUBLE and the value of a jaq program keep the
+// fraction.
+type EpochEncoding struct {
+	// Field: The field.
+	Field string
+	// Milliseconds: EPOCH_MS instead of the seconds of EPOCH.
+	Milliseconds bool
 }
 
 // WireJSON: A codec over a JSON wire schema.
@@ -927,6 +939,9 @@ type Junction struct {
 	States []StateDependency
 	// Routes: At least one.
 	Routes []Route
+	// Unnest: UNNEST: the routes get one row for each element of these lists, which run side by side.
+	// The other fields are repeated.
+	Unnest []UnnestedList
 }
 
 // ModelKind gives the kind of this Model.
@@ -945,6 +960,14 @@ func (m *Junction) ModelKey() Key {
 		Kind: KindJunction,
 		Name: m.Name,
 	}
+}
+
+// UnnestedList: One list of UNNEST. For the routes, its element takes its place in the input.
+type UnnestedList struct {
+	// Field: A VEC or ARRAY field of the input.
+	Field string
+	// As: Name of the element; empty for that of the list.
+	As string
 }
 
 // Deduplicator: Suppresses rows whose key was seen recently.

@@ -160,6 +160,7 @@ func (v *Codec) ToWire(w modelwire.Codec, e *canonical.Encoder) {
 	canonical.PutUnion(e, "wire", v.Wire, w.NewWire, CodecWireToWire)
 	e.Text("schema", v.Schema, w.SetSchema)
 	canonical.PutTexts(e, "encodings", v.Encodings, w.NewEncodings)
+	canonical.PutStructs(e, "epochs", v.Epochs, w.NewEpochs, (*EpochEncoding).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -168,6 +169,19 @@ func (v *Codec) FromWire(w modelwire.Codec, d *canonical.Decoder) {
 	v.Wire = canonical.Union(d, "wire", w.Wire, CodecWireFromWire)
 	v.Schema = d.Text("schema", w.Schema)
 	v.Encodings = canonical.Texts(d, "encodings", w.Encodings)
+	v.Epochs = canonical.Structs(d, "epochs", w.Epochs, (*EpochEncoding).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *EpochEncoding) ToWire(w modelwire.EpochEncoding, e *canonical.Encoder) {
+	e.Text("field", v.Field, w.SetField)
+	w.SetMilliseconds(v.Milliseconds)
+}
+
+// FromWire reads the wire form of the record.
+func (v *EpochEncoding) FromWire(w modelwire.EpochEncoding, d *canonical.Decoder) {
+	v.Field = d.Text("field", w.Field)
+	v.Milliseconds = w.Milliseconds()
 }
 
 // ToWire fills the wire form of the record.
@@ -1036,6 +1050,7 @@ func (v *Junction) ToWire(w modelwire.Junction, e *canonical.Encoder) {
 	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
 	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
 	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
+	canonical.PutStructs(e, "unnest", v.Unnest, w.NewUnnest, (*UnnestedList).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1053,6 +1068,19 @@ func (v *Junction) FromWire(w modelwire.Junction, d *canonical.Decoder) {
 	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
 	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
 	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
+	v.Unnest = canonical.Structs(d, "unnest", w.Unnest, (*UnnestedList).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *UnnestedList) ToWire(w modelwire.UnnestedList, e *canonical.Encoder) {
+	e.Text("field", v.Field, w.SetField)
+	e.Text("as", v.As, w.SetAs)
+}
+
+// FromWire reads the wire form of the record.
+func (v *UnnestedList) FromWire(w modelwire.UnnestedList, d *canonical.Decoder) {
+	v.Field = d.Text("field", w.Field)
+	v.As = d.Text("as", w.As)
 }
 
 // ToWire fills the wire form of the record.
@@ -2656,7 +2684,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *WireAVROSchema:
 		canonical.PutVariant(e, w.NewWireAvroSchema, v.ToWire)
 	case *Codec:
-		canonical.PutVariant(e, w.NewCodec, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetCodec), v.ToWire)
 	case *Client:
 		canonical.PutVariant(e, w.NewClient, v.ToWire)
 	case *Vhost:
@@ -2680,7 +2708,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *Generator:
 		canonical.PutVariant(e, w.NewGenerator, v.ToWire)
 	case *Junction:
-		canonical.PutVariant(e, w.NewJunction, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetJunction), v.ToWire)
 	case *Deduplicator:
 		canonical.PutVariant(e, w.NewDeduplicator, v.ToWire)
 	case *Reorderer:

@@ -64,9 +64,9 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'",
-		"'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'",
-		"'/'", "'%'",
+		"", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
+		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
+		"'+'", "'*'", "'/'", "'%'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -115,14 +115,15 @@ func nspllexerLexerInit() {
 		"REBIND", "REJECT", "REJECTED", "RELOCATE", "RELOCATION", "RESET", "RESOURCES",
 		"RESTORE", "RESUME", "RUN", "SOCKET", "SOURCE", "SUSPEND", "SYSLOG",
 		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
-		"KEEP", "TOMBSTONE", "ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT",
-		"GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS", "USERS", "CASE", "WHEN",
-		"THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
-		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
-		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
-		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
-		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
-		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "ADMIN", "CERTIFICATE",
+		"CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS",
+		"USERS", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
+		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
+		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
+		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
+		"RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
+		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
+		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
@@ -134,7 +135,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 396, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 399, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -152,10 +153,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		368, 3, 369, 5, 370, 7, 371, 9, 372, 11, 373, 13, 374, 15, 375, 17, 376,
-		19, 377, 21, 378, 23, 379, 25, 380, 27, 381, 29, 382, 31, 383, 33, 384,
-		35, 385, 37, 386, 39, 387, 41, 388, 43, 389, 45, 390, 47, 391, 49, 392,
-		51, 393, 53, 394, 55, 395, 57, 396, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		371, 3, 372, 5, 373, 7, 374, 9, 375, 11, 376, 13, 377, 15, 378, 17, 379,
+		19, 380, 21, 381, 23, 382, 25, 383, 27, 384, 29, 385, 31, 386, 33, 387,
+		35, 388, 37, 389, 39, 390, 41, 391, 43, 392, 45, 393, 47, 394, 49, 395,
+		51, 396, 53, 397, 55, 398, 57, 399, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -592,66 +593,69 @@ const (
 	NsplLexerLATENESS          = 334
 	NsplLexerKEEP              = 335
 	NsplLexerTOMBSTONE         = 336
-	NsplLexerADMIN             = 337
-	NsplLexerCERTIFICATE       = 338
-	NsplLexerCHANGE            = 339
-	NsplLexerEXPIRES           = 340
-	NsplLexerGRANT             = 341
-	NsplLexerGRANTS            = 342
-	NsplLexerREAD              = 343
-	NsplLexerREVOKE            = 344
-	NsplLexerTOKEN             = 345
-	NsplLexerTOKENS            = 346
-	NsplLexerUSERS             = 347
-	NsplLexerCASE              = 348
-	NsplLexerWHEN              = 349
-	NsplLexerTHEN              = 350
-	NsplLexerELSE              = 351
-	NsplLexerEND               = 352
-	NsplLexerINPUT             = 353
-	NsplLexerMETADATA          = 354
-	NsplLexerPARTIAL_OUTPUT    = 355
-	NsplLexerRELAY_STATE       = 356
-	NsplLexerUINT8             = 357
-	NsplLexerINT8              = 358
-	NsplLexerUINT16            = 359
-	NsplLexerINT16             = 360
-	NsplLexerUINT32            = 361
-	NsplLexerINT32             = 362
-	NsplLexerUINT64            = 363
-	NsplLexerINT64             = 364
-	NsplLexerFLOAT32           = 365
-	NsplLexerFLOAT64           = 366
-	NsplLexerUTF8              = 367
-	NsplLexerWORD              = 368
-	NsplLexerNUMERAL           = 369
-	NsplLexerQUOTED            = 370
-	NsplLexerDOLLAR_QUOTED     = 371
-	NsplLexerSPACE             = 372
-	NsplLexerCOMMENT           = 373
-	NsplLexerLEFT_BRACE        = 374
-	NsplLexerRIGHT_BRACE       = 375
-	NsplLexerLEFT_BRACKET      = 376
-	NsplLexerRIGHT_BRACKET     = 377
-	NsplLexerLEFT_PARENTHESIS  = 378
-	NsplLexerRIGHT_PARENTHESIS = 379
-	NsplLexerCOMMA             = 380
-	NsplLexerSEMICOLON         = 381
-	NsplLexerSCOPE_MARK        = 382
-	NsplLexerCOLON             = 383
-	NsplLexerDOT               = 384
-	NsplLexerMINUS             = 385
-	NsplLexerEQUAL             = 386
-	NsplLexerNOT_EQUAL         = 387
-	NsplLexerGREATER           = 388
-	NsplLexerLESS              = 389
-	NsplLexerGREATER_OR_EQUAL  = 390
-	NsplLexerLESS_OR_EQUAL     = 391
-	NsplLexerPLUS              = 392
-	NsplLexerSTAR              = 393
-	NsplLexerSLASH             = 394
-	NsplLexerPERCENT           = 395
-	NsplLexerUNKNOWN           = 396
+	NsplLexerUNNEST            = 337
+	NsplLexerEPOCH             = 338
+	NsplLexerEPOCH_MS          = 339
+	NsplLexerADMIN             = 340
+	NsplLexerCERTIFICATE       = 341
+	NsplLexerCHANGE            = 342
+	NsplLexerEXPIRES           = 343
+	NsplLexerGRANT             = 344
+	NsplLexerGRANTS            = 345
+	NsplLexerREAD              = 346
+	NsplLexerREVOKE            = 347
+	NsplLexerTOKEN             = 348
+	NsplLexerTOKENS            = 349
+	NsplLexerUSERS             = 350
+	NsplLexerCASE              = 351
+	NsplLexerWHEN              = 352
+	NsplLexerTHEN              = 353
+	NsplLexerELSE              = 354
+	NsplLexerEND               = 355
+	NsplLexerINPUT             = 356
+	NsplLexerMETADATA          = 357
+	NsplLexerPARTIAL_OUTPUT    = 358
+	NsplLexerRELAY_STATE       = 359
+	NsplLexerUINT8             = 360
+	NsplLexerINT8              = 361
+	NsplLexerUINT16            = 362
+	NsplLexerINT16             = 363
+	NsplLexerUINT32            = 364
+	NsplLexerINT32             = 365
+	NsplLexerUINT64            = 366
+	NsplLexerINT64             = 367
+	NsplLexerFLOAT32           = 368
+	NsplLexerFLOAT64           = 369
+	NsplLexerUTF8              = 370
+	NsplLexerWORD              = 371
+	NsplLexerNUMERAL           = 372
+	NsplLexerQUOTED            = 373
+	NsplLexerDOLLAR_QUOTED     = 374
+	NsplLexerSPACE             = 375
+	NsplLexerCOMMENT           = 376
+	NsplLexerLEFT_BRACE        = 377
+	NsplLexerRIGHT_BRACE       = 378
+	NsplLexerLEFT_BRACKET      = 379
+	NsplLexerRIGHT_BRACKET     = 380
+	NsplLexerLEFT_PARENTHESIS  = 381
+	NsplLexerRIGHT_PARENTHESIS = 382
+	NsplLexerCOMMA             = 383
+	NsplLexerSEMICOLON         = 384
+	NsplLexerSCOPE_MARK        = 385
+	NsplLexerCOLON             = 386
+	NsplLexerDOT               = 387
+	NsplLexerMINUS             = 388
+	NsplLexerEQUAL             = 389
+	NsplLexerNOT_EQUAL         = 390
+	NsplLexerGREATER           = 391
+	NsplLexerLESS              = 392
+	NsplLexerGREATER_OR_EQUAL  = 393
+	NsplLexerLESS_OR_EQUAL     = 394
+	NsplLexerPLUS              = 395
+	NsplLexerSTAR              = 396
+	NsplLexerSLASH             = 397
+	NsplLexerPERCENT           = 398
+	NsplLexerUNKNOWN           = 399
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "6838d1af22b6e07a825b25af008e316eb04cd93a23cba3d3600c88aa78b78052"
+const Fingerprint = "b07a5ae8b1730c2c99650f00b47ab085c6ed5c8655df95e99a49f25c2e1f4bdb"
 
 // Bounds and timers of the transport.
 const (

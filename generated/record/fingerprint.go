@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "1e4860438531c0a60d9cd2ae168f434b5447bb1adf0d2ab39a072c0f5427fed5"
+const Fingerprint = "c55c1ac57a776968b291469afbe86a96ac21d020a82207f6f960fdf450e1138d"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

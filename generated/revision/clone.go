@@ -535,6 +535,19 @@ func (v *Codec) Clone() *Codec {
 	}
 	c := *v
 	c.Wire = CloneCodecWire(v.Wire)
+	c.Epochs = slices.Clone(v.Epochs)
+	for i := range c.Epochs {
+		c.Epochs[i] = *v.Epochs[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *EpochColumn) Clone() *EpochColumn {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -804,6 +817,7 @@ func (v *Junction) Clone() *Junction {
 		return nil
 	}
 	c := *v
+	c.Unnest = slices.Clone(v.Unnest)
 	return &c
 }
 

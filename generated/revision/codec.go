@@ -921,9 +921,19 @@ func (v *SyslogWire) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Codec) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if len(v.Epochs) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Codec) Encode() ([]byte, error) {
-	return canonical.Encode("Codec", revisionwire.NewRootCodec, v.ToWire)
+	return canonical.Encode("Codec", canonical.Root[revisionwire.Codec](v.WireSize()), v.ToWire)
 }
 
 // DecodeCodec reads canonical bytes and refuses any others with a *canonical.Error.
@@ -937,6 +947,25 @@ func DecodeCodec(data []byte) (*Codec, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Codec) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *EpochColumn) Encode() ([]byte, error) {
+	return canonical.Encode("EpochColumn", revisionwire.NewRootEpochColumn, v.ToWire)
+}
+
+// DecodeEpochColumn reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeEpochColumn(data []byte) (*EpochColumn, error) {
+	v := new(EpochColumn)
+	if err := canonical.Decode("EpochColumn", data, revisionwire.ReadRootEpochColumn, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *EpochColumn) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -1436,9 +1465,19 @@ func (v *Ingestor) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Junction) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 0)
+	if len(v.Unnest) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 1))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Junction) Encode() ([]byte, error) {
-	return canonical.Encode("Junction", revisionwire.NewRootJunction, v.ToWire)
+	return canonical.Encode("Junction", canonical.Root[revisionwire.Junction](v.WireSize()), v.ToWire)
 }
 
 // DecodeJunction reads canonical bytes and refuses any others with a *canonical.Error.

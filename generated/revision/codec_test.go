@@ -433,6 +433,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Codec).Equal,
 		})
 	})
+	t.Run("EpochColumn", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.EpochColumn]{
+			Clone:  (*revision.EpochColumn).Clone,
+			Decode: revision.DecodeEpochColumn,
+			Draw:   revisiontest.EpochColumn(),
+			Encode: (*revision.EpochColumn).Encode,
+			Equal:  (*revision.EpochColumn).Equal,
+		})
+	})
 	t.Run("ResourceVersion", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ResourceVersion]{
 			Clone:  (*revision.ResourceVersion).Clone,

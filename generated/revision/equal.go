@@ -485,7 +485,19 @@ func (a *Codec) Equal(b *Codec) bool {
 	}
 	return a.Name == b.Name &&
 		a.Schema == b.Schema &&
-		EqualCodecWire(a.Wire, b.Wire)
+		EqualCodecWire(a.Wire, b.Wire) &&
+		slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochColumn) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *EpochColumn) Equal(b *EpochColumn) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Column == b.Column &&
+		a.Milliseconds == b.Milliseconds
 }
 
 // Equal compares all fields deeply.
@@ -753,7 +765,7 @@ func (a *Junction) Equal(b *Junction) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return true
+	return slices.Equal(a.Unnest, b.Unnest)
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d49fa4b31cc5100b042516383ace4a108e1168afa9471486f93fe3c40849d033"
+const Fingerprint = "01b1b582f2d8aac239ab34d1af3938f78c92cd65822d9012ffadd5876f10505e"

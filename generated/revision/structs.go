@@ -426,6 +426,16 @@ type Codec struct {
 	Schema uint32
 	// Wire: The external side.
 	Wire CodecWire
+	// Epochs: The DATETIME fields that are numbers on the wire.
+	Epochs []EpochColumn
+}
+
+// EpochColumn: A DATETIME written as the time since the Unix epoch.
+type EpochColumn struct {
+	// Column: Index of the schema field.
+	Column uint32
+	// Milliseconds: Milliseconds instead of seconds.
+	Milliseconds bool
 }
 
 // ResourceVersion: One version of a resource of the domain; its content never changes.
@@ -703,7 +713,11 @@ type Ingestor struct {
 }
 
 // Junction: Processor plan of a junction.
-type Junction struct{}
+type Junction struct {
+	// Unnest: Columns of the input that hold lists. The routes read one row for each element, in
+	// which the elements stand for the lists.
+	Unnest []uint32
+}
 
 // Deduplicator: Processor plan of a deduplicator.
 type Deduplicator struct {

@@ -644,6 +644,7 @@ func (v *Codec) ToWire(w revisionwire.Codec, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	w.SetSchema(v.Schema)
 	canonical.PutUnion(e, "wire", v.Wire, w.NewWire, CodecWireToWire)
+	canonical.PutStructs(e, "epochs", v.Epochs, w.NewEpochs, (*EpochColumn).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -651,6 +652,19 @@ func (v *Codec) FromWire(w revisionwire.Codec, d *canonical.Decoder) {
 	v.Name = d.Text("name", w.Name)
 	v.Schema = w.Schema()
 	v.Wire = canonical.Union(d, "wire", w.Wire, CodecWireFromWire)
+	v.Epochs = canonical.Structs(d, "epochs", w.Epochs, (*EpochColumn).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *EpochColumn) ToWire(w revisionwire.EpochColumn, e *canonical.Encoder) {
+	w.SetColumn(v.Column)
+	w.SetMilliseconds(v.Milliseconds)
+}
+
+// FromWire reads the wire form of the record.
+func (v *EpochColumn) FromWire(w revisionwire.EpochColumn, d *canonical.Decoder) {
+	v.Column = w.Column()
+	v.Milliseconds = w.Milliseconds()
 }
 
 // ToWire fills the wire form of the record.
@@ -1087,10 +1101,14 @@ func (v *Ingestor) FromWire(w revisionwire.Ingestor, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
-func (*Junction) ToWire(w revisionwire.Junction, e *canonical.Encoder) {}
+func (v *Junction) ToWire(w revisionwire.Junction, e *canonical.Encoder) {
+	canonical.PutScalars(e, "unnest", v.Unnest, w.NewUnnest)
+}
 
 // FromWire reads the wire form of the record.
-func (*Junction) FromWire(w revisionwire.Junction, d *canonical.Decoder) {}
+func (v *Junction) FromWire(w revisionwire.Junction, d *canonical.Decoder) {
+	v.Unnest = canonical.Scalars[uint32](d, "unnest", w.Unnest)
+}
 
 // ToWire fills the wire form of the record.
 func (v *Deduplicator) ToWire(w revisionwire.Deduplicator, e *canonical.Encoder) {
@@ -1398,7 +1416,7 @@ func (v *ExecutionRevision) ToWire(w revisionwire.ExecutionRevision, e *canonica
 	canonical.PutStructs(e, "schemas", v.Schemas, w.NewSchemas, (*Schema).ToWire)
 	canonical.PutStructs(e, "branches", v.Branches, canonical.SizedList(w.Segment(), v.Branches, (*Branch).WireSize, w.SetBranches), (*Branch).ToWire)
 	canonical.PutStructs(e, "relays", v.Relays, canonical.SizedList(w.Segment(), v.Relays, (*Relay).WireSize, w.SetRelays), (*Relay).ToWire)
-	canonical.PutStructs(e, "codecs", v.Codecs, w.NewCodecs, (*Codec).ToWire)
+	canonical.PutStructs(e, "codecs", v.Codecs, canonical.SizedList(w.Segment(), v.Codecs, (*Codec).WireSize, w.SetCodecs), (*Codec).ToWire)
 	canonical.PutStructs(e, "hash_maps", v.HashMaps, w.NewHashMaps, (*HashMap).ToWire)
 	canonical.PutStructs(e, "clients", v.Clients, w.NewClients, (*Client).ToWire)
 	canonical.PutStructs(e, "endpoints", v.Endpoints, canonical.SizedList(w.Segment(), v.Endpoints, (*Endpoint).WireSize, w.SetEndpoints), (*Endpoint).ToWire)
@@ -1698,7 +1716,7 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 func ProcessorOperationToWire(value ProcessorOperation, w revisionwire.ProcessorOperation, e *canonical.Encoder) {
 	switch v := value.(type) {
 	case *Junction:
-		canonical.PutVariant(e, w.NewJunction, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetJunction), v.ToWire)
 	case *Deduplicator:
 		canonical.PutVariant(e, w.NewDeduplicator, v.ToWire)
 	case *WindowProcessor:

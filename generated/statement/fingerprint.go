@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "92e7e3e5dc8ec8a6e76585e8e7f6b5a95acaa8809d6b548b08291ebf9f0c470e"
+const Fingerprint = "8b748a109c5fdcfc0d1c5fa88401bac712a907c8571cb13db3f5e19950576213"

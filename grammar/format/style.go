@@ -117,6 +117,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_generalError:       {clause: true},
 		nspl.NsplParserRULE_createReingestor:   {words: []int{nspl.NsplParserFROM}},
 		nspl.NsplParserRULE_createJunction:     {words: []int{nspl.NsplParserFROM}},
+		nspl.NsplParserRULE_unnest:             {clause: true, group: true, list: true},
 		nspl.NsplParserRULE_createDeduplicator: {words: []int{nspl.NsplParserFROM}},
 		nspl.NsplParserRULE_deduplicateOn:      {clause: true, group: true, list: true},
 		nspl.NsplParserRULE_maxTime:            {clause: true},

@@ -20,6 +20,8 @@ type Position struct {
 	// Path is a hash of the routes that the row took. One record may reach a node along several paths, and
 	// counts once on each.
 	Path uint32
+	// Item tells the rows apart that were made from the lists of one record; 0 for the record itself.
+	Item uint64
 }
 
 // Locate gives the records their positions, before any share is handed out.
@@ -31,6 +33,9 @@ func (s Share) Position() (p Position) {
 	case s.root == nil:
 	case s.root.above != nil:
 		p = s.root.above(int(s.index)).Position()
+		if s.root.items != nil {
+			p.Item = itemOf(p.Item, s.root.items[s.index])
+		}
 	case s.root.positions != nil:
 		p.Log, p.Offset = s.root.positions(int(s.index))
 	}

@@ -23,6 +23,9 @@ type Root struct {
 	// above returns the share that a record of this root stands for; nil for the root of a source.
 	above func(record int) Share
 
+	// items numbers the records of a root whose rows are elements of lists; nil for others. See Set.Items.
+	items []uint32
+
 	// positions returns where a record lies; nil when its source has no positions.
 	positions func(record int) (*Log, int64)
 	// ended is called when every record is settled; it may be nil.

@@ -4,6 +4,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/instant"
 )
 
 // Field is what a decoder or encoder of named fields knows of one column, or of the elements of a
@@ -15,6 +16,9 @@ type Field struct {
 	Optional bool
 	// Items describes the elements of a collection; nil for scalars.
 	Items *Field
+	// Epoch is the unit of a DATETIME that is a number on the wire; 0 for text. Whole tells that it has no fraction.
+	Epoch instant.Unit
+	Whole bool
 }
 
 // NewField describes a field and its elements, which are never null.
@@ -27,19 +31,36 @@ func NewField(name string, t *datatype.Type, optional bool) Field {
 	return field
 }
 
+// Epoch returns the unit in which a codec writes a column; 0 unless it is a DATETIME that is a number on the wire.
+func Epoch(of *revision.Codec, column int) instant.Unit {
+	for _, epoch := range of.Epochs {
+		switch {
+		case int(epoch.Column) != column:
+		case epoch.Milliseconds:
+			return instant.Milliseconds
+		default:
+			return instant.Seconds
+		}
+	}
+	return 0
+}
+
 // Fields checks that wire fields fit the schema, exactly as CREATE CODEC does. The failure is
 // CodecMismatch.
-func Fields(codec string, wire *revision.FieldWire, schema *revision.Schema) ([]Field, error) {
+func Fields(of *revision.Codec, wire *revision.FieldWire, schema *revision.Schema) ([]Field, error) {
 	if len(wire.Fields) != len(schema.Fields) {
-		return nil, &failure.CodecMismatch{Codec: codec}
+		return nil, &failure.CodecMismatch{Codec: of.Name}
 	}
 	fields := make([]Field, len(schema.Fields))
 	for i := range wire.Fields {
 		external, inner := &wire.Fields[i], &schema.Fields[i]
-		if !fits(external, inner.Type.Kind) {
-			return nil, &failure.CodecMismatch{Codec: codec, Name: inner.Name}
+		epoch, whole := Epoch(of, i), external.Type == revision.WireTypeInteger
+		counted := epoch != 0 && inner.Type.Kind == datatype.KindDatetime && (whole || external.Type == revision.WireTypeNumber)
+		if !counted && (epoch != 0 || !fits(external, inner.Type.Kind)) {
+			return nil, &failure.CodecMismatch{Codec: of.Name, Name: inner.Name}
 		}
 		fields[i] = NewField(external.Name, &inner.Type, external.Optional && inner.Nullable)
+		fields[i].Epoch, fields[i].Whole = epoch, whole
 	}
 	return fields, nil
 }

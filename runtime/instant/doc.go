@@ -1,6 +1,5 @@
-// Package instant is the text form of a DATETIME: RFC 3339 to and from nanoseconds since the Unix
-// epoch.
+// Package instant holds the outer forms of a DATETIME, which is nanoseconds since the Unix epoch.
 //
-// It owns Parse and Append and nothing else. It knows no clock and no time zone database, and it
-// allocates nothing beyond the buffer that Append extends.
+// It owns RFC 3339 (Parse and Append), strftime patterns (Pattern), numbers since the epoch (Unit) and time zones
+// (Zone). It knows no clock. Once a pattern or zone is made, nothing allocates beyond the buffer that is extended.
 package instant

@@ -11,6 +11,15 @@ type positions map[trackID]*track
 type trackID struct {
 	log  uint64
 	path uint32
+	// items tells that the rows are elements of the records' lists.
+	items bool
+}
+
+// wordID names 64 positions: neighbouring offsets, or neighbouring items of the record at one offset.
+type wordID struct {
+	// index is the offset of the items, or the first of the offsets divided by 64.
+	index int64
+	items uint64
 }
 
 // track holds the offsets that came from one log along one path, as bits in words of 64. A highest offset would not
@@ -20,16 +29,16 @@ type track struct {
 	source *ack.Log // nil after a restart, until a row comes
 	// floor is the committed offset; no earlier one is remembered.
 	floor   int64
-	words   map[int64]*uint64
+	words   map[wordID]*uint64
 	changed bool
-	// word is the one that was used last, and index its number.
-	word  *uint64
-	index int64
+	// word is the one that was used last, and id its name.
+	word *uint64
+	id   wordID
 }
 
 func (p positions) track(id trackID) *track {
 	if p[id] == nil {
-		p[id] = &track{trackID: id, words: map[int64]*uint64{}}
+		p[id] = &track{trackID: id, words: map[wordID]*uint64{}}
 	}
 	return p[id]
 }
@@ -40,22 +49,26 @@ func (p positions) add(at ack.Position, last **track) bool {
 		return true
 	}
 	t := *last
-	if t == nil || t.source != at.Log || t.path != at.Path {
-		t = p.track(trackID{at.Log.ID, at.Path})
+	if t == nil || t.source != at.Log || t.path != at.Path || t.items != (at.Item != 0) {
+		t = p.track(trackID{at.Log.ID, at.Path, at.Item != 0})
 		t.source, *last = at.Log, t
 		t.prune()
 	}
 	if at.Offset < t.floor {
 		return false // another consumer has brought it through since
 	}
-	if index := at.Offset >> 6; t.word == nil || t.index != index {
-		if t.word, t.index = t.words[index], index; t.word == nil {
+	id, bit := wordID{index: at.Offset >> 6}, uint64(at.Offset)&63
+	if t.items {
+		id, bit = wordID{at.Offset, at.Item >> 6}, at.Item&63
+	}
+	if t.word == nil || t.id != id {
+		if t.word, t.id = t.words[id], id; t.word == nil {
 			t.word = new(uint64)
-			t.words[index] = t.word
+			t.words[id] = t.word
 		}
 	}
 	before := *t.word
-	*t.word, t.changed = before|1<<(at.Offset&63), true
+	*t.word, t.changed = before|1<<bit, true
 	return *t.word != before
 }
 
@@ -68,47 +81,76 @@ func (t *track) prune() {
 	if committed == t.floor {
 		return
 	}
-	for index, word := range t.words {
-		if index == committed>>6 {
+	first := committed >> 6
+	if t.items {
+		first = committed
+	}
+	for id, word := range t.words {
+		if id.index == first && !t.items {
 			*word &^= 1<<(committed&63) - 1
 		}
-		if index < committed>>6 || *word == 0 || committed < t.floor {
-			delete(t.words, index)
+		if id.index < first || *word == 0 || committed < t.floor {
+			delete(t.words, id)
 		}
 	}
 	t.floor, t.word, t.changed = committed, nil, true
 }
 
 // A changed track is saved as a row without bits, which empties it, and a row for each of its words.
-const positionsTable = "positions"
+// The tracks of items have a table of their own, with one more column.
+const (
+	positionsTable = "positions"
+	itemsTable     = "items"
+)
 
-var savedPositions = nodestate.IntegerSchema("log", "path", "floor", "word", "bits")
+var (
+	savedPositions = nodestate.IntegerSchema("log", "path", "floor", "word", "bits")
+	savedItems     = nodestate.IntegerSchema("log", "path", "floor", "offset", "bits", "word")
+)
 
 func (p positions) capture(changes *nodestate.Changes, whole bool) {
-	var cells []int64
+	var records, items []int64
 	for id, t := range p {
-		if t.prune(); t.changed || whole {
-			cells = append(cells, int64(id.log), int64(id.path), t.floor, 0, 0)
-			for index, word := range t.words {
-				cells = append(cells, int64(id.log), int64(id.path), t.floor, index, int64(*word))
-			}
+		switch t.prune(); {
+		case !t.changed && !whole:
+		case t.items:
+			items = t.appendRows(items)
+		default:
+			records = t.appendRows(records)
 		}
 		changes.Live += 1 + len(t.words)
 		if t.changed = false; len(t.words) == 0 {
 			delete(p, id)
 		}
 	}
-	changes.AddIntegers(positionsTable, savedPositions, cells)
+	changes.AddIntegers(positionsTable, savedPositions, records)
+	changes.AddIntegers(itemsTable, savedItems, items)
 }
 
-func (p positions) restore(from nodestate.Table) {
-	logs, paths, floors, words, bits := from.Integers(0), from.Integers(1), from.Integers(2), from.Integers(3), from.Integers(4)
+func (t *track) appendRows(cells []int64) []int64 {
+	add := func(id wordID, bits uint64) {
+		if cells = append(cells, int64(t.log), int64(t.path), t.floor, id.index, int64(bits)); t.items {
+			cells = append(cells, int64(id.items))
+		}
+	}
+	add(wordID{}, 0)
+	for id, word := range t.words {
+		add(id, *word)
+	}
+	return cells
+}
+
+func (p positions) restore(from nodestate.Named) {
+	logs, paths, floors, indexes, bits := from.Integers(0), from.Integers(1), from.Integers(2), from.Integers(3), from.Integers(4)
 	for row := range logs {
-		t := p.track(trackID{uint64(logs[row]), uint32(paths[row])})
+		t, id := p.track(trackID{uint64(logs[row]), uint32(paths[row]), from.Name == itemsTable}), wordID{index: indexes[row]}
+		if t.items {
+			id.items = uint64(from.Integers(5)[row])
+		}
 		if t.floor = floors[row]; bits[row] == 0 {
 			clear(t.words)
 		} else {
-			t.words[words[row]] = new(uint64(bits[row]))
+			t.words[id] = new(uint64(bits[row]))
 		}
 	}
 }

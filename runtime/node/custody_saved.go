@@ -183,13 +183,13 @@ func (*restoredCustody) shape(name string, found *arrow.Schema) *arrow.Schema {
 	if strings.HasPrefix(name, resultsPrefix) && found.NumFields() >= len(head) && slices.EqualFunc(found.Fields()[:len(head)], head, fits) {
 		return found // reroute checks the other columns
 	}
-	return map[string]*arrow.Schema{positionsTable: savedPositions, outboxTable: savedOutbox, takenTable: savedTaken}[name]
+	return map[string]*arrow.Schema{positionsTable: savedPositions, itemsTable: savedItems, outboxTable: savedOutbox, takenTable: savedTaken}[name]
 }
 
 func (c *restoredCustody) add(from nodestate.Named) {
 	switch {
-	case from.Name == positionsTable:
-		c.seen.restore(from.Table)
+	case from.Name == positionsTable, from.Name == itemsTable:
+		c.seen.restore(from)
 	case from.Name == outboxTable:
 		c.outbox.log.ID, c.outbox.next = uint64(from.Integers(0)[0]), from.Integers(1)[0]
 	case from.Name == takenTable:

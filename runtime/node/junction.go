@@ -12,7 +12,10 @@ type junction struct {
 	task *Task
 }
 
-func (b *processorBuilder) VisitJunction(*revision.Junction) transform {
+func (b *processorBuilder) VisitJunction(plan *revision.Junction) transform {
+	if len(plan.Unnest) > 0 {
+		return b.unnester(plan.Unnest)
+	}
 	b.routes(b.inputSide(), b.env.Clock)
 	return &junction{task: b.task}
 }

@@ -4,6 +4,7 @@ import (
 	"math"
 	"unsafe"
 
+	casts "nervix/generated/cast"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 )
@@ -151,25 +152,25 @@ func (s *nonzero) run(m *Machine, to *vector) *vector {
 // castOf makes the step of a cast between two scalar kinds.
 func castOf(operand uint32, from, to datatype.Kind) step {
 	failed := &failure.CastFailed{Type: to.String()}
-	switch {
-	case from == to:
+	switch casts.Between(from, to).Method {
+	case casts.Identity:
 		return &identity{operand}
-	case to == datatype.KindString:
+	case casts.Format:
 		return &textual{[]uint32{operand}, formatOf(from)}
-	case from == datatype.KindString:
+	case casts.Parse:
 		return &parse{operand: operand, kind: to, parser: parsers[to], failure: failed}
-	case from == datatype.KindBool && to == datatype.KindDatetime, from == datatype.KindDatetime && to == datatype.KindBool:
-		return &impossible{operand, to, failed}
-	case to == datatype.KindBool:
+	case casts.Nonzero:
 		kernel, _ := comparisonOf(notEqual, from)
 		return &nonzero{operand, kernel, &vector{kind: from, rows: 1, constant: true, values: make([]byte, 8)}}
-	case from == datatype.KindBool:
+	case casts.Truth:
 		return &conversion{operand, to, boolConversions[to], failed}
-	case numeric(from) == numeric(to):
+	case casts.Copy:
 		return &conversion{operand, to, copyIntegers, failed}
-	default:
+	case casts.Convert:
 		return &conversion{operand, to, numericConversions[numeric(from)][numeric(to)], failed}
+	case casts.Impossible:
 	}
+	return &impossible{operand, to, failed}
 }
 
 // numeric returns the kind as which a numeric kind or DATETIME computes.

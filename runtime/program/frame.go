@@ -138,6 +138,7 @@ const (
 	OperationReorder
 	OperationWindow
 	OperationCorrelate
+	OperationUnnest
 )
 
 var operationNames = [...]string{
@@ -153,6 +154,7 @@ var operationNames = [...]string{
 	OperationReorder:     "reorder",
 	OperationWindow:      "window",
 	OperationCorrelate:   "correlate",
+	OperationUnnest:      "unnest",
 }
 
 // String returns the name that error records carry.
@@ -171,6 +173,11 @@ func (p *Values) Reads(source revision.ColumnSource) bool { return p.program.rea
 
 // Reads reports whether the construction needs the columns of a source.
 func (p *Construction) Reads(source revision.ColumnSource) bool { return p.program.reads(source) }
+
+// ReadsInput reports whether the construction needs a column of the input.
+func (p *Construction) ReadsInput(index uint32) bool {
+	return slices.ContainsFunc(p.program.columns, func(c column) bool { return c.source == revision.ColumnSourceInput && c.index == index })
+}
 
 // ReadsHeaders reports whether the predicate needs the headers of the frame.
 func (p *Filter) ReadsHeaders() bool { return p.program.headers }

@@ -55,7 +55,7 @@ var functionBenchmarks = sync.OnceValue(func() map[function.ID]measured {
 		function.IsNull:        {[]*expr{leftOf(kI64)}, nil},
 		function.NullIf:        {[]*expr{rightOf(kI64), i64(3)}, nil},
 	}
-	for _, part := range []map[function.ID]measured{numberBenchmarks(), textBenchmarks(), listBenchmarks()} {
+	for _, part := range []map[function.ID]measured{numberBenchmarks(), textBenchmarks(), listBenchmarks(), timeBenchmarks()} {
 		for id, m := range part {
 			all[id] = m
 		}

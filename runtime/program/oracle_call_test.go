@@ -59,6 +59,9 @@ func (o *oracle) call(e *expr, args []any) any {
 			return nil
 		}
 	}
+	if e.function.Group == "time" {
+		return o.time(name, args)
+	}
 	if list, ok := args[0].([]any); ok {
 		return o.list(name, e, list, args)
 	}

@@ -131,6 +131,8 @@ func (g *generator) expr(kind datatype.Kind, depth int) *expr {
 		return g.generic(kind, sub)
 	}
 	switch {
+	case kind == kTime && g.IntN(2) == 0, (kind == kText || kind == kI64) && g.IntN(10) == 0:
+		return g.timeCall(kind, sub)
 	case kind == kBool:
 		return g.boolean(sub)
 	case kind == kText:

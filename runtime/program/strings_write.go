@@ -39,7 +39,7 @@ func (x integers) at(row int) int64 { return x.values[row*x.step] }
 
 // integers widens an operand; U64 above the greatest I64 counts as that. slot names the scratch.
 func (m *Machine) integers(slot int, from *vector) integers {
-	if from.kind == datatype.KindI64 {
+	if numeric(from.kind) == datatype.KindI64 {
 		return integers{values[int64](from.values), from.step()}
 	}
 	m.numbers[slot] = grow(m.numbers[slot], from.rows)

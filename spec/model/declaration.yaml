@@ -59,6 +59,12 @@ structs:
       - {name: Wire, type: CodecWire, quiesce: DOMAIN_PAUSE, aspect: definition, doc: External side.}
       - {name: Schema, type: string, ref: SCHEMA, role: schema, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Internal side.}
       - {name: Encodings, type: "[]string", pattern: name, quiesce: DOMAIN_PAUSE, aspect: definition, doc: DATETIME fields written as RFC 3339 text; none with a SYSLOG wire.}
+      - {name: Epochs, type: "[]EpochEncoding", quiesce: DOMAIN_PAUSE, aspect: definition, doc: DATETIME fields written as numbers; none with a SYSLOG wire.}
+  - name: EpochEncoding
+    doc: "ENCODE AS EPOCH or EPOCH_MS: a DATETIME as the time since 1970-01-01T00:00Z. An INTEGER or LONG is rounded down; a NUMBER, a DOUBLE and the value of a jaq program keep the fraction."
+    fields:
+      - {name: Field, type: string, pattern: name, doc: The field.}
+      - {name: Milliseconds, type: bool, doc: EPOCH_MS instead of the seconds of EPOCH.}
   - name: WireJSON
     doc: A codec over a JSON wire schema.
     fields: [{name: Schema, type: string, ref: WIRE_JSON_SCHEMA, role: wire schema, doc: The wire schema.}]

@@ -13,6 +13,12 @@ structs:
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
+      - {name: Unnest, type: "[]UnnestedList", quiesce: ENTITY_PAUSE, aspect: structure, doc: "UNNEST: the routes get one row for each element of these lists, which run side by side. The other fields are repeated."}
+  - name: UnnestedList
+    doc: One list of UNNEST. For the routes, its element takes its place in the input.
+    fields:
+      - {name: Field, type: string, pattern: name, doc: A VEC or ARRAY field of the input.}
+      - {name: As, type: string, pattern: "(name)?", doc: Name of the element; empty for that of the list.}
   - name: Deduplicator
     kind: DEDUPLICATOR
     doc: Suppresses rows whose key was seen recently.

@@ -23,7 +23,9 @@ inputOperation
     | SET attachment
     ;
 
-createJunction : JUNCTION freshName FROM inputs filter? branching stateDependency* route+ ;
+createJunction : JUNCTION freshName FROM inputs filter? unnest? branching stateDependency* route+ ;
+unnest : UNNEST unnestedList ( ',' unnestedList )* ;
+unnestedList : field ( AS freshField )? ;
 createDeduplicator
     : DEDUPLICATOR freshName FROM inputs filter? deduplicateOn maxTime branching stateDependency* route+
     ;

@@ -210,7 +210,7 @@ onIngestion : ON INGESTION QUOTED ;
 onEmitting : ON EMITTING QUOTED ;
 jaqFuel : MAX FUEL count ;
 codecEncode : ENCODE encodeRule ( ',' encodeRule )* ','? ;
-encodeRule : field AS RFC3339 ;
+encodeRule : field AS ( RFC3339 | EPOCH | EPOCH_MS ) ;
 
 // Resources (3.4)
 

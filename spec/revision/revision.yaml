@@ -143,6 +143,10 @@ structs:
       - {name: Name, type: string, doc: Codec name.}
       - {name: Schema, type: u32, doc: Index in Schemas.}
       - {name: Wire, type: CodecWire, doc: The external side.}
+      - {name: Epochs, type: "[]EpochColumn", doc: The DATETIME fields that are numbers on the wire.}
+  - name: EpochColumn
+    doc: A DATETIME written as the time since the Unix epoch.
+    fields: [{name: Column, type: u32, doc: Index of the schema field.}, {name: Milliseconds, type: bool, doc: Milliseconds instead of seconds.}]
   - name: ResourceVersion
     doc: One version of a resource of the domain; its content never changes.
     fields: [{name: Resource, type: string, doc: Name.}, {name: Version, type: u64, doc: Counted from 1.}]
@@ -248,7 +252,7 @@ structs:
       - {name: GeneralRoute, type: "?ErrorPolicy", doc: SEND for refused records; its construction reads ERROR as a refused record.}
   - name: Junction
     doc: Processor plan of a junction.
-    fields: []
+    fields: [{name: Unnest, type: "[]u32", doc: "Columns of the input that hold lists. The routes read one row for each element, in which the elements stand for the lists."}]
   - name: Deduplicator
     doc: Processor plan of a deduplicator.
     fields: [{name: Keys, type: Values, doc: Key tuple.}, {name: KeyTypes, type: "[]datatype.Type", doc: Types of the tuple.}, {name: MaxTime, type: i64, doc: Nanoseconds that a key is remembered.}]

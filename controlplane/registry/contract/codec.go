@@ -61,7 +61,8 @@ type wireField struct {
 	name, text string
 	optional   bool
 	carries    func(field datatype.Type, encoded bool) bool
-	isText     bool
+	// isText and isNumber tell how the wire type can hold a DATETIME.
+	isText, isNumber bool
 }
 
 // VisitWireJSON checks a codec over a JSON wire schema.
@@ -91,7 +92,8 @@ func (c *codecCheck) VisitWireAVRO(m *model.WireAVRO) Contract {
 		f := &wire.Fields[i]
 		fields[i] = wireField{
 			name: f.Name, text: f.Type.String(), optional: f.Optional, isText: f.Type == model.AVROTypeString,
-			carries: func(field datatype.Type, encoded bool) bool { return avroCarries(f.Type, field, encoded) },
+			isNumber: f.Type == model.AVROTypeLong || f.Type == model.AVROTypeDouble,
+			carries:  func(field datatype.Type, encoded bool) bool { return avroCarries(f.Type, field, encoded) },
 		}
 	}
 	c.fields("wire avro schema '"+wire.Name+"'", fields)
@@ -122,8 +124,8 @@ func (c *codecCheck) VisitWireProtobuf(m *model.WireProtobuf) Contract {
 
 // VisitWireSyslog checks that the schema declares only parts of syslog records.
 func (c *codecCheck) VisitWireSyslog(*model.WireSyslog) Contract {
-	if len(c.codec.Encodings) > 0 {
-		c.report.Add("encodings[0]", &failure.MisplacedClause{Clause: "ENCODE", Requirement: "is not available for a SYSLOG codec"})
+	if rules := encodingsOf(c.codec); len(rules) > 0 {
+		c.report.Add(rules[0].path, &failure.MisplacedClause{Clause: "ENCODE", Requirement: "is not available for a SYSLOG codec"})
 	}
 	declared := c.schema(c.codec.Schema)
 	if declared == nil {
@@ -192,11 +194,17 @@ func (c *codecCheck) fields(side string, wire []wireField) {
 	}
 }
 
-func (c *codecCheck) field(declared, side string, field *typing.Field, wire *wireField, encoded bool) {
-	if !wire.carries(field.Type, encoded) {
+func (c *codecCheck) field(declared, side string, field *typing.Field, wire *wireField, encoded string) {
+	instant := field.Type.Kind == datatype.KindDatetime
+	if epoch := instant && encoded != "" && encoded != asText; !wire.carries(field.Type, encoded == asText) && (!epoch || !wire.isNumber) {
 		advice := ""
-		if wire.isText && field.Type.Kind == datatype.KindDatetime {
+		switch {
+		case instant && wire.isText && epoch:
+			advice = encoded + " needs a number on the wire; for text, write ENCODE " + field.Name + " AS RFC3339"
+		case instant && wire.isText:
 			advice = "add ENCODE " + field.Name + " AS RFC3339"
+		case instant && wire.isNumber:
+			advice = "add ENCODE " + field.Name + " AS EPOCH for seconds, or AS EPOCH_MS for milliseconds"
 		}
 		c.report.Add("schema", &failure.CodecType{Name: field.Name, Wire: wire.text, Type: typing.TypeText(field.Type), Advice: advice})
 	}
@@ -208,21 +216,42 @@ func (c *codecCheck) field(declared, side string, field *typing.Field, wire *wir
 	}
 }
 
-// encodings checks the ENCODE rules and returns the fields they name.
-func (r *resolver) encodings(m *model.Codec, declared *typing.Shape) map[string]bool {
-	encoded := map[string]bool{}
+// asText is the encoding of a DATETIME that is no number.
+const asText = "RFC3339"
+
+// encoding is one rule of ENCODE.
+type encoding struct{ path, field, form string }
+
+func encodingsOf(m *model.Codec) (rules []encoding) {
 	for i, name := range m.Encodings {
-		path := at("", "encodings", i)
-		index, known := declared.Find(name)
+		rules = append(rules, encoding{at("", "encodings", i), name, asText})
+	}
+	for i, epoch := range m.Epochs {
+		rule := encoding{at("", "epochs", i) + ".field", epoch.Field, "EPOCH"}
+		if epoch.Milliseconds {
+			rule.form = "EPOCH_MS"
+		}
+		rules = append(rules, rule)
+	}
+	return rules
+}
+
+// encodings checks the ENCODE rules and returns the forms of the fields they name.
+func (r *resolver) encodings(m *model.Codec, declared *typing.Shape) map[string]string {
+	encoded := map[string]string{}
+	for _, rule := range encodingsOf(m) {
+		index, known := declared.Find(rule.field)
 		switch {
 		case !known:
-			r.report.Add(path, &failure.CodecEncoding{Name: name, Reason: declared.Name + " has no such field"})
+			r.report.Add(rule.path, &failure.CodecEncoding{Name: rule.field, Encoding: rule.form, Reason: declared.Name + " has no such field"})
 		case declared.Fields[index].Type.Kind != datatype.KindDatetime:
-			r.report.Add(path, &failure.CodecEncoding{Name: name, Reason: "it is " + typing.TypeText(declared.Fields[index].Type) + ", not DATETIME"})
-		case encoded[name]:
-			r.report.Add(path, &failure.DuplicateField{Name: name, Construct: "ENCODE"})
+			r.report.Add(rule.path, &failure.CodecEncoding{
+				Name: rule.field, Encoding: rule.form, Reason: "it is " + typing.TypeText(declared.Fields[index].Type) + ", not DATETIME",
+			})
+		case encoded[rule.field] != "":
+			r.report.Add(rule.path, &failure.DuplicateField{Name: rule.field, Construct: "ENCODE"})
 		}
-		encoded[name] = true
+		encoded[rule.field] = rule.form
 	}
 	return encoded
 }
@@ -233,7 +262,8 @@ func documentFields(list []model.WireJSONField) []wireField {
 		f := &list[i]
 		fields[i] = wireField{
 			name: f.Name, text: f.Type.String(), optional: f.Optional, isText: f.Type == model.JSONTypeString,
-			carries: func(field datatype.Type, encoded bool) bool { return documentCarries(f.Type, field, encoded) },
+			isNumber: f.Type == model.JSONTypeInteger || f.Type == model.JSONTypeNumber,
+			carries:  func(field datatype.Type, encoded bool) bool { return documentCarries(f.Type, field, encoded) },
 		}
 	}
 	return fields

@@ -57,8 +57,11 @@ type Processor struct {
 // Operation is what a processor does. OperationVisitor lists its variants.
 type Operation interface{ accept(OperationVisitor) }
 
-// Junction passes every row.
-type Junction struct{}
+// Junction passes every row, or one for each element of its lists.
+type Junction struct {
+	// Unnest are the columns of the input that hold those lists.
+	Unnest []uint32
+}
 
 // Reingest passes every row to the branch that its route builds; a route without a key construction
 // keeps the key, or drops it when its relay has no branch.

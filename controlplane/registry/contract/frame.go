@@ -12,6 +12,8 @@ import (
 // frame is what surrounds the expressions of a node: the rows that they can read. A missing row
 // makes the scopes that would read it unavailable, whatever the clause is.
 type frame struct {
+	// failedInput is what error routes read in place of the input; nil where that is the input itself.
+	failedInput                                     *typing.Shape
 	input, left, right, generated, branch, metadata *typing.Shape
 	// finished is the finished row of the route.
 	finished *typing.Shape

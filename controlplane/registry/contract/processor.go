@@ -1,6 +1,8 @@
 package contract
 
 import (
+	"cmp"
+
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/clause"
 	"nervix/generated/failure"
@@ -55,7 +57,7 @@ func setRouteForms(routes []model.SetRoute) []form {
 func (r *resolver) VisitJunction(m *model.Junction) Contract {
 	return r.processor(
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, routeForms(m.Routes)},
-		func(*frame) Operation { return &Junction{} }, transforming("a junction"),
+		func(f *frame) Operation { return &Junction{Unnest: r.unnest(m.Unnest, f)} }, transforming("a junction"),
 	)
 }
 
@@ -149,7 +151,7 @@ func (r *resolver) route(m *form, branch string, around *frame, place func(*fram
 	failed := frame{left: around.left, right: around.right, states: around.states}
 	if where.set != clause.WindowSet || m.late {
 		// A row of a window has many inputs.
-		failed.input = around.input
+		failed.input = cmp.Or(around.failedInput, around.input)
 	}
 	resolved.OnError = r.policy(m.path+".message_error", m.failed, failing{frame: failed, output: relay.Shape, branches: []string{branch}})
 	return resolved

@@ -37,7 +37,7 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 		return v.lookupHashMap(e, called)
 	}
 	arguments, ok := v.arguments(e.Arguments)
-	if !ok {
+	if !ok || !v.fitArguments(called, arguments) || !v.constants(called, arguments) {
 		return nil
 	}
 	result, ok := v.resolve(called, arguments)

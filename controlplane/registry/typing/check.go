@@ -100,8 +100,9 @@ func Value(report *violation.Report, env *Environment, path string, e model.Expr
 		return nil
 	}
 	value, before := typed.Facts(), report.Count()
-	if !value.Type.Equal(&target.Type) {
-		report.Add(path, mismatch(target.Type, value.Type))
+	typed, refused := fit(typed, target.Type)
+	if refused != nil {
+		report.Add(path, refused)
 	}
 	if value.Nullable && !target.Nullable {
 		report.Add(path, &failure.NullForRequiredField{Name: target.Name})
@@ -283,14 +284,14 @@ func (v *visitor) VisitBinary(e *model.Binary) Expression {
 	if left == nil || right == nil {
 		return nil
 	}
-	l, r := left.Facts(), right.Facts()
 	rule := binaryRules[e.Operator]
-	if !l.Type.Equal(&r.Type) {
-		v.report.Add(v.path, mismatch(l.Type, r.Type))
+	left, right, alike := v.operands(rule, left, right)
+	if !alike {
 		return nil
 	}
+	l, r := left.Facts(), right.Facts()
 	if !rule.accepts(l.Type) {
-		v.report.Add(v.path, &failure.UnsupportedBinary{Operator: rule.text, Type: TypeText(l.Type)})
+		v.report.Add(v.path, &failure.UnsupportedBinary{Operator: rule.text, Type: TypeText(l.Type), Advice: timeAdvice(rule, l.Type, r.Type)})
 		return nil
 	}
 	known := Facts{Type: l.Type, Nullable: l.Nullable || r.Nullable, Sensitive: l.Sensitive || r.Sensitive}

@@ -105,9 +105,9 @@ func (v *visitor) match(path string, e model.Expression, operand datatype.Type) 
 	if typed == nil {
 		return nil
 	}
-	if kind := typed.Facts().Type; !kind.Equal(&operand) {
-		v.report.Add(path, mismatch(operand, kind))
-		return nil
+	typed, refused := fit(typed, operand)
+	if refused != nil {
+		v.report.Add(path, refused)
 	}
 	return typed
 }
@@ -122,39 +122,34 @@ type result struct {
 // take. It returns nil after recording violations.
 func (v *visitor) results(arms []result) []Expression {
 	typed, ok := make([]Expression, len(arms)), true
-	var common *datatype.Type
+	some := false
 	for i, arm := range arms {
 		if _, null := arm.value.(*model.NullLiteral); null {
 			continue
 		}
 		typed[i] = v.check(arm.path, arm.value)
-		if typed[i] == nil {
-			ok = false
-			continue
+		if typed[i] != nil && !some && IsCollection(typed[i].Facts().Type) {
+			v.report.Add(arm.path, &failure.UnsupportedType{Construct: "a conditional", Type: TypeText(typed[i].Facts().Type)})
+			typed[i] = nil
 		}
-		kind := typed[i].Facts().Type
-		switch {
-		case common == nil && IsCollection(kind):
-			v.report.Add(arm.path, &failure.UnsupportedType{Construct: "a conditional", Type: TypeText(kind)})
-			ok = false
-		case common == nil:
-			common = &kind
-		case !kind.Equal(common):
-			v.report.Add(arm.path, mismatch(*common, kind))
+		ok, some = ok && typed[i] != nil, some || typed[i] != nil
+	}
+	if ok && !some {
+		v.report.Add(v.path, &failure.UntypedNull{})
+		return nil
+	}
+	common := commonType(typed...)
+	for i, result := range typed {
+		var refused *failure.TypeMismatch
+		if result == nil {
+			typed[i] = Null(common)
+		} else if typed[i], refused = fit(result, common); refused != nil {
+			v.report.Add(arms[i].path, refused)
 			ok = false
 		}
 	}
 	if !ok {
 		return nil
-	}
-	if common == nil {
-		v.report.Add(v.path, &failure.UntypedNull{})
-		return nil
-	}
-	for i := range typed {
-		if typed[i] == nil {
-			typed[i] = Null(*common)
-		}
 	}
 	return typed
 }

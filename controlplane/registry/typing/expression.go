@@ -60,6 +60,8 @@ type Binary struct {
 type Cast struct {
 	facts
 	Operand Expression
+	// implied tells that nobody wrote the cast: it gives literals the type of their place.
+	implied bool
 }
 
 // Call calls a built-in function.

@@ -74,12 +74,14 @@ func (v *visitor) VisitUDFCall(e *model.UDFCall) Expression {
 	known := called.Type
 	for i, argument := range arguments {
 		value, parameter := argument.Facts(), &called.Parameters[i]
-		if !value.Type.Equal(&parameter.Type) {
+		fitted, refused := fit(argument, parameter.Type)
+		if refused != nil {
 			v.report.Add(v.path, &failure.UnsupportedFunction{
 				Function: "udf::" + called.Name, Arguments: typeTexts(arguments), Signatures: []string{called.text()},
 			})
 			return nil
 		}
+		arguments[i] = fitted
 		known.Nullable = known.Nullable || value.Nullable && !parameter.Nullable
 		known.Sensitive = known.Sensitive || value.Sensitive
 	}

@@ -156,20 +156,17 @@ func (c *checker) item(path string, e model.Expression, name string, target data
 		return c.array(path, nested, name, target)
 	}
 	value := c.check(path, e)
-	switch {
-	case value == nil:
+	if value == nil {
 		return nil
-	case !typeOf(value).Equal(&target):
-		c.report.Add(path, mismatch(target, *typeOf(value)))
+	}
+	value, refused := fit(value, target)
+	switch {
+	case refused != nil:
+		c.report.Add(path, refused)
 		return nil
 	case value.Facts().Nullable:
 		c.report.Add(path, &failure.NullForRequiredField{Name: name})
 		return nil
 	}
 	return value
-}
-
-func typeOf(e Expression) *datatype.Type {
-	known := e.Facts()
-	return &known.Type
 }

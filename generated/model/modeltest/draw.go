@@ -194,6 +194,24 @@ func DrawCodec(t *rapid.T, depth int) *model.Codec {
 		Encodings: canonicaltest.List(t, "Encodings", 0, 3, func() string {
 			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Encodings")
 		}),
+		Epochs: canonicaltest.List(t, "Epochs", 0, max(0, min(3, depth)), func() model.EpochEncoding {
+			return *DrawEpochEncoding(t, depth-1)
+		}),
+	}
+}
+
+// EpochEncoding draws values of any shape.
+func EpochEncoding() *rapid.Generator[*model.EpochEncoding] {
+	return rapid.Custom(func(t *rapid.T) *model.EpochEncoding {
+		return DrawEpochEncoding(t, canonicaltest.Depth)
+	})
+}
+
+// DrawEpochEncoding draws a value that nests freely for depth levels.
+func DrawEpochEncoding(t *rapid.T, _ int) *model.EpochEncoding {
+	return &model.EpochEncoding{
+		Field:        rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Field"),
+		Milliseconds: rapid.Bool().Draw(t, "Milliseconds"),
 	}
 }
 
@@ -1304,6 +1322,24 @@ func DrawJunction(t *rapid.T, depth int) *model.Junction {
 		Routes: canonicaltest.List(t, "Routes", 1, max(1, min(3, depth)), func() model.Route {
 			return *DrawRoute(t, depth-1)
 		}),
+		Unnest: canonicaltest.List(t, "Unnest", 0, max(0, min(3, depth)), func() model.UnnestedList {
+			return *DrawUnnestedList(t, depth-1)
+		}),
+	}
+}
+
+// UnnestedList draws values of any shape.
+func UnnestedList() *rapid.Generator[*model.UnnestedList] {
+	return rapid.Custom(func(t *rapid.T) *model.UnnestedList {
+		return DrawUnnestedList(t, canonicaltest.Depth)
+	})
+}
+
+// DrawUnnestedList draws a value that nests freely for depth levels.
+func DrawUnnestedList(t *rapid.T, _ int) *model.UnnestedList {
+	return &model.UnnestedList{
+		Field: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Field"),
+		As:    rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "As"),
 	}
 }
 

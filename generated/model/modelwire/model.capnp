@@ -472,6 +472,17 @@ struct Codec {
   # Internal side.
   encodings @3 :List(Text);
   # DATETIME fields written as RFC 3339 text; none with a SYSLOG wire.
+  epochs @4 :List(EpochEncoding);
+  # DATETIME fields written as numbers; none with a SYSLOG wire.
+}
+
+struct EpochEncoding {
+  # ENCODE AS EPOCH or EPOCH_MS: a DATETIME as the time since 1970-01-01T00:00Z. An INTEGER or LONG
+  # is rounded down; a NUMBER, a DOUBLE and the value of a jaq program keep the fraction.
+  field @0 :Text;
+  # The field.
+  milliseconds @1 :Bool;
+  # EPOCH_MS instead of the seconds of EPOCH.
 }
 
 struct WireJSON {
@@ -1047,6 +1058,17 @@ struct Junction {
   # Dependencies in written order.
   routes @7 :List(Route);
   # At least one.
+  unnest @8 :List(UnnestedList);
+  # UNNEST: the routes get one row for each element of these lists, which run side by side. The
+  # other fields are repeated.
+}
+
+struct UnnestedList {
+  # One list of UNNEST. For the routes, its element takes its place in the input.
+  field @0 :Text;
+  # A VEC or ARRAY field of the input.
+  as @1 :Text;
+  # Name of the element; empty for that of the list.
 }
 
 struct Deduplicator {

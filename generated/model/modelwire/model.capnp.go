@@ -2313,12 +2313,12 @@ type Codec capnp.Struct
 const Codec_TypeID = 0xc1214bc277be16ff
 
 func NewCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return Codec(st), err
 }
 
 func NewRootCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return Codec(st), err
 }
 
@@ -2432,14 +2432,114 @@ func (s Codec) NewEncodings(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
 	return l, err
 }
+func (s Codec) Epochs() (EpochEncoding_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return EpochEncoding_List(p.List()), err
+}
+
+func (s Codec) HasEpochs() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Codec) SetEpochs(v EpochEncoding_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewEpochs sets the epochs field to a newly
+// allocated EpochEncoding_List, preferring placement in s's segment.
+func (s Codec) NewEpochs(n int32) (EpochEncoding_List, error) {
+	l, err := NewEpochEncoding_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return EpochEncoding_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
 
 // Codec_List is a list of Codec.
 type Codec_List = capnp.StructList[Codec]
 
 // NewCodec creates a new list of Codec.
 func NewCodec_List(s *capnp.Segment, sz int32) (Codec_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
 	return capnp.StructList[Codec](l), err
+}
+
+type EpochEncoding capnp.Struct
+
+// EpochEncoding_TypeID is the unique identifier for the type EpochEncoding.
+const EpochEncoding_TypeID = 0xd658dc5f1bd89530
+
+func NewEpochEncoding(s *capnp.Segment) (EpochEncoding, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return EpochEncoding(st), err
+}
+
+func NewRootEpochEncoding(s *capnp.Segment) (EpochEncoding, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return EpochEncoding(st), err
+}
+
+func ReadRootEpochEncoding(msg *capnp.Message) (EpochEncoding, error) {
+	root, err := msg.Root()
+	return EpochEncoding(root.Struct()), err
+}
+
+func (s EpochEncoding) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (EpochEncoding) DecodeFromPtr(p capnp.Ptr) EpochEncoding {
+	return EpochEncoding(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s EpochEncoding) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s EpochEncoding) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s EpochEncoding) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s EpochEncoding) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s EpochEncoding) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s EpochEncoding) HasField() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s EpochEncoding) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s EpochEncoding) SetField(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s EpochEncoding) Milliseconds() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s EpochEncoding) SetMilliseconds(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// EpochEncoding_List is a list of EpochEncoding.
+type EpochEncoding_List = capnp.StructList[EpochEncoding]
+
+// NewEpochEncoding creates a new list of EpochEncoding.
+func NewEpochEncoding_List(s *capnp.Segment, sz int32) (EpochEncoding_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[EpochEncoding](l), err
 }
 
 type WireJSON capnp.Struct
@@ -8445,12 +8545,12 @@ type Junction capnp.Struct
 const Junction_TypeID = 0xc2017061dbd29b21
 
 func NewJunction(s *capnp.Segment) (Junction, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8})
 	return Junction(st), err
 }
 
 func NewRootJunction(s *capnp.Segment) (Junction, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8})
 	return Junction(st), err
 }
 
@@ -8648,14 +8748,124 @@ func (s Junction) NewRoutes(n int32) (Route_List, error) {
 	err = capnp.Struct(s).SetPtr(6, l.ToPtr())
 	return l, err
 }
+func (s Junction) Unnest() (UnnestedList_List, error) {
+	p, err := capnp.Struct(s).Ptr(7)
+	return UnnestedList_List(p.List()), err
+}
+
+func (s Junction) HasUnnest() bool {
+	return capnp.Struct(s).HasPtr(7)
+}
+
+func (s Junction) SetUnnest(v UnnestedList_List) error {
+	return capnp.Struct(s).SetPtr(7, v.ToPtr())
+}
+
+// NewUnnest sets the unnest field to a newly
+// allocated UnnestedList_List, preferring placement in s's segment.
+func (s Junction) NewUnnest(n int32) (UnnestedList_List, error) {
+	l, err := NewUnnestedList_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return UnnestedList_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(7, l.ToPtr())
+	return l, err
+}
 
 // Junction_List is a list of Junction.
 type Junction_List = capnp.StructList[Junction]
 
 // NewJunction creates a new list of Junction.
 func NewJunction_List(s *capnp.Segment, sz int32) (Junction_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8}, sz)
 	return capnp.StructList[Junction](l), err
+}
+
+type UnnestedList capnp.Struct
+
+// UnnestedList_TypeID is the unique identifier for the type UnnestedList.
+const UnnestedList_TypeID = 0xcf111e1385401608
+
+func NewUnnestedList(s *capnp.Segment) (UnnestedList, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return UnnestedList(st), err
+}
+
+func NewRootUnnestedList(s *capnp.Segment) (UnnestedList, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return UnnestedList(st), err
+}
+
+func ReadRootUnnestedList(msg *capnp.Message) (UnnestedList, error) {
+	root, err := msg.Root()
+	return UnnestedList(root.Struct()), err
+}
+
+func (s UnnestedList) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (UnnestedList) DecodeFromPtr(p capnp.Ptr) UnnestedList {
+	return UnnestedList(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s UnnestedList) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s UnnestedList) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s UnnestedList) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s UnnestedList) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s UnnestedList) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s UnnestedList) HasField() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s UnnestedList) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s UnnestedList) SetField(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s UnnestedList) As() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s UnnestedList) HasAs() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s UnnestedList) AsBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s UnnestedList) SetAs(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// UnnestedList_List is a list of UnnestedList.
+type UnnestedList_List = capnp.StructList[UnnestedList]
+
+// NewUnnestedList creates a new list of UnnestedList.
+func NewUnnestedList_List(s *capnp.Segment, sz int32) (UnnestedList_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[UnnestedList](l), err
 }
 
 type Deduplicator capnp.Struct

@@ -784,6 +784,24 @@ func DrawCodec(t *rapid.T, depth int) *revision.Codec {
 		Name:   canonicaltest.Text().Draw(t, "Name"),
 		Schema: rapid.Uint32().Draw(t, "Schema"),
 		Wire:   DrawCodecWire(t, depth-1),
+		Epochs: canonicaltest.List(t, "Epochs", 0, max(0, min(3, depth)), func() revision.EpochColumn {
+			return *DrawEpochColumn(t, depth-1)
+		}),
+	}
+}
+
+// EpochColumn draws values of any shape.
+func EpochColumn() *rapid.Generator[*revision.EpochColumn] {
+	return rapid.Custom(func(t *rapid.T) *revision.EpochColumn {
+		return DrawEpochColumn(t, canonicaltest.Depth)
+	})
+}
+
+// DrawEpochColumn draws a value that nests freely for depth levels.
+func DrawEpochColumn(t *rapid.T, _ int) *revision.EpochColumn {
+	return &revision.EpochColumn{
+		Column:       rapid.Uint32().Draw(t, "Column"),
+		Milliseconds: rapid.Bool().Draw(t, "Milliseconds"),
 	}
 }
 
@@ -1225,14 +1243,20 @@ func DrawIngestor(t *rapid.T, depth int) *revision.Ingestor {
 	}
 }
 
-// Junction gives the only value there is.
+// Junction draws values of any shape.
 func Junction() *rapid.Generator[*revision.Junction] {
-	return rapid.Just(&revision.Junction{})
+	return rapid.Custom(func(t *rapid.T) *revision.Junction {
+		return DrawJunction(t, canonicaltest.Depth)
+	})
 }
 
-// DrawJunction gives the only value there is.
-func DrawJunction(*rapid.T, int) *revision.Junction {
-	return &revision.Junction{}
+// DrawJunction draws a value that nests freely for depth levels.
+func DrawJunction(t *rapid.T, depth int) *revision.Junction {
+	return &revision.Junction{
+		Unnest: canonicaltest.List(t, "Unnest", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Unnest")
+		}),
+	}
 }
 
 // Deduplicator draws values of any shape.

@@ -707,6 +707,16 @@ struct Codec {
   # Index in Schemas.
   wire @2 :CodecWire;
   # The external side.
+  epochs @3 :List(EpochColumn);
+  # The DATETIME fields that are numbers on the wire.
+}
+
+struct EpochColumn {
+  # A DATETIME written as the time since the Unix epoch.
+  column @0 :UInt32;
+  # Index of the schema field.
+  milliseconds @1 :Bool;
+  # Milliseconds instead of seconds.
 }
 
 struct ResourceVersion {
@@ -988,6 +998,9 @@ struct Ingestor {
 
 struct Junction {
   # Processor plan of a junction.
+  unnest @0 :List(UInt32);
+  # Columns of the input that hold lists. The routes read one row for each element, in which the
+  # elements stand for the lists.
 }
 
 struct Deduplicator {

@@ -5214,12 +5214,12 @@ type Codec capnp.Struct
 const Codec_TypeID = 0x927f1e883671658e
 
 func NewCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Codec(st), err
 }
 
 func NewRootCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Codec(st), err
 }
 
@@ -5300,13 +5300,104 @@ func (s Codec) NewWire() (CodecWire, error) {
 	return ss, err
 }
 
+func (s Codec) Epochs() (EpochColumn_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return EpochColumn_List(p.List()), err
+}
+
+func (s Codec) HasEpochs() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Codec) SetEpochs(v EpochColumn_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewEpochs sets the epochs field to a newly
+// allocated EpochColumn_List, preferring placement in s's segment.
+func (s Codec) NewEpochs(n int32) (EpochColumn_List, error) {
+	l, err := NewEpochColumn_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return EpochColumn_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
 // Codec_List is a list of Codec.
 type Codec_List = capnp.StructList[Codec]
 
 // NewCodec creates a new list of Codec.
 func NewCodec_List(s *capnp.Segment, sz int32) (Codec_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
 	return capnp.StructList[Codec](l), err
+}
+
+type EpochColumn capnp.Struct
+
+// EpochColumn_TypeID is the unique identifier for the type EpochColumn.
+const EpochColumn_TypeID = 0xfa1c922152de46b3
+
+func NewEpochColumn(s *capnp.Segment) (EpochColumn, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return EpochColumn(st), err
+}
+
+func NewRootEpochColumn(s *capnp.Segment) (EpochColumn, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return EpochColumn(st), err
+}
+
+func ReadRootEpochColumn(msg *capnp.Message) (EpochColumn, error) {
+	root, err := msg.Root()
+	return EpochColumn(root.Struct()), err
+}
+
+func (s EpochColumn) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (EpochColumn) DecodeFromPtr(p capnp.Ptr) EpochColumn {
+	return EpochColumn(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s EpochColumn) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s EpochColumn) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s EpochColumn) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s EpochColumn) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s EpochColumn) Column() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s EpochColumn) SetColumn(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s EpochColumn) Milliseconds() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s EpochColumn) SetMilliseconds(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
+// EpochColumn_List is a list of EpochColumn.
+type EpochColumn_List = capnp.StructList[EpochColumn]
+
+// NewEpochColumn creates a new list of EpochColumn.
+func NewEpochColumn_List(s *capnp.Segment, sz int32) (EpochColumn_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[EpochColumn](l), err
 }
 
 type ResourceVersion capnp.Struct
@@ -7850,12 +7941,12 @@ type Junction capnp.Struct
 const Junction_TypeID = 0xe3b1051ccd24fc8b
 
 func NewJunction(s *capnp.Segment) (Junction, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
 	return Junction(st), err
 }
 
 func NewRootJunction(s *capnp.Segment) (Junction, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
 	return Junction(st), err
 }
 
@@ -7886,13 +7977,36 @@ func (s Junction) Message() *capnp.Message {
 func (s Junction) Segment() *capnp.Segment {
 	return capnp.Struct(s).Segment()
 }
+func (s Junction) Unnest() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s Junction) HasUnnest() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Junction) SetUnnest(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewUnnest sets the unnest field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s Junction) NewUnnest(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
 
 // Junction_List is a list of Junction.
 type Junction_List = capnp.StructList[Junction]
 
 // NewJunction creates a new list of Junction.
 func NewJunction_List(s *capnp.Segment, sz int32) (Junction_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
 	return capnp.StructList[Junction](l), err
 }
 

@@ -168,7 +168,14 @@ func (d *Decoder) value(at, row int, field *field, column *codec.Column) (int, b
 		if len(d.data)-at < 8 {
 			return at, d.fail(at, "the record is cut short")
 		}
-		column.Set64(row, binary.LittleEndian.Uint64(d.data[at:]))
+		bits := binary.LittleEndian.Uint64(d.data[at:])
+		if field.epoch != 0 {
+			nanoseconds, ok := field.epoch.OfFloat(math.Float64frombits(bits), 64)
+			if bits = uint64(nanoseconds); !ok {
+				return at, d.mistyped(field, field.epoch.Expected(false))
+			}
+		}
+		column.Set64(row, bits)
 		return at + 8, true
 	case revision.AvroTypeBoolean:
 		if at == len(d.data) {
@@ -194,6 +201,13 @@ func (d *Decoder) integer(at, row int, field *field, column *codec.Column) (int,
 	}
 	if field.wire == revision.AvroTypeInt && value != int64(int32(value)) {
 		return at, d.fail(at, "an int has more than 32 bits")
+	}
+	if field.epoch != 0 {
+		if value, ok = field.epoch.OfCount(value); !ok {
+			return at, d.mistyped(field, field.epoch.Expected(true))
+		}
+		column.Set64(row, uint64(value))
+		return next, true
 	}
 	magnitude := uint64(value)
 	if value < 0 {

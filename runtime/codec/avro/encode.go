@@ -2,6 +2,7 @@ package avro
 
 import (
 	"encoding/binary"
+	"math"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -90,6 +91,9 @@ func (f *field) innermost() *field {
 func (e *Encoder) append(to []byte, field *field, view *codec.View, row int) ([]byte, bool) {
 	switch field.wire {
 	case revision.AvroTypeInt, revision.AvroTypeLong:
+		if field.epoch != 0 {
+			return binary.AppendVarint(to, field.epoch.Count(int64(view.Bits64(row)))), true
+		}
 		magnitude, negative := view.Integer(row)
 		value := int64(magnitude)
 		if negative {
@@ -100,6 +104,9 @@ func (e *Encoder) append(to []byte, field *field, view *codec.View, row int) ([]
 	case revision.AvroTypeFloat:
 		return binary.LittleEndian.AppendUint32(to, view.Bits32(row)), true
 	case revision.AvroTypeDouble:
+		if field.epoch != 0 {
+			return binary.LittleEndian.AppendUint64(to, math.Float64bits(field.epoch.Float(int64(view.Bits64(row))))), true
+		}
 		return binary.LittleEndian.AppendUint64(to, view.Bits64(row)), true
 	case revision.AvroTypeBoolean:
 		if view.Bool(row) {

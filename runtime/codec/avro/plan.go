@@ -4,6 +4,8 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/codec"
+	"nervix/runtime/instant"
 )
 
 // format names the wire format in failures.
@@ -18,6 +20,7 @@ type field struct {
 	union    bool // of null and the type
 	nullable bool // a null fits the column
 	items    *field
+	epoch    instant.Unit // of a DATETIME that is a long or a double
 }
 
 // compile checks that the wire fields fit the schema. The failure is CodecMismatch.
@@ -34,12 +37,14 @@ func compile(from *revision.Codec, schema *revision.Schema) ([]field, error) {
 		}
 		bound[external.Column] = true
 		inner := &schema.Fields[external.Column]
-		if !fits(external, inner.Type.Kind) {
+		epoch := codec.Epoch(from, int(external.Column))
+		counted := epoch != 0 && inner.Type.Kind == datatype.KindDatetime && (external.Type == revision.AvroTypeLong || external.Type == revision.AvroTypeDouble)
+		if !counted && (epoch != 0 || !fits(external, inner.Type.Kind)) {
 			return nil, &failure.CodecMismatch{Codec: from.Name, Name: inner.Name}
 		}
 		fields[i] = field{
 			name: external.Name, column: int(external.Column), kind: inner.Type.Kind, wire: external.Type,
-			union: external.Optional, nullable: inner.Nullable, items: items(external.Name, &inner.Type),
+			union: external.Optional, nullable: inner.Nullable, items: items(external.Name, &inner.Type), epoch: epoch,
 		}
 	}
 	return fields, nil

@@ -132,6 +132,8 @@ func (c *cursor) convert(out []byte, from, to *Schema) (_ []byte, ok bool) {
 		return out, false
 	case from.unit > 0 && to.kind == kindString:
 		return convertInstant(out, c.long(), from.unit)
+	case from.unit > 0 && to.unit > 0:
+		return convertUnit(out, c.long(), from.unit, to)
 	case from.integer():
 		return convertInteger(out, c.long(), to)
 	case from.kind == kindEnum:
@@ -173,6 +175,16 @@ func convertInteger(out []byte, value int64, to *Schema) ([]byte, bool) {
 		return binary.LittleEndian.AppendUint32(out, math.Float32bits(float32(value))), true
 	}
 	return binary.LittleEndian.AppendUint64(out, math.Float64bits(float64(value))), true
+}
+
+// convertUnit appends a count of units in the unit of another schema, rounded toward the past.
+func convertUnit(out []byte, count int64, unit time.Duration, to *Schema) ([]byte, bool) {
+	if unit < to.unit {
+		return convertInteger(out, instant.Unit(to.unit/unit).Count(count), to)
+	}
+	count, ok := instant.Unit(unit / to.unit).OfCount(count)
+	out, fits := convertInteger(out, count, to)
+	return out, ok && fits
 }
 
 // convertInstant appends a count of units as RFC 3339 text.

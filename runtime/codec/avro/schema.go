@@ -83,6 +83,9 @@ func SchemaOf(from *revision.Codec, schema *revision.Schema) (*Schema, error) {
 
 func (f *field) schema() *Schema {
 	made := plain(strings.ToLower(f.wire.String()))
+	if f.wire == revision.AvroTypeLong {
+		made.unit = time.Duration(f.epoch)
+	}
 	if f.items != nil {
 		made.items = f.items.schema()
 	}

@@ -73,7 +73,7 @@ func (e *Encoder) record(row int) {
 		}
 		to = append(to, e.keys[i]...)
 		var ok bool
-		if to, ok = e.append(to, field.Kind, view, row); !ok {
+		if to, ok = e.append(to, field, view, row); !ok {
 			err := &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: format}
 			e.path.Reset()
 			e.records.End(start, to, err)
@@ -84,8 +84,8 @@ func (e *Encoder) record(row int) {
 }
 
 // append writes the value of a row; false for a non-finite number.
-func (e *Encoder) append(to []byte, kind datatype.Kind, view *codec.View, row int) ([]byte, bool) {
-	switch kind {
+func (e *Encoder) append(to []byte, field *codec.Field, view *codec.View, row int) ([]byte, bool) {
+	switch field.Kind {
 	case datatype.KindString:
 		return appendText(to, view.Text(row)), true
 	case datatype.KindF64:
@@ -95,6 +95,9 @@ func (e *Encoder) append(to []byte, kind datatype.Kind, view *codec.View, row in
 		value := view.Single(row)
 		return binary.BigEndian.AppendUint32(append(to, majorSimple<<5|infoOne+2), math.Float32bits(value)), value-value == 0
 	case datatype.KindDatetime:
+		if field.Epoch != 0 {
+			return appendEpoch(to, field, int64(view.Bits64(row))), true
+		}
 		e.scratch = instant.Append(e.scratch[:0], int64(view.Bits64(row)))
 		to = appendHead(to, majorText, uint64(len(e.scratch)))
 		return append(to, e.scratch...), true
@@ -104,7 +107,7 @@ func (e *Encoder) append(to []byte, kind datatype.Kind, view *codec.View, row in
 		}
 		return append(to, majorSimple<<5|simpleFalse), true
 	case datatype.KindArray, datatype.KindVec:
-		return e.items(to, view, row)
+		return e.items(to, field.Items, view, row)
 	}
 	magnitude, negative := view.Integer(row)
 	if negative {
@@ -113,19 +116,30 @@ func (e *Encoder) append(to []byte, kind datatype.Kind, view *codec.View, row in
 	return appendHead(to, majorUnsigned, magnitude), true
 }
 
-func (e *Encoder) items(to []byte, view *codec.View, row int) ([]byte, bool) {
+func (e *Encoder) items(to []byte, items *codec.Field, view *codec.View, row int) ([]byte, bool) {
 	from, end := view.Span(row)
 	to = appendHead(to, majorArray, uint64(end-from))
 	e.path.Enter()
 	for item := from; item < end; item++ {
 		e.path.At(item - from)
 		var ok bool
-		if to, ok = e.append(to, view.Items.Kind, view.Items, item); !ok {
+		if to, ok = e.append(to, items, view.Items, item); !ok {
 			return to, false
 		}
 	}
 	e.path.Leave()
 	return to, true
+}
+
+func appendEpoch(to []byte, field *codec.Field, nanoseconds int64) []byte {
+	switch count := field.Epoch.Count(nanoseconds); {
+	case !field.Whole && nanoseconds%int64(field.Epoch) != 0:
+		return binary.BigEndian.AppendUint64(append(to, majorSimple<<5|infoOne+3), math.Float64bits(field.Epoch.Float(nanoseconds)))
+	case count < 0:
+		return appendHead(to, majorNegative, uint64(^count))
+	default:
+		return appendHead(to, majorUnsigned, uint64(count))
+	}
 }
 
 // appendHead writes the beginning of an item.

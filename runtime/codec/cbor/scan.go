@@ -34,6 +34,7 @@ const (
 	leastSimple     = 32 // simple values in a byte of their own begin here
 
 	tagDateTime      = 0
+	tagEpoch         = 1
 	tagSelfDescribed = 55799
 
 	stop = majorSimple<<5 | infoIndefinite

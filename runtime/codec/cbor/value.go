@@ -28,6 +28,9 @@ func (d *Decoder) value(at, row int, field *codec.Field, column *codec.Column) (
 			column.SetBool(row, h.value == simpleTrue)
 		}
 	case datatype.KindDatetime:
+		if field.Epoch != 0 {
+			return d.epochValue(h, next, row, field, column)
+		}
 		return d.datetimeValue(h, next, row, field, column)
 	case datatype.KindArray, datatype.KindVec:
 		return d.items(h, next, row, field, column)
@@ -91,6 +94,32 @@ func (d *Decoder) datetimeValue(h head, at, row int, field *codec.Field, column 
 	if !ok {
 		d.err = &failure.FieldType{Name: d.path.Name(field.Name), Expected: instant.Expected(d.scratch)}
 		return at, false
+	}
+	column.Set64(row, uint64(nanoseconds))
+	return at, true
+}
+
+func (d *Decoder) epochValue(h head, at, row int, field *codec.Field, column *codec.Column) (int, bool) {
+	ok, unit := true, field.Epoch
+	if h.major == majorTag && h.value == tagEpoch { // the tag says seconds, whatever the codec says
+		if h, at, ok = d.head(at); !ok {
+			return at, false
+		}
+		unit = instant.Seconds
+	}
+	var nanoseconds int64
+	switch {
+	case h.float() && !field.Whole:
+		nanoseconds, ok = unit.OfFloat(h.number(), 64)
+	case h.major == majorUnsigned:
+		nanoseconds, ok = unit.OfCount(int64(min(h.value, math.MaxInt64)))
+	case h.major == majorNegative:
+		nanoseconds, ok = unit.OfCount(^int64(min(h.value, math.MaxInt64)))
+	default:
+		ok = false
+	}
+	if !ok {
+		return d.mistyped(h, at, field, unit.Expected(field.Whole))
 	}
 	column.Set64(row, uint64(nanoseconds))
 	return at, true

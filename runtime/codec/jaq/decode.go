@@ -31,30 +31,31 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	if !ok || wire.Ingestion == nil {
 		return nil, &failure.CodecMismatch{Codec: from.Name}
 	}
-	return NewFormDecoder(from.Name, documents(wire.Format), *wire.Ingestion, wire.MaxFuel, schema)
+	return NewFormDecoder(from, documents(wire.Format), *wire.Ingestion, wire.MaxFuel, schema)
 }
 
-// NewFormDecoder compiles a decoder of a form, whose values a program turns into rows. name and fuel
-// are those of the codec.
-func NewFormDecoder(name string, form Form, source string, fuel uint64, schema *revision.Schema) (*Decoder, error) {
+// NewFormDecoder compiles a decoder of a form, whose values a program turns into rows. fuel is that
+// of the codec.
+func NewFormDecoder(of *revision.Codec, form Form, source string, fuel uint64, schema *revision.Schema) (*Decoder, error) {
 	program, err := compile(source, fuel)
 	if err != nil {
-		return nil, (&failure.CodecMismatch{Codec: name}).WithCause(err)
+		return nil, (&failure.CodecMismatch{Codec: of.Name}).WithCause(err)
 	}
 	columns, err := codec.NewColumns(schema)
 	if err != nil {
 		return nil, err
 	}
 	columns.Swelling().Possible = true
-	return &Decoder{form: form, program: program, fields: fields(schema), columns: columns}, nil
+	return &Decoder{form: form, program: program, fields: fields(of, schema), columns: columns}, nil
 }
 
 // fields describes the internal fields.
-func fields(schema *revision.Schema) []codec.Field {
+func fields(of *revision.Codec, schema *revision.Schema) []codec.Field {
 	list := make([]codec.Field, len(schema.Fields))
 	for i := range schema.Fields {
 		field := &schema.Fields[i]
 		list[i] = codec.NewField(field.Name, &field.Type, field.Nullable)
+		list[i].Epoch = codec.Epoch(of, i)
 	}
 	return list
 }
@@ -177,6 +178,9 @@ func (d *Decoder) value(value any, row int, field *codec.Field, column *codec.Co
 	case datatype.KindString:
 		return d.text(value, row, field, column)
 	case datatype.KindDatetime:
+		if field.Epoch != 0 {
+			return d.epoch(value, row, field, column)
+		}
 		return d.datetime(value, row, field, column)
 	case datatype.KindArray, datatype.KindVec:
 		return d.items(value, row, field, column)
@@ -216,6 +220,21 @@ func (d *Decoder) datetime(value any, row int, field *codec.Field, column *codec
 	nanoseconds, ok := instant.Parse(text)
 	if !ok {
 		return d.mistyped(field, instant.Expected(text))
+	}
+	column.Set64(row, uint64(nanoseconds))
+	return nil
+}
+
+func (d *Decoder) epoch(value any, row int, field *codec.Field, column *codec.Column) error {
+	nanoseconds, ok := int64(0), false
+	switch value := value.(type) {
+	case int:
+		nanoseconds, ok = field.Epoch.OfCount(int64(value))
+	case float64:
+		nanoseconds, ok = field.Epoch.OfFloat(value, 64)
+	}
+	if !ok {
+		return d.mistyped(field, field.Epoch.Expected(false))
 	}
 	column.Set64(row, uint64(nanoseconds))
 	return nil

@@ -37,17 +37,17 @@ func NewEncoder(to *revision.Codec, schema *revision.Schema) (*Encoder, error) {
 	if !ok || wire.Emitting == nil {
 		return nil, &failure.CodecMismatch{Codec: to.Name}
 	}
-	return NewFormEncoder(to.Name, documents(wire.Format), *wire.Emitting, wire.MaxFuel, schema)
+	return NewFormEncoder(to, documents(wire.Format), *wire.Emitting, wire.MaxFuel, schema)
 }
 
-// NewFormEncoder compiles an encoder of a form, whose values a program makes of rows. name and fuel
-// are those of the codec.
-func NewFormEncoder(name string, form Form, source string, fuel uint64, schema *revision.Schema) (*Encoder, error) {
+// NewFormEncoder compiles an encoder of a form, whose values a program makes of rows. fuel is that
+// of the codec.
+func NewFormEncoder(of *revision.Codec, form Form, source string, fuel uint64, schema *revision.Schema) (*Encoder, error) {
 	program, err := compile(source, fuel)
 	if err != nil {
-		return nil, (&failure.CodecMismatch{Codec: name}).WithCause(err)
+		return nil, (&failure.CodecMismatch{Codec: of.Name}).WithCause(err)
 	}
-	e := &Encoder{form: form, program: program, fields: fields(schema), views: make([]*codec.View, len(schema.Fields))}
+	e := &Encoder{form: form, program: program, fields: fields(of, schema), views: make([]*codec.View, len(schema.Fields))}
 	for i := range e.views {
 		e.views[i] = codec.NewView(&schema.Fields[i].Type)
 	}
@@ -97,6 +97,10 @@ func (e *Encoder) object(row int) (map[string]any, error) {
 			}
 			continue
 		}
+		if field.Epoch != 0 {
+			object[field.Name] = epoch(field.Epoch, int64(view.Bits64(row)))
+			continue
+		}
 		value, ok := e.value(view, row)
 		if !ok {
 			err := &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: e.form.Name()}
@@ -134,6 +138,14 @@ func (e *Encoder) value(view *codec.View, row int) (any, bool) {
 		return new(big.Int).SetUint64(magnitude), true
 	}
 	return int(magnitude), true
+}
+
+// epoch returns an instant as a number, which has a fraction only where it needs one.
+func epoch(unit instant.Unit, nanoseconds int64) any {
+	if nanoseconds%int64(unit) == 0 {
+		return int(unit.Count(nanoseconds))
+	}
+	return unit.Float(nanoseconds)
 }
 
 // double returns the number that the shortest text of an F32 spells, as programs would read it in

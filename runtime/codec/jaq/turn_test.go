@@ -24,7 +24,7 @@ const (
 
 func constantDecoder(t *testing.T, form Form) *Decoder {
 	schema := &revision.Schema{Fields: []revision.Field{{Name: "t", Type: datatype.Type{Kind: datatype.KindString}}}}
-	d, err := NewFormDecoder("c", form, `{t: "a"}`, 0, schema)
+	d, err := NewFormDecoder(&revision.Codec{Name: "c"}, form, `{t: "a"}`, 0, schema)
 	require.NoError(t, err)
 	return d
 }

@@ -72,7 +72,7 @@ func (e *Encoder) record(row int) {
 		}
 		to = to[:used+key.put(to[used:cap(to)])]
 		var ok bool
-		if to, ok = e.append(to, field.Kind, view, row); !ok {
+		if to, ok = e.append(to, field, view, row); !ok {
 			err = &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: format}
 			e.path.Reset()
 			break
@@ -82,8 +82,8 @@ func (e *Encoder) record(row int) {
 }
 
 // append writes the value of a row; false for a non-finite number.
-func (e *Encoder) append(to []byte, kind datatype.Kind, view *codec.View, row int) ([]byte, bool) {
-	switch kind {
+func (e *Encoder) append(to []byte, field *codec.Field, view *codec.View, row int) ([]byte, bool) {
+	switch field.Kind {
 	case datatype.KindString:
 		return appendString(to, view.Text(row)), true
 	case datatype.KindU64:
@@ -93,19 +93,22 @@ func (e *Encoder) append(to []byte, kind datatype.Kind, view *codec.View, row in
 	case datatype.KindF32:
 		return appendSingle(to, view.Single(row))
 	case datatype.KindDatetime:
+		if field.Epoch != 0 {
+			return appendEpoch(to, field, int64(view.Bits64(row))), true
+		}
 		to = append(to, '"')
 		return append(instant.Append(to, int64(view.Bits64(row))), '"'), true
 	case datatype.KindBool:
 		return strconv.AppendBool(to, view.Bool(row)), true
 	case datatype.KindArray, datatype.KindVec:
-		return e.items(to, view, row)
+		return e.items(to, field.Items, view, row)
 	default:
 		magnitude, negative := view.Integer(row)
 		return appendInteger(to, magnitude, negative), true
 	}
 }
 
-func (e *Encoder) items(to []byte, view *codec.View, row int) ([]byte, bool) {
+func (e *Encoder) items(to []byte, items *codec.Field, view *codec.View, row int) ([]byte, bool) {
 	to = append(to, '[')
 	from, end := view.Span(row)
 	e.path.Enter()
@@ -115,10 +118,17 @@ func (e *Encoder) items(to []byte, view *codec.View, row int) ([]byte, bool) {
 		}
 		e.path.At(item - from)
 		var ok bool
-		if to, ok = e.append(to, view.Items.Kind, view.Items, item); !ok {
+		if to, ok = e.append(to, items, view.Items, item); !ok {
 			return to, false
 		}
 	}
 	e.path.Leave()
 	return append(to, ']'), true
+}
+
+func appendEpoch(to []byte, field *codec.Field, nanoseconds int64) []byte {
+	if field.Whole {
+		return strconv.AppendInt(to, field.Epoch.Count(nanoseconds), 10)
+	}
+	return field.Epoch.AppendDecimal(to, nanoseconds)
 }

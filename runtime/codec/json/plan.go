@@ -17,7 +17,7 @@ func compile(from *revision.Codec, schema *revision.Schema) (*revision.FieldWire
 	if !ok || wire.Format != revision.FieldFormatJson {
 		return nil, nil, &failure.CodecMismatch{Codec: from.Name}
 	}
-	fields, err := codec.Fields(from.Name, wire, schema)
+	fields, err := codec.Fields(from, wire, schema)
 	return wire, fields, err
 }
 

@@ -27,6 +27,9 @@ func (d *Decoder) value(at, row int, field *codec.Field, column *codec.Column) (
 	case datatype.KindBool:
 		return d.boolValue(at, row, field, column)
 	case datatype.KindDatetime:
+		if field.Epoch != 0 {
+			return d.epochValue(at, row, field, column)
+		}
 		return d.datetimeValue(at, row, field, column)
 	case datatype.KindArray, datatype.KindVec:
 		return d.items(at, row, field, column)
@@ -221,6 +224,23 @@ func (d *Decoder) datetimeValue(at, row int, field *codec.Field, column *codec.C
 	}
 	column.Set64(row, uint64(nanoseconds))
 	return end + 1, true
+}
+
+func (d *Decoder) epochValue(at, row int, field *codec.Field, column *codec.Column) (int, bool) {
+	if d.text[at] == '-' || d.text[at]-'0' <= 9 {
+		n := scanNumber(d.text, at)
+		if !n.ok {
+			return n.end, d.fail(n.end, "an invalid number")
+		}
+		if nanoseconds, ok := field.Epoch.OfDecimal(d.text[at:n.end]); ok && (n.integer || !field.Whole) {
+			column.Set64(row, uint64(nanoseconds))
+			return n.end, true
+		}
+	} else if next, ok := d.skipValue(at, 1); !ok {
+		return next, false
+	}
+	d.err = &failure.FieldType{Name: field.Name, Expected: field.Epoch.Expected(field.Whole)}
+	return at, false
 }
 
 func (d *Decoder) integerValue(at, row int, field *codec.Field, column *codec.Column) (int, bool) {

@@ -24,7 +24,7 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema, files content.Fil
 	if err != nil {
 		return nil, err
 	}
-	made, err := jaq.NewFormDecoder(from.Name, form{compiled}, *wire.Ingestion, wire.MaxFuel, schema)
+	made, err := jaq.NewFormDecoder(from, form{compiled}, *wire.Ingestion, wire.MaxFuel, schema)
 	if err != nil {
 		return nil, err
 	}
@@ -54,5 +54,5 @@ func NewEncoder(to *revision.Codec, schema *revision.Schema, files content.Files
 	if err != nil {
 		return nil, err
 	}
-	return jaq.NewFormEncoder(to.Name, form{compiled}, *wire.Emitting, wire.MaxFuel, schema)
+	return jaq.NewFormEncoder(to, form{compiled}, *wire.Emitting, wire.MaxFuel, schema)
 }
