@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"nervix/gen/cast"
+	"nervix/gen/client"
 	"nervix/gen/connector"
 	"nervix/gen/failure"
 	"nervix/gen/frame"
@@ -46,6 +47,7 @@ var families = []family{
 	{"function", function.Generate},
 	{"cast", cast.Generate},
 	{"frame", frame.Generate},
+	{"client", client.Generate},
 	{"parser", parser.Generate},
 	{"reference", reference.Generate},
 }

@@ -11,6 +11,7 @@ import (
 	"nervix/controlplane/fileset"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/session"
+	"nervix/generated/protocol"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector/intake"
@@ -111,8 +112,8 @@ func sessions(s *setting.Server) session.Config {
 	c.Version, c.Node = version, s.NodeID
 	c.Sessions, c.Commands, c.Notices, c.Window = s.SessionLimit, s.SessionRequestQueue, s.SessionNoticeQueue, s.SessionRowWindow
 	c.FrameBytes, c.Strangers = int(s.SessionFrameLimit), s.SessionLoginLimit
-	// A silent peer is probed after three quarters of the timeout and has the rest to answer.
-	c.KeepaliveTimeout = s.SessionIdleTimeout / 4
+	// A silent peer is probed before the timeout, and has the rest of it to answer.
+	c.KeepaliveTimeout = s.SessionIdleTimeout / protocol.AnswerDivisor
 	c.KeepaliveInterval = s.SessionIdleTimeout - c.KeepaliveTimeout
 	return c
 }

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"nervix/generated/metric"
+	"nervix/generated/protocol"
 	"nervix/runtime/budget"
 )
 
@@ -84,7 +85,7 @@ func DefaultConfig() Config {
 		FrameBytes:        16 << 20,
 		Sessions:          1024,
 		Strangers:         1024,
-		AuthDeadline:      10 * time.Second,
+		AuthDeadline:      protocol.LoginSeconds * time.Second,
 		Commands:          64,
 		Inspections:       16,
 		Subscriptions:     256,
@@ -103,7 +104,7 @@ func DefaultConfig() Config {
 
 const (
 	// smallFrameBytes bounds the frame of a peer that has not authenticated.
-	smallFrameBytes = 16 << 10
+	smallFrameBytes = protocol.LoginFrameBytes
 	// sessionFrames and serverFrames bound the bytes of waiting frames, in multiples of FrameBytes.
 	sessionFrames, serverFrames = 2, 16
 	// streamWindow is what a client may send on a stream before the server asks for it, and the least

@@ -16,6 +16,7 @@ import (
 	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
 	"nervix/generated/metric"
+	"nervix/generated/protocol"
 	wire "nervix/generated/session"
 	"nervix/runtime/budget"
 	"nervix/runtime/door"
@@ -80,7 +81,7 @@ func New(config Config, handler Handler) *Server {
 		grpc.KeepaliveParams(keepalive.ServerParameters{
 			MaxConnectionIdle: config.ConnectionIdle, Time: config.KeepaliveInterval, Timeout: config.KeepaliveTimeout,
 		}),
-		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: config.KeepaliveInterval / 4, PermitWithoutStream: true}),
+		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: config.KeepaliveInterval / protocol.PingDivisor, PermitWithoutStream: true}),
 		grpc.WaitForHandlers(true),
 	}
 	if config.TLS != nil {

@@ -7,6 +7,7 @@ import (
 	"go/format"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"nervix/gen/emit"
 	"nervix/gen/spec"
@@ -78,7 +79,11 @@ func generate(root, path string) error {
 	if err := output.Add(filepath.Base(path), text); err != nil {
 		return err
 	}
-	return output.Write(".go", ".fbs")
+	fingerprint := strings.TrimSuffix(filepath.Base(path), ".fbs") + ".fingerprint"
+	if err := output.Add(fingerprint, fmt.Appendf(nil, "%x\n", schema.Fingerprint())); err != nil {
+		return err
+	}
+	return output.Write(".go", ".fbs", ".fingerprint")
 }
 
 // printer collects the text of one Go file.

@@ -14,7 +14,7 @@ import (
 // pageParts are the grammar files in the order in which the page shows them, with what is worth
 // knowing about each.
 var pageParts = []struct{ title, file, intro string }{
-	{"Statements", "NsplParser.g4", "A request is a list of statements, each ended by `;`; the last mark may be left out. Several statements in one request need a transaction around them."},
+	{"Statements", "NsplParser.g4", "A request is a list of statements, each ended by `;`; the last mark may be left out. Several statements in one request need a transaction around them. `USE`, `LIST DOMAINS` and `UPLOAD RESOURCE` are [run by the client](clients.md#statements-that-are-the-clients-own); the server refuses their text."},
 	{"Ingestors and emitters", "NsplLink.g4", "What every source and sink offers is on the page of [sources and sinks](connectors.md)."},
 	{"Processing nodes", "NsplNode.g4", "Which fields and scopes the clauses of a node read is on the page of [functions and clauses](functions.md#clauses)."},
 	{"Shared clauses", "NsplShared.g4", ""},

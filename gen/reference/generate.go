@@ -22,6 +22,7 @@ var groups = []struct {
 }{
 	{"The language", []string{"language.md", "models.md", "bounds.md", "functions.md", "casts.md", "connectors.md", "shapes.md", "failures.md"}},
 	{"Operating", []string{"settings-nervix-server.md", "settings-nervix-cli.md", "metrics.md", "machines.md"}},
+	{"Client libraries", []string{"clients.md"}},
 }
 
 // Generate writes generated/reference/index.md below the root.

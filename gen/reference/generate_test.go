@@ -61,6 +61,10 @@ func TestLinksLeadSomewhere(t *testing.T) {
 	for _, path := range files {
 		for _, target := range linksOf(t, path) {
 			links++
+			if strings.HasPrefix(target, "../") && !strings.Contains(target, "#") {
+				_, err := os.Stat(filepath.Join(directory, target))
+				anchors[target] = err == nil
+			}
 			if strings.HasPrefix(target, "#") {
 				target = filepath.Base(path) + target
 			}

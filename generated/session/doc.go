@@ -19,6 +19,9 @@
 //     any other vector;
 //   - a table carries no field that this schema does not declare.
 //
+// The page generated/reference/clients.md walks through the conversations, and states keep-alive,
+// frame sizes and the Arrow types.
+//
 // Conversation. The first frame of the client is an Authenticate request and the server answers
 // Welcome, or Refused and the end of the stream. After that requests may be pipelined. The
 // commands of one session (Execute, BeginUpload, UploadPart, EndUpload) run in the order they

@@ -20,13 +20,14 @@ type PreviewIdentity struct {
 
 // Authenticate: Proves who the client is. Must be the first frame, and only the first.
 type Authenticate struct {
-	// Wire-contract fingerprint of the client's schema: 32 bytes. Another value is refused.
+	// Fingerprint of the client's schema: the 32 bytes that session.fingerprint beside it holds as
+	// hex. The server takes its own and those of earlier releases.
 	// At most 32 bytes.
 	Fingerprint []byte
 	// User name.
 	// At most 256 bytes.
 	User string
-	// Password in clear text; the transport protects it.
+	// Password or token, in clear text. Only TLS protects it, and a server has none by default.
 	// At most 1024 bytes.
 	Password string
 	// Name and version of the client program, for operators.
@@ -43,10 +44,12 @@ func (x Authenticate) GoString() string { return "Authenticate{<masked>}" }
 // LogValue hides the content, which holds a secret.
 func (x Authenticate) LogValue() slog.Value { return slog.StringValue("Authenticate{<masked>}") }
 
-// Execute: Runs NSPL text. Answered by Result.
+// Execute: Runs NSPL text. Answered by Result. USE, LIST DOMAINS and UPLOAD RESOURCE are refused here; they
+// have requests of their own.
 type Execute struct {
 	// Execution reference, a UUIDv7 in its canonical text form. A persistent command is repeated
-	// under the same reference after a redirect, a reconnect or an uncertain outcome.
+	// under the same reference after a redirect, a reconnect or an uncertain outcome. When it is
+	// absent the server chooses one, and a command whose answer was lost cannot be repeated safely.
 	// At most 64 bytes.
 	Reference string
 	// NSPL text. It may hold credentials.
@@ -218,7 +221,7 @@ type Failure struct {
 
 // SessionLimits: Bounds that the server enforces on this session.
 type SessionLimits struct {
-	// Largest frame the server takes, in bytes.
+	// Largest frame that the server takes or sends, in bytes.
 	FrameBytes uint64
 	// Commands that may wait or run at once.
 	Commands uint32
@@ -241,7 +244,7 @@ type Welcome struct {
 	// Name of the serving node.
 	// At most 1024 bytes.
 	Node string
-	// Wire-contract fingerprint of the server's schema: 32 bytes.
+	// Fingerprint of the schema that the session keeps to, which is the client's: 32 bytes.
 	// At most 32 bytes.
 	Fingerprint []byte
 	// Bounds of this session.
@@ -428,7 +431,8 @@ type SubscriptionRows struct {
 	// Relay.
 	// At most 1024 bytes.
 	Relay string
-	// A complete Arrow IPC stream: schema and one record batch.
+	// A complete Arrow IPC stream: schema and one record batch. The frame_bytes of the session bound
+	// it before its own limit does.
 	// At most 268435456 bytes.
 	Arrow []byte
 	// Branches of the rows, in row order, covering every row; empty for an unbranched relay.
@@ -492,7 +496,8 @@ type Bye struct {
 
 // Event: A frame of the server.
 type Event struct {
-	// Id of the request that caused or is answered by this event; 0 when there is none.
+	// Id of the request that caused or is answered by this event; 0 when there is none. Welcome
+	// and Refused carry 0, whatever id Authenticate had.
 	Request uint64
 	// What is reported.
 	Report Report

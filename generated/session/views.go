@@ -26,13 +26,14 @@ func (v PreviewIdentityView) Basis() []byte { return v.at.data(2) }
 // AuthenticateView reads a Authenticate of a verified frame.
 type AuthenticateView struct{ at view }
 
-// Fingerprint: Wire-contract fingerprint of the client's schema: 32 bytes. Another value is refused.
+// Fingerprint: Fingerprint of the client's schema: the 32 bytes that session.fingerprint beside it holds as
+// hex. The server takes its own and those of earlier releases.
 func (v AuthenticateView) Fingerprint() []byte { return v.at.data(0) }
 
 // User: User name.
 func (v AuthenticateView) User() string { return v.at.text(1) }
 
-// Password: Password in clear text; the transport protects it.
+// Password: Password or token, in clear text. Only TLS protects it, and a server has none by default.
 func (v AuthenticateView) Password() string { return v.at.text(2) }
 
 // Client: Name and version of the client program, for operators.
@@ -42,7 +43,8 @@ func (v AuthenticateView) Client() string { return v.at.text(3) }
 type ExecuteView struct{ at view }
 
 // Reference: Execution reference, a UUIDv7 in its canonical text form. A persistent command is repeated
-// under the same reference after a redirect, a reconnect or an uncertain outcome.
+// under the same reference after a redirect, a reconnect or an uncertain outcome. When it is
+// absent the server chooses one, and a command whose answer was lost cannot be repeated safely.
 func (v ExecuteView) Reference() string { return v.at.text(0) }
 
 // Text: NSPL text. It may hold credentials.
@@ -281,7 +283,7 @@ func (v FailureView) CausesLen() int { return v.at.count(8) }
 // SessionLimitsView reads a SessionLimits of a verified frame.
 type SessionLimitsView struct{ at view }
 
-// FrameBytes: Largest frame the server takes, in bytes.
+// FrameBytes: Largest frame that the server takes or sends, in bytes.
 func (v SessionLimitsView) FrameBytes() uint64 { return v.at.GetUint64Slot(4, 0) }
 
 // Commands: Commands that may wait or run at once.
@@ -308,7 +310,7 @@ func (v WelcomeView) Server() string { return v.at.text(1) }
 // Node: Name of the serving node.
 func (v WelcomeView) Node() string { return v.at.text(2) }
 
-// Fingerprint: Wire-contract fingerprint of the server's schema: 32 bytes.
+// Fingerprint: Fingerprint of the schema that the session keeps to, which is the client's: 32 bytes.
 func (v WelcomeView) Fingerprint() []byte { return v.at.data(3) }
 
 // Limits: Bounds of this session.
@@ -568,7 +570,8 @@ func (v SubscriptionRowsView) Name() string { return v.at.text(1) }
 // Relay: Relay.
 func (v SubscriptionRowsView) Relay() string { return v.at.text(2) }
 
-// Arrow: A complete Arrow IPC stream: schema and one record batch.
+// Arrow: A complete Arrow IPC stream: schema and one record batch. The frame_bytes of the session bound
+// it before its own limit does.
 func (v SubscriptionRowsView) Arrow() []byte { return v.at.data(3) }
 
 // Branches: Branches of the rows, in row order, covering every row; empty for an unbranched relay.
@@ -651,7 +654,8 @@ func (v ByeView) Failure() (FailureView, bool) {
 // EventView reads a Event of a verified frame.
 type EventView struct{ at view }
 
-// Request: Id of the request that caused or is answered by this event; 0 when there is none.
+// Request: Id of the request that caused or is answered by this event; 0 when there is none. Welcome
+// and Refused carry 0, whatever id Authenticate had.
 func (v EventView) Request() uint64 { return v.at.GetUint64Slot(4, 0) }
 
 // Report: What is reported.

@@ -1,0 +1,35 @@
+# What a client must know of a session besides spec/wire/session.fbs. The server takes these figures from
+# generated/protocol, and page.md.tmpl quotes them.
+figures:
+  - {name: LoginSeconds, value: 10, doc: "The time from the start of a stream to Welcome or Refused."}
+  - {name: LoginFrameBytes, value: 16384, doc: "The size of the first frame."}
+  - {name: AnswerDivisor, value: 4, doc: "The divisor of the idle timeout that gives the time to answer a probe. The rest is the silence before the probe."}
+  - {name: PingDivisor, value: 4, doc: "The divisor of that silence that gives the least time between two pings of a client."}
+
+# The Arrow type of each NSPL type. A test of runtime/columnar holds the
+# engine to it.
+arrow:
+  - {nspl: U8, arrow: uint8}
+  - {nspl: I8, arrow: int8}
+  - {nspl: U16, arrow: uint16}
+  - {nspl: I16, arrow: int16}
+  - {nspl: U32, arrow: uint32}
+  - {nspl: I32, arrow: int32}
+  - {nspl: U64, arrow: uint64}
+  - {nspl: I64, arrow: int64}
+  - {nspl: F32, arrow: float32}
+  - {nspl: F64, arrow: float64, note: NaN and infinities can occur in both float types}
+  - {nspl: BOOL, arrow: bool}
+  - {nspl: STRING, arrow: utf8, note: offsets of 32 bits}
+  - {nspl: DATETIME, arrow: "timestamp[ns, tz=+00:00]", note: "a JavaScript number cannot hold it; read the 64 bits"}
+  - {nspl: "ARRAY<I64, 3>", arrow: "fixed_size_list<item: int64>[3]", note: "further dimensions nest, the first outermost"}
+  - {nspl: "VEC<I64>", arrow: "list<item: int64>", note: elements are never null}
+
+# What a client sends for the statements of class CLIENT. Empty: this release does not run the statement.
+statements:
+  USE: SelectDomain
+  LIST DOMAINS: ListDomains
+  UPLOAD RESOURCE: BeginUpload
+  BACKUP: ""
+  RESTORE: ""
+  DESCRIBE BACKUP: ""

@@ -1,0 +1,28 @@
+// What flatc makes of session.fbs. Its versions name their index file differently, so each type comes from its own.
+export { Action } from '../build/wire/nervix/session/action';
+export { AuthenticateT } from '../build/wire/nervix/session/authenticate';
+export { BeginUploadT } from '../build/wire/nervix/session/begin-upload';
+export { Body } from '../build/wire/nervix/session/body';
+export { ByeT } from '../build/wire/nervix/session/bye';
+export { CloseT } from '../build/wire/nervix/session/close';
+export { CreditT } from '../build/wire/nervix/session/credit';
+export { Disposition } from '../build/wire/nervix/session/disposition';
+export { DomainsT } from '../build/wire/nervix/session/domains';
+export { EndUploadT } from '../build/wire/nervix/session/end-upload';
+export { Event } from '../build/wire/nervix/session/event';
+export { ExecuteT } from '../build/wire/nervix/session/execute';
+export { FailureT } from '../build/wire/nervix/session/failure';
+export { Frame, FrameT } from '../build/wire/nervix/session/frame';
+export { ListDomainsT } from '../build/wire/nervix/session/list-domains';
+export { RefusedT } from '../build/wire/nervix/session/refused';
+export { Report } from '../build/wire/nervix/session/report';
+export { RequestT } from '../build/wire/nervix/session/request';
+export { ResultT } from '../build/wire/nervix/session/result';
+export { SelectDomainT } from '../build/wire/nervix/session/select-domain';
+export { SubscriptionClosedT } from '../build/wire/nervix/session/subscription-closed';
+export { SubscriptionOpenedT } from '../build/wire/nervix/session/subscription-opened';
+export { SubscriptionRows } from '../build/wire/nervix/session/subscription-rows';
+export { TransactionState } from '../build/wire/nervix/session/transaction-state';
+export { UploadFileT } from '../build/wire/nervix/session/upload-file';
+export { UploadPartT } from '../build/wire/nervix/session/upload-part';
+export { WelcomeT } from '../build/wire/nervix/session/welcome';
