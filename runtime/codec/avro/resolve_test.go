@@ -54,6 +54,8 @@ func TestResolutionConvertsValues(t *testing.T) {
 		{`"string"`, colors, "BLUE", "BLUE"},
 		{`"string"`, colors, "GREEN", failure.CodeFieldType},
 		{millis, `"long"`, 1500, 1500},
+		{`{"type":"long","logicalType":"timestamp-micros"}`, millis, -1500, -2},
+		{millis, `{"type":"long","logicalType":"timestamp-micros"}`, 1 << 60, failure.CodeFieldType},
 		{millis, `"string"`, -500, "1969-12-31T23:59:59.5Z"},
 		{`"string"`, millis, "1969-12-31T23:59:59.9995Z", -1},
 		{`{"type":"int","logicalType":"date"}`, `"string"`, 2, "1970-01-03T00:00:00Z"},
