@@ -14,8 +14,9 @@ func (b alterations) VisitAlterUser(tree nspl.IAlterUserContext) statement.State
 	return &statement.AlterUser{Name: b.folded("name", tree.UserRef()), Password: b.unquoted(tree.QUOTED().GetSymbol())}
 }
 
-func (b drops) VisitDropUser(tree nspl.IDropUserContext) statement.Statement {
-	return &statement.DropUser{Name: b.folded("name", tree.UserRef())}
+func (b drops) VisitDropUser(drop nspl.IDropStatementContext) statement.Statement {
+	tree := drop.DropUser()
+	return &statement.DropUser{Name: b.folded("name", tree.UserRef()), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b statements) VisitGrant(tree nspl.IGrantContext) statement.Statement {
@@ -45,8 +46,9 @@ func (b creations) VisitCreateToken(tree nspl.ICreateTokenContext) statement.Sta
 	return made
 }
 
-func (b drops) VisitDropToken(tree nspl.IDropTokenContext) statement.Statement {
-	return &statement.DropToken{Name: b.folded("name", tree.TokenRef()), User: b.forUser(tree.ForUser())}
+func (b drops) VisitDropToken(drop nspl.IDropStatementContext) statement.Statement {
+	tree := drop.DropToken()
+	return &statement.DropToken{Name: b.folded("name", tree.TokenRef()), User: b.forUser(tree.ForUser()), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b *builder) forUser(tree nspl.IForUserContext) string {

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
 	"nervix/generated/statement"
@@ -14,7 +15,15 @@ func (b *builder) create(tree nspl.ICreateStatementContext) statement.Statement 
 type creations struct{ *builder }
 
 func (b creations) VisitCreateNamed(tree nspl.ICreateStatementContext) statement.Statement {
-	return nspl.VisitCreateNamed(tree.CreateNamed(), namedCreations{b.builder, tree.IfNotExists() != nil})
+	made := nspl.VisitCreateNamed(tree.CreateNamed(), namedCreations{b.builder, tree.IfNotExists() != nil})
+	if replace := tree.OrReplace(); replace != nil {
+		if m, is := made.(*statement.CreateModel); is {
+			m.OrReplace = true
+		} else {
+			b.fault(&failure.InvalidClause{Clause: "OR REPLACE", Reason: "is for models; use CREATE IF NOT EXISTS", Place: b.place(replace)})
+		}
+	}
+	return made
 }
 
 func (b creations) VisitCreateSubscription(tree nspl.ICreateSubscriptionContext) statement.Statement {

@@ -17,6 +17,17 @@ func (b shows) VisitCreate(tree nspl.IShowStatementContext) statement.Statement 
 	return &statement.ShowCreate{Entity: b.entity(tree.ModelRef().IngestorEntity()), Key: b.key("key", tree.ModelRef())}
 }
 
+func (b shows) VisitShowCreateDomain(tree nspl.IShowCreateDomainContext) statement.Statement {
+	if tree.DomainRef() == nil {
+		return &statement.ShowCreateDomain{}
+	}
+	return &statement.ShowCreateDomain{Name: b.folded("name", tree.DomainRef())}
+}
+
+func (shows) VisitModels(nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowModels{}
+}
+
 func (shows) VisitClusterStatus(nspl.IShowStatementContext) statement.Statement {
 	return &statement.ShowClusterStatus{}
 }

@@ -193,21 +193,6 @@ func (b *builder) subscription(tree nspl.ICreateSubscriptionContext) statement.S
 	return result
 }
 
-func (b *builder) drop(tree nspl.IDropStatementContext) statement.Statement {
-	return nspl.VisitDropStatement(tree, drops{b})
-}
-
-// drops builds what follows DROP.
-type drops struct{ *builder }
-
-func (b drops) VisitDropNode(tree nspl.IDropNodeContext) statement.Statement {
-	return &statement.DropNode{Node: b.nodeID("node", tree.NodeRef())}
-}
-
-func (b drops) VisitModelRef(tree nspl.IModelRefContext) statement.Statement {
-	return &statement.DropModel{Entity: b.entity(tree.IngestorEntity()), Key: b.key("key", tree)}
-}
-
 // key builds the key of a Model that is named together with its kind: the last part of such a tree
 // is a slot, which knows the kind of its names.
 func (b *builder) key(path string, tree antlr.ParserRuleContext) model.Key {

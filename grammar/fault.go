@@ -43,6 +43,9 @@ func (r *reader) syntaxFault(tokens []antlr.Token, rule, stopped int) failure.Fa
 	if listable(answer.Items, detail) {
 		fault.Expected = expectation(detail)
 	}
+	if fault.Suggestion = r.habit(tokens, detail); fault.Suggestion != "" {
+		return fault
+	}
 	operator := slices.ContainsFunc(detail, func(item follow.Item) bool { return item.Token == nspl.NsplLexerGREATER })
 	if fault.Suggestion = domestic(r.text, token.GetStart(), operator); fault.Suggestion == "" && nspl.IsWord(token.GetTokenType()) {
 		fault.Suggestion = suggestion(r.text[token.GetStart():token.GetStop()+1], detail)

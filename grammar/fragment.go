@@ -9,7 +9,7 @@ import (
 
 // Ended reports whether a text ends with a semicolon that ends a statement, apart from blanks and
 // comments behind it: a reader of lines may submit it then. A text that is broken at its end counts
-// as ended, so that it is reported; one that ends inside a dollar string, which may go on over
+// as ended, so that it is reported; one that ends inside a dollar string or a comment, which may go on over
 // many lines, does not.
 func Ended(text string) bool {
 	if checkText(text) != nil {
@@ -24,7 +24,7 @@ func Ended(text string) bool {
 	}
 	if last.fault != nil {
 		var open *failure.UnterminatedText
-		return !errors.As(last.fault, &open) || text[open.Place.Start] != '$'
+		return !errors.As(last.fault, &open) || text[open.Place.Start] != '$' && text[open.Place.Start] != '/'
 	}
 	return segments > 1 && len(last.tokens) == 1
 }
@@ -43,11 +43,13 @@ func Tail(text string) (Fragment, bool) {
 		return Fragment{}, false
 	}
 	scanner := newScanner(text)
+	var comment Span
+	scanner.commented = func(found Span) { comment = found }
 	last, more := scanner.next()
 	for more {
 		last, more = scanner.next()
 	}
-	if last.fault != nil {
+	if last.fault != nil || comment.End == len(text) && strings.HasPrefix(text[comment.Start:], "--") {
 		return Fragment{}, false
 	}
 	var fragment Fragment
@@ -55,7 +57,7 @@ func Tail(text string) (Fragment, bool) {
 		fragment.Types = append(fragment.Types, token.GetTokenType())
 		fragment.Spans = append(fragment.Spans, Span{token.GetStart(), token.GetStop() + 1})
 	}
-	line := text[strings.LastIndexAny(text, "\r\n")+1:]
+	line := text[max(strings.LastIndexAny(text, "\r\n")+1, comment.End):]
 	if end := len(text) - len(line); len(fragment.Spans) > 0 {
 		line = text[max(end, fragment.Spans[len(fragment.Spans)-1].End):]
 	} else if semicolon := strings.LastIndexByte(line, ';'); semicolon >= 0 && !strings.Contains(line[:semicolon], "//") {

@@ -66,7 +66,9 @@ func ParseExpr(text string) (model.Expression, *Spans, error) {
 	if fault := checkText(text); fault != nil {
 		return nil, nil, fault
 	}
-	next, more := newScanner(text).next()
+	scanner := newScanner(text)
+	scanner.rule = nspl.NsplParserRULE_expressionText
+	next, more := scanner.next()
 	if next.fault != nil {
 		return nil, nil, next.fault
 	}

@@ -16,7 +16,9 @@ func (renderer) VisitAlterUser(s *statement.AlterUser) string {
 	return "ALTER USER " + s.Name + " SET PASSWORD " + hiddenPassword
 }
 
-func (renderer) VisitDropUser(s *statement.DropUser) string { return "DROP USER " + s.Name }
+func (renderer) VisitDropUser(s *statement.DropUser) string {
+	return dropping("USER", s.IfExists) + s.Name
+}
 
 func (renderer) VisitGrantRight(s *statement.GrantRight) string {
 	return "GRANT " + RenderGrant(s.Grant) + " TO " + s.User
@@ -31,7 +33,7 @@ func (renderer) VisitCreateToken(s *statement.CreateToken) string {
 }
 
 func (renderer) VisitDropToken(s *statement.DropToken) string {
-	return "DROP TOKEN " + s.Name + prefixed(" FOR ", s.User)
+	return dropping("TOKEN", s.IfExists) + s.Name + prefixed(" FOR ", s.User)
 }
 
 func (renderer) VisitShowGrants(s *statement.ShowGrants) string {

@@ -30,13 +30,18 @@ func members(keys []model.Key) string { return each(keys, ", ", named) }
 
 func ifNotExists(flag bool) string { return when(flag, "IF NOT EXISTS ") }
 
+// dropping begins a DROP of a kind.
+func dropping(kind string, ifExists bool) string {
+	return "DROP " + kind + when(ifExists, " IF EXISTS") + " "
+}
+
 func formatted(format statement.Format) string {
 	return when(format == statement.FormatJson, " FORMAT JSON")
 }
 
 // VisitCreateModel renders the creation of a Model.
 func (r renderer) VisitCreateModel(s *statement.CreateModel) string {
-	return "CREATE " + ifNotExists(s.IfNotExists) + strings.TrimPrefix(model.VisitModel(s.Model, r), "CREATE ")
+	return "CREATE " + ifNotExists(s.IfNotExists) + when(s.OrReplace, "OR REPLACE ") + strings.TrimPrefix(model.VisitModel(s.Model, r), "CREATE ")
 }
 
 // VisitAlterModel renders ALTER.
@@ -47,7 +52,19 @@ func (r renderer) VisitAlterModel(s *statement.AlterModel) string {
 }
 
 // VisitDropModel renders DROP.
-func (renderer) VisitDropModel(s *statement.DropModel) string { return "DROP " + named(s.Key) }
+func (renderer) VisitDropModel(s *statement.DropModel) string {
+	return dropping(kindWords(s.Key.Kind), s.IfExists) + s.Key.Name
+}
+
+// VisitDropDomain renders DROP DOMAIN.
+func (renderer) VisitDropDomain(s *statement.DropDomain) string {
+	return dropping("DOMAIN", s.IfExists) + s.Name
+}
+
+// VisitDropResource renders DROP RESOURCE.
+func (renderer) VisitDropResource(s *statement.DropResource) string {
+	return dropping("RESOURCE", s.IfExists) + s.Name
+}
 
 // VisitRebindResource renders REBIND RESOURCE.
 func (renderer) VisitRebindResource(s *statement.RebindResource) string {
@@ -130,6 +147,14 @@ func binding(b statement.BranchBinding) string {
 // VisitShowCreate renders SHOW CREATE.
 func (renderer) VisitShowCreate(s *statement.ShowCreate) string { return "SHOW CREATE " + named(s.Key) }
 
+// VisitShowCreateDomain renders SHOW CREATE DOMAIN.
+func (renderer) VisitShowCreateDomain(s *statement.ShowCreateDomain) string {
+	return s.Form() + prefixed(" ", s.Name)
+}
+
+// VisitShowModels renders SHOW MODELS.
+func (renderer) VisitShowModels(s *statement.ShowModels) string { return s.Form() }
+
 // VisitShowState renders SHOW RELAY.
 func (renderer) VisitShowState(s *statement.ShowState) string {
 	return "SHOW RELAY " + s.Relay + " MATERIALIZED STATE"
@@ -200,7 +225,9 @@ func (renderer) VisitDrainNode(s *statement.DrainNode) string {
 }
 
 // VisitDropNode renders DROP NODE.
-func (renderer) VisitDropNode(s *statement.DropNode) string { return "DROP NODE " + renderHost(s.Node) }
+func (renderer) VisitDropNode(s *statement.DropNode) string {
+	return dropping("NODE", s.IfExists) + renderHost(s.Node)
+}
 
 // VisitRelocate renders RELOCATE.
 func (renderer) VisitRelocate(s *statement.Relocate) string {

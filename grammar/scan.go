@@ -10,6 +10,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/nspl"
+	"nervix/grammar/follow"
 )
 
 // Bounds of one request. They keep the work for an untrusted text linear and its memory small.
@@ -65,6 +66,10 @@ type scanner struct {
 	text  string
 	input *source
 	lexer *nspl.NsplLexer
+	// rule is the start rule of the segments, budget what is left for telling comments from minus signs.
+	rule, budget int
+	// commented hears of each comment that the lexer does not skip itself.
+	commented func(Span)
 }
 
 // byteOrderMark is what some editors write before the first character of a UTF-8 file.
@@ -78,7 +83,10 @@ func newScanner(text string) *scanner {
 	}
 	lexer := nspl.NewNsplLexer(input)
 	lexer.RemoveErrorListeners()
-	return &scanner{text: text, input: input, lexer: lexer}
+	return &scanner{
+		text: text, input: input, lexer: lexer,
+		rule: nspl.NsplParserRULE_statementText, budget: follow.Budget, commented: func(Span) {},
+	}
 }
 
 // next gives the tokens up to the next semicolon or the end of the text. More is false when
@@ -88,7 +96,7 @@ func newScanner(text string) *scanner {
 func (s *scanner) next() (result segment, more bool) {
 	result.start = -1
 	for count := 0; ; count++ {
-		token := s.lexer.NextToken()
+		token := s.token(&result)
 		if count > MaximumTokens {
 			result.tokens = nil
 			if result.fault != nil {

@@ -173,7 +173,7 @@ func (n *node) assemble(password string) {
 	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, n.metrics, n.budget
 	c.host.Gather = true
 	c.host.Store = n.nodes
-	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content, Folders: c.folders, Memory: n.budget.Limit()}
+	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: n.budget.Limit()}
 	n.application = application.New(n.state.View, n.newHost(), n.metrics, n.log)
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, n.application, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log

@@ -75,7 +75,7 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 
 // tasks returns what runs beside the listeners, each until its context ends.
 func (n *node) tasks() []func(context.Context) {
-	tasks := []func(context.Context){n.budget.Run, n.frontend.Run, n.watchDisk}
+	tasks := []func(context.Context){n.budget.Run, n.frontend.Run, n.watchDisk, n.clearDropped}
 	if n.cluster != nil {
 		tasks = append(tasks, n.awaitFollowing, n.countInterconnect, n.watchExpiry)
 	}

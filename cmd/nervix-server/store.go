@@ -165,22 +165,15 @@ func (n *node) requireWholeState(damage error) error {
 // have begun.
 func (n *node) sweepResources() {
 	view := n.state.View()
-	var used [][]byte
 	for _, r := range view.Declared() {
 		for i := range r.Versions {
-			used = append(used, r.Versions[i].Root)
 			if !n.resources.Has(r.Versions[i].Root) {
 				missing := &failure.ResourceMissing{Resource: r.Name, Version: uint64(i + 1)}
 				n.log.Error("a resource is not usable", "domain", r.Domain, "error", missing)
 			}
 		}
 	}
-	for _, e := range view.Unfinished() {
-		if e.Upload != nil {
-			used = append(used, e.Upload.Root)
-		}
-	}
-	if err := n.resources.Sweep(used); err != nil {
+	if err := n.resources.Sweep(view.Roots()); err != nil {
 		n.log.Warn("unused content of resources stays", "error", err)
 	}
 }

@@ -77,6 +77,8 @@ func (a *Administration) AlterUser(s *statement.AlterUser) (Decision, error) {
 // DropUser decides DROP USER.
 func (a *Administration) DropUser(s *statement.DropUser) (Decision, error) {
 	switch _, exists := a.View.User(s.Name); {
+	case !exists && s.IfExists:
+		return Decision{Outcome: record.Outcome{Lines: []string{"user '" + s.Name + "' does not exist"}}}, nil
 	case !exists:
 		return Decision{}, &failure.UnknownUser{User: s.Name}
 	case s.Name == a.Superuser:
@@ -144,6 +146,10 @@ func (a *Administration) CreateToken(s *statement.CreateToken) (Decision, error)
 
 // DropToken decides DROP TOKEN.
 func (a *Administration) DropToken(s *statement.DropToken) (Decision, error) {
+	owner := cmp.Or(s.User, a.Sender.User)
+	if u, exists := a.View.User(owner); s.IfExists && (!exists || tokenNamed(u, s.Name) < 0) {
+		return Decision{Outcome: record.Outcome{Lines: []string{"user '" + owner + "' has no such token"}}}, nil
+	}
 	return a.edit(s.User, func(u *record.User) (string, error) {
 		at := tokenNamed(u, s.Name)
 		if at < 0 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -40,6 +41,8 @@ func Scope(domain string, s statement.Statement) string {
 		return s.Grant.Domain
 	case *statement.UseDomain:
 		return s.Name
+	case *statement.ShowCreateDomain:
+		return cmp.Or(s.Name, domain)
 	case *statement.Relocate: // nodes belong to the cluster
 		return Cluster
 	}
@@ -106,7 +109,7 @@ func Visible(v *state.View, user, domain string, m model.Model) model.Model {
 	}
 	masked := client.Clone()
 	for i := range masked.Config {
-		masked.Config[i].Value = "<masked>"
+		masked.Config[i].Value = registry.Mask
 	}
 	return masked
 }

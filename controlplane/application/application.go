@@ -31,7 +31,9 @@ type Application struct {
 
 // applied is what one domain runs. Its turn holds a value while an installation runs.
 type applied struct {
-	turn     chan struct{}
+	turn chan struct{}
+	// born is that of the domain that has claimed the name here; nil before.
+	born     *uint64
 	schedule *record.DomainSchedule
 	revision *revision.ExecutionRevision
 }
@@ -75,7 +77,7 @@ func (a *Application) domain(name string) *applied {
 
 // Prepare installs the committed state of a domain without letting its sources deliver. It fails
 // with failure.PlanningFailed or failure.BuildFailed, and may then be repeated. Widened tells that a change
-// could not be applied in place, so that the domain was rebuilt.
+// could not be applied in place, so that the domain was rebuilt. A domain that does not exist is removed.
 func (a *Application) Prepare(ctx context.Context, name string) (widened bool, err error) {
 	d := a.domain(name)
 	select {
@@ -85,8 +87,11 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 		return false, context.Cause(ctx)
 	}
 	view := a.view()
-	committed, err := view.Domain(name)
-	if err != nil {
+	committed, dropped := view.Domain(name)
+	if dropped != nil {
+		return false, a.remove(ctx, name, d)
+	}
+	if err := a.claim(ctx, d, committed.Record); err != nil {
 		return false, err
 	}
 	desired, delta, err := plan(d, committed, view.Revision)
@@ -107,6 +112,32 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	d.schedule, d.revision = committed.Schedule, desired
 	a.observe(name, desired)
 	return outcome.Rebuilt, nil
+}
+
+// remove ends all that this node holds under the name of a dropped domain.
+func (a *Application) remove(ctx context.Context, name string, d *applied) error {
+	err := a.Host().Remove(ctx, name)
+	if err == nil {
+		d.born, d.schedule, d.revision = nil, nil, nil
+	}
+	return err
+}
+
+// claim removes what a dropped namesake has left here. This node may have missed the DROP, or died during it.
+func (a *Application) claim(ctx context.Context, d *applied, domain *record.Domain) error {
+	if d.born != nil {
+		if *d.born == domain.Born {
+			return nil
+		}
+		if err := a.remove(ctx, domain.Name, d); err != nil {
+			return err
+		}
+	}
+	err := a.Host().Claim(domain.Name, domain.Born, domain.Revision)
+	if err == nil {
+		d.born = &domain.Born
+	}
+	return err
 }
 
 // warnOfBounds tells of stored numbers that the planner replaces by their bounds.

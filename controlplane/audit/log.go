@@ -56,8 +56,13 @@ func (l *Log) Statement(e Event) {
 	subjectKind, name := e.Statement.Subject()
 	switch s := e.Statement.(type) {
 	case *statement.CreateModel, *statement.AlterModel, *statement.DropModel:
+		if create, is := s.(*statement.CreateModel); is && create.OrReplace {
+			kind += " OR REPLACE"
+		}
 		kind += " " + strings.ReplaceAll(subjectKind, "_", " ")
 	case *statement.CreateDomain:
+		domain = s.Name
+	case *statement.DropDomain:
 		domain = s.Name
 	case *statement.UploadResource:
 		name = s.Name
@@ -68,7 +73,7 @@ func (l *Log) Statement(e Event) {
 	case *statement.CreateToken:
 		name = cmp.Or(s.User, e.User) + "/" + name
 	case *statement.DropToken:
-		if e.Err != nil {
+		if e.Err != nil || s.IfExists {
 			name = "" // people try the text of a token for its name
 		}
 		name = cmp.Or(s.User, e.User) + "/" + name

@@ -117,7 +117,7 @@ func (r *Checker) before() {
 }
 
 // skipped are the words that may stand between CREATE and the kind of a model.
-var skipped = map[string]bool{"if": true, "not": true, "exists": true, "attached": true, "detached": true}
+var skipped = map[string]bool{"if": true, "not": true, "exists": true, "or": true, "replace": true, "attached": true, "detached": true}
 
 // longestHead is how many words of a statement may be needed to know what it is about, and
 // longestLead how many may stand before it that are no NSPL, such as a comment of another language.
@@ -134,7 +134,7 @@ type word struct {
 }
 
 // part finds the comments, words and other characters of a text.
-var part = regexp.MustCompile(`//[^\n]*|[A-Za-z_][A-Za-z0-9_]*|\S`)
+var part = regexp.MustCompile(`(?://|--)[^\n]*|/\*(?s:.*?)(?:\*/|$)|[A-Za-z_][A-Za-z0-9_]*|\S`)
 
 // head returns the words that a statement begins with, from CREATE, ALTER, DROP or UPLOAD if they hold one.
 func (r *Checker) head(piece grammar.Piece) []word {
@@ -143,7 +143,7 @@ func (r *Checker) head(piece grammar.Piece) []word {
 	for _, text := range part.FindAllString(r.text[piece.Start:piece.End], longestHead+longestLead) {
 		text = strings.ToLower(text)
 		switch {
-		case strings.HasPrefix(text, "//"):
+		case len(text) > 1 && (text[0] == '/' || text[0] == '-'):
 		case changing[text] && !begun:
 			words, begun = []word{{text, true}}, true
 		case text[0] != '_' && (text[0] < 'a' || text[0] > 'z'):

@@ -96,10 +96,15 @@ func (r *Checker) creates(at *entry, s *statement.CreateModel) bool {
 		return false
 	}
 	d.keys[key] = true
+	d.renew(key)
+	return true
+}
+
+// renew forgets the doubts about a model that is defined anew.
+func (d *domain) renew(key model.Key) {
 	delete(d.unresolved, key)
 	delete(d.unknown, key)
 	delete(d.told, key)
-	return true
 }
 
 // alone judges a statement by itself.

@@ -18,7 +18,12 @@ type effects struct {
 func (e effects) gather() { e.d.run = append(e.d.run, *e.at) }
 
 func (e effects) VisitCreateModel(s *statement.CreateModel) error {
-	if e.transaction || e.creates(e.at, s) {
+	key := s.Model.ModelKey()
+	if _, found := e.d.graph.Find(key); !e.transaction && s.OrReplace && (found || e.d.keys[key]) {
+		e.settle()
+		e.d.renew(key)
+		e.alone(e.at)
+	} else if e.transaction || e.creates(e.at, s) {
 		e.gather()
 	}
 	return nil
@@ -70,6 +75,8 @@ func (e effects) VisitRevert(*statement.Revert) error {
 }
 
 func (e effects) VisitCreateDomain(s *statement.CreateDomain) error { return e.createDomain(s) }
+
+func (e effects) VisitDropDomain(s *statement.DropDomain) error { return e.dropDomain(s) }
 
 func (e effects) VisitCreateUser(s *statement.CreateUser) error {
 	if s.Password == "" {
@@ -140,6 +147,17 @@ func (e effects) VisitCreateResource(s *statement.CreateResource) error {
 	return nil
 }
 
+func (e effects) VisitDropResource(s *statement.DropResource) error {
+	if err := e.d.describeResource(&statement.DescribeResource{Name: s.Name}); err != nil && !s.IfExists {
+		return err
+	}
+	if err := e.d.graph.Unused(s.Name); err != nil {
+		return err
+	}
+	delete(e.d.resources, s.Name)
+	return nil
+}
+
 func (e effects) VisitUploadResource(s *statement.UploadResource) error {
 	if _, exists := e.d.resources[s.Name]; !exists && !e.d.unresolvedResources[s.Name] && !e.d.lenient {
 		e.d.misplaced()
@@ -176,6 +194,8 @@ func (e effects) VisitDescribeRelocation(s *statement.DescribeRelocation) error 
 func (effects) VisitAlterDomain(*statement.AlterDomain) error             { return nil }
 func (effects) VisitShowClusterStatus(*statement.ShowClusterStatus) error { return nil }
 func (effects) VisitShowPlacements(*statement.ShowPlacements) error       { return nil }
+func (effects) VisitShowModels(*statement.ShowModels) error               { return nil }
+func (effects) VisitShowCreateDomain(*statement.ShowCreateDomain) error   { return nil }
 func (effects) VisitShowUDFs(*statement.ShowUDFs) error                   { return nil }
 func (effects) VisitShowTransactions(*statement.ShowTransactions) error   { return nil }
 func (effects) VisitDescribeDomain(*statement.DescribeDomain) error       { return nil }

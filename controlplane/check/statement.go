@@ -81,6 +81,25 @@ func (r *Checker) createDomain(s *statement.CreateDomain) error {
 	created := newDomain(s.Name)
 	created.created, created.paced = true, s.Pace != nil
 	r.domains[s.Name] = created
+	if r.selected != nil && r.selected.name == s.Name && r.implied == nil {
+		r.selected = created // A session keeps the name of a domain that it has dropped.
+	}
+	return nil
+}
+
+// dropDomain forgets a domain. One that the script does not know may exist on the server.
+func (r *Checker) dropDomain(s *statement.DropDomain) error {
+	known := r.domains[s.Name]
+	if known == nil {
+		return nil
+	}
+	if known.running {
+		return &failure.DomainNotStopped{Domain: s.Name}
+	}
+	delete(r.domains, s.Name)
+	if r.selected == known {
+		*known = *newDomain(s.Name)
+	}
 	return nil
 }
 

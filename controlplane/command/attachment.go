@@ -101,8 +101,8 @@ func (s *Service) Closed(ctx context.Context, session string, clean bool) error 
 	return &failure.InputsChanging{Attempts: attempts}
 }
 
-// Guard checks that a session may run a statement that is no ordered command: none but DESCRIBE
-// TRANSACTION and SHOW TRANSACTIONS, each on its own, is allowed beside a transaction. It fails with
+// Guard checks that a session may run a statement that is no ordered command: none but DESCRIBE TRANSACTION,
+// SHOW TRANSACTIONS and SHOW CREATE DOMAIN, each on its own, is allowed beside a transaction. It fails with
 // failure.NotQueueable or failure.NotAlone.
 func (s *Service) Guard(session string, statements ...statement.Statement) error {
 	if bound, err := s.sessions.Of(session); err != nil || !s.live(bound) {

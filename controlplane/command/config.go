@@ -44,7 +44,7 @@ type Runtime interface {
 	// Prepare brings every live node to the committed state of a domain, running or passive, with
 	// no source started that did not run before. A stopped domain has no running source or task
 	// afterwards. Widened tells that a change could not be applied in place and that the domain was
-	// rebuilt instead, also when that failed in the end.
+	// rebuilt instead, also when that failed in the end. Of a dropped domain nothing is left afterwards.
 	Prepare(ctx context.Context, domain string) (widened bool, err error)
 	// Activate starts the sources and listeners of a prepared running domain and returns when all
 	// are past their startup boundary.

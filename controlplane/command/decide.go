@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
+	"nervix/runtime/connector"
 )
 
 // A decision returns the effect and the result of a command that no node has to install. The effect is
@@ -40,6 +43,44 @@ func (s *Service) decide(ctx context.Context, e *record.Execution, d decision) e
 		}
 	}
 	return &failure.InputsChanging{Attempts: attempts}
+}
+
+// ofWholeDomain returns what decides a statement that makes or removes a domain; nil for any other.
+func ofWholeDomain(s statement.Statement) func(*state.View, *record.Execution) (record.Effect, record.Outcome, error) {
+	switch s.(type) {
+	case *statement.CreateDomain:
+		return createDomain
+	case *statement.DropDomain:
+		return dropDomain
+	}
+	return nil
+}
+
+func dropDomain(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {
+	drop := e.Statement.(*statement.DropDomain)
+	d, missing := v.Domain(drop.Name)
+	switch {
+	case missing != nil && drop.IfExists:
+		return nil, record.Outcome{Lines: []string{"domain '" + drop.Name + "' does not exist"}}, nil
+	case missing != nil:
+		return nil, record.Outcome{}, &failure.UnknownDomain{Domain: drop.Name, Place: failure.AtPath("name")}
+	case d.Running():
+		return nil, record.Outcome{}, &failure.DomainNotStopped{Domain: drop.Name}
+	}
+	lines := []string{"dropped domain '" + drop.Name + "'"}
+	if slices.ContainsFunc(d.Schedule.Models, namesSecret) {
+		// The files are the operator's, and often a mount that cannot be written.
+		lines = append(lines, "its secrets stay in the folder '"+drop.Name+"' of --secrets-dir; remove it before the name is used again")
+	}
+	return &record.DomainRemoval{Domain: drop.Name, Base: d.Record.Revision}, record.Outcome{Lines: lines}, nil
+}
+
+func namesSecret(m model.Model) bool {
+	client, is := m.(*model.Client)
+	return is && slices.ContainsFunc(client.Config, func(entry model.ConfigEntry) bool {
+		names, _ := connector.NamesSecret(entry.Value)
+		return names
+	})
 }
 
 func createDomain(v *state.View, e *record.Execution) (record.Effect, record.Outcome, error) {

@@ -195,8 +195,8 @@ func (s *Service) installNow(ctx context.Context, domain string) (result lifecyc
 		if result.Widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
 			return err
 		}
-		if d, err := s.View().Domain(domain); err != nil || !d.Running() {
-			return err
+		if d, dropped := s.View().Domain(domain); dropped != nil || !d.Running() {
+			return nil
 		}
 		return s.config.Runtime.Activate(ctx, domain)
 	})

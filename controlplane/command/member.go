@@ -32,6 +32,11 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 	if slices.Contains(s.config.Members().Live, m.Node) {
 		return route{refusal: live}
 	}
+	if m.IfExists && !s.isMember(m.Node) {
+		return route{decision: func(context.Context, *record.Execution) (record.Effect, record.Outcome, error) {
+			return nil, record.Outcome{Lines: []string{fmt.Sprintf("node '%s' is no member", m.Node)}}, nil
+		}}
+	}
 	if err := s.member(m.Node, "node"); err != nil && s.unfinished(e.Reference) == nil {
 		return route{refusal: err}
 	}

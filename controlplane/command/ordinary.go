@@ -14,8 +14,11 @@ import (
 type ordinary struct{ *Service }
 
 func (ordinary) domain(e *record.Execution) (string, error) {
-	if c, creates := e.Statement.(*statement.CreateDomain); creates {
-		return c.Name, nil
+	switch s := e.Statement.(type) {
+	case *statement.CreateDomain:
+		return s.Name, nil
+	case *statement.DropDomain:
+		return s.Name, nil
 	}
 	return e.Domain, nil
 }
@@ -25,14 +28,14 @@ func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string
 		return err
 	}
 	c := &record.Freeze{Reference: e.Reference, Step: record.Step{Impact: record.Impact{Kind: record.StepKindDomain}}}
-	switch _, creates := e.Statement.(*statement.CreateDomain); {
+	switch whole := ofWholeDomain(e.Statement); {
 	case e.Planned != nil:
 		// Release 1 has recorded the effect without a step, and has worded the whole result.
 		c.Step.State, c.Step.Replaced, c.Step.Actual, c.Outcome = e.Step, e.Replaced, e.Planned.Level, *e.Planned
 	case e.Attempt > attempts:
 		return &failure.InputsChanging{Attempts: attempts}
-	case creates:
-		if c.Step.Effect, c.Outcome, err = createDomain(o.View(), e); err != nil {
+	case whole != nil:
+		if c.Step.Effect, c.Outcome, err = whole(o.View(), e); err != nil {
 			return err
 		}
 		if c.Step.Effect == nil {

@@ -19,7 +19,7 @@ import (
 // engage pauses what the step asks for and records the attempt. Release must follow, whatever it returns.
 func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	s, level, impact := r.service, r.step.Level, &r.step.Impact
-	if level == model.LevelDynamic || state.Outdated(r.step, d) {
+	if level == model.LevelDynamic || d == nil || state.Outdated(r.step, d) {
 		return nil
 	}
 	if s.startup(r.domain) != nil && !r.stops() {

@@ -57,6 +57,8 @@ func (r router) VisitAttachTransaction(*statement.AttachTransaction) route { ret
 
 func (r router) VisitCreateDomain(*statement.CreateDomain) route { return route{origin: ordinary{r.s}} }
 
+func (r router) VisitDropDomain(*statement.DropDomain) route { return route{origin: ordinary{r.s}} }
+
 func (r router) VisitCreateUser(m *statement.CreateUser) route {
 	return administer(r.s, m, (*access.Administration).CreateUser)
 }

@@ -18,13 +18,20 @@ import (
 const headStart = time.Second
 
 // installation returns the name under which attempts to install a domain are counted. Each START begins a new
-// count, also on the nodes that did not lead then.
+// count, also on the nodes that did not lead then, and so does a namesake of a dropped domain.
 func (s *Service) installation(domain string) string {
 	d, err := s.View().Domain(domain)
-	if err != nil || d.Record.StartVersion == 1 {
-		return "domain " + domain
+	if err != nil {
+		return "dropped domain " + domain
 	}
-	return fmt.Sprintf("domain %s, start %d", domain, d.Record.StartVersion)
+	name := "domain " + domain
+	if d.Record.StartVersion != 1 {
+		name += fmt.Sprintf(", start %d", d.Record.StartVersion)
+	}
+	if d.Record.Born != 0 {
+		name += fmt.Sprintf(", born %d", d.Record.Born)
+	}
+	return name
 }
 
 // performance returns the name under which attempts to perform a command are counted.
@@ -192,8 +199,10 @@ func (s *Service) lockBehind(ctx context.Context, startup *lifecycle.Startup, e 
 
 // onlyAdds reports whether a statement cannot be a repair.
 func onlyAdds(s statement.Statement) bool {
-	switch s.(type) {
-	case *statement.CreateModel, *statement.CreateResource, *statement.StartDomain:
+	switch s := s.(type) {
+	case *statement.CreateModel:
+		return !s.OrReplace
+	case *statement.CreateResource, *statement.StartDomain:
 		return true
 	}
 	return false

@@ -2,6 +2,7 @@ package contentcheck
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"errors"
 	"slices"
 	"sync"
@@ -33,6 +34,8 @@ const (
 // any goroutine.
 type Checks struct {
 	Library content.Library
+	// Root returns the checksum of a version; nil where no resource is ever dropped.
+	Root    func(domain string, version model.ResourceBinding) []byte
 	Folders Folders
 	// Memory is the memory limit of the node; 0 when it is not known.
 	Memory int64
@@ -99,6 +102,8 @@ func (c *Checks) hashMap(graph *registry.Graph, m *model.HashMap, report *violat
 	}
 	plan := &alone.HashMaps[0]
 	identity, err := lookup.Identity(alone, plan)
+	codec, _ := graph.Find(model.Key{Kind: model.KindCodec, Name: m.Codec})
+	identity = c.withContent(identity, graph.Domain(), m, codec)
 	if err == nil && c.known(identity) {
 		return
 	}
@@ -120,6 +125,7 @@ func (c *Checks) message(graph *registry.Graph, m *model.Codec, report *violatio
 	}
 	wire := alone.Codecs[0].Wire.(*revision.ProtobufWire)
 	identity, err := alone.Digest()
+	identity = c.withContent(identity, graph.Domain(), m)
 	if err == nil && c.known(identity) {
 		return
 	}
@@ -163,6 +169,20 @@ func placed(key model.Key, err error) failure.Placed {
 		return found
 	}
 	return (&failure.UnboundContent{Owner: violation.Owner(key)}).WithCause(err)
+}
+
+// withContent adds to an identity the checksums of the content that models bind. A resource that is dropped and created
+// again has other content under the same name and version.
+func (c *Checks) withContent(identity [32]byte, domain string, models ...model.Model) [32]byte {
+	if c.Root == nil {
+		return identity
+	}
+	for _, m := range models {
+		for _, bound := range registry.Bound(m) {
+			identity = sha256.Sum256(append(identity[:], c.Root(domain, bound)...))
+		}
+	}
+	return identity
 }
 
 func (c *Checks) known(identity [32]byte) bool {

@@ -4,6 +4,7 @@ import (
 	"nervix/controlplane/resource"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/revision"
 )
 
@@ -28,4 +29,13 @@ func (c *Content) Directory(domain string, version revision.ResourceVersion) (st
 		return "", &failure.ResourceMissing{Resource: version.Resource, Version: version.Version}
 	}
 	return c.Store.Directory(root), nil
+}
+
+// Root is Checks.Root. It returns nil for a version that does not exist.
+func (c *Content) Root(domain string, version model.ResourceBinding) []byte {
+	found, err := c.View().Resource(domain, version.Resource)
+	if err != nil || version.Version == 0 || version.Version > uint64(len(found.Versions)) {
+		return nil
+	}
+	return found.Versions[version.Version-1].Root
 }

@@ -193,7 +193,8 @@ func (c *conversation) single(ctx context.Context, request session.Request, pars
 	if err := c.server.Commands.Guard(c.peer.Session, parsed.Statement); err != nil {
 		return wire.Result{}, err
 	}
-	if parsed.Statement.NeedsDomain() && request.Domain == "" {
+	show, shows := parsed.Statement.(*statement.ShowCreateDomain)
+	if (parsed.Statement.NeedsDomain() || shows && show.Name == "") && request.Domain == "" {
 		return wire.Result{}, &failure.NoSelectedDomain{}
 	}
 	c.server.catchUp(ctx)

@@ -43,6 +43,7 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 		Caller: c.caller(), Domain: begin.Domain, Reference: begin.Reference, Upload: &version,
 		Item: command.Item{Statement: &statement.UploadResource{Name: begin.Resource}},
 	}
+	defer store.Hold(version.Root)()
 	admitted, err := c.server.Commands.Uploadable(ctx, request)
 	switch {
 	case err != nil:
@@ -80,6 +81,7 @@ func (c *conversation) EndUpload(ctx context.Context) (wire.Result, error) {
 		return wire.Result{Transaction: c.binding()}, &failure.UploadRefused{Reason: "no upload was begun"}
 	}
 	ended := c.upload
+	defer c.server.Resources.Hold(ended.request.Upload.Root)()
 	version, err := ended.content.Complete(ctx)
 	c.giveUp()
 	if err != nil {

@@ -7,6 +7,7 @@ import (
 
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/record"
 )
 
 // Installation is how an installation of a domain ended.
@@ -18,7 +19,7 @@ type Installation struct {
 
 // Installer makes the runtime follow the committed state. Its loop installs each domain whose schedule is new,
 // whether or not a command waits for that. Installations of one domain never overlap; those of different
-// domains do. It is safe for concurrent use.
+// domains do. The installation of a dropped domain removes it. It is safe for concurrent use.
 type Installer struct {
 	state   *state.Machine
 	install func(ctx context.Context, domain string) Installation
@@ -51,7 +52,7 @@ func (i *Installer) Run(ctx context.Context) {
 	for reviewed, woken := uint64(0), true; ctx.Err() == nil; {
 		view, changed := i.state.Watch()
 		if woken || view.Revision != reviewed {
-			for _, d := range view.Domains() {
+			for _, d := range append(view.Domains(), i.dropped(view)...) {
 				if i.begin(d) {
 					running.Go(func() { i.end(d, i.install(ctx, d.Record.Name), true) })
 				}
@@ -67,6 +68,26 @@ func (i *Installer) Run(ctx context.Context) {
 	}
 }
 
+// committed returns what is committed of a domain. One that does not exist has revision 0 and no schedule.
+func committed(view *state.View, domain string) *state.Domain {
+	if d, err := view.Domain(domain); err == nil {
+		return d
+	}
+	return &state.Domain{Record: &record.Domain{Name: domain}}
+}
+
+// dropped lists the domains that the installer knows and the view does not.
+func (i *Installer) dropped(view *state.View) (list []*state.Domain) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	for name := range i.domains {
+		if d := committed(view, name); d.Schedule == nil {
+			list = append(list, d)
+		}
+	}
+	return list
+}
+
 // Review makes the loop look at all domains again, as it must when one is no longer held.
 func (i *Installer) Review() {
 	select {
@@ -77,11 +98,9 @@ func (i *Installer) Review() {
 
 // Outside runs an installation that the holder of a domain makes, so that the loop does not repeat it.
 func (i *Installer) Outside(domain string, install func() error) error {
-	d, err := i.state.View().Domain(domain)
-	if err == nil {
-		err = install()
-		i.end(d, Installation{Err: err}, false)
-	}
+	d := committed(i.state.View(), domain)
+	err := install()
+	i.end(d, Installation{Err: err}, false)
 	return err
 }
 
@@ -89,11 +108,7 @@ func (i *Installer) Outside(domain string, install func() error) error {
 // call waits for a further installation, so that a command which changes nothing tries a failed domain again.
 func (i *Installer) Await(ctx context.Context, domain string) Installation {
 	for {
-		d, err := i.state.View().Domain(domain)
-		if err != nil {
-			return Installation{Err: err}
-		}
-		result, ended := i.claim(d)
+		result, ended := i.claim(committed(i.state.View(), domain))
 		if ended == nil {
 			return result
 		}
@@ -124,7 +139,9 @@ func (i *Installer) claim(d *state.Domain) (Installation, <-chan struct{}) {
 	switch {
 	case p.running:
 	case p.unheard && !p.differs(d):
-		p.unheard = false
+		if p.unheard = false; d.Schedule == nil && !p.wanted {
+			delete(i.domains, d.Record.Name)
+		}
 		return p.result, nil
 	default:
 		p.wanted = true
@@ -144,8 +161,8 @@ func (i *Installer) begin(d *state.Domain) bool {
 		return false
 	}
 	// The view of the loop may be older than what was installed or is waited for.
-	d, err := i.state.View().Domain(d.Record.Name)
-	if err != nil || !p.wanted && !p.differs(d) && !p.mayHaveContent(d) {
+	d = committed(i.state.View(), d.Record.Name)
+	if !p.wanted && !p.differs(d) && !p.mayHaveContent(d) {
 		return false
 	}
 	// No command waits for what an upload leads to, and a later one must not take that result for its own.
@@ -184,7 +201,7 @@ func (p *progress) differs(d *state.Domain) bool {
 	if p.tried.Record.Revision == d.Record.Revision {
 		return false
 	}
-	if !p.tried.Schedule.Equal(d.Schedule) {
+	if p.tried.Schedule == nil || d.Schedule == nil || p.tried.Record.Born != d.Record.Born || !p.tried.Schedule.Equal(d.Schedule) {
 		return true
 	}
 	if !p.lacksContent() {

@@ -253,7 +253,28 @@ func TestInstallerEndsWithItsInstallations(t *testing.T) {
 		ended, cancel := context.WithCancel(t.Context())
 		cancel()
 		require.ErrorIs(t, s.Await(ended, "d").Err, context.Canceled)
-		require.ErrorIs(t, s.Await(ended, "unknown").Err, failure.CodeUnknownDomain)
+		s.rests()
+	})
+}
+
+func TestInstallerRemovesADroppedDomainAndInstallsItsNamesake(t *testing.T) {
+	withSite(t, func(t *testing.T, s *site) {
+		s.commit(&record.DomainRemoval{Domain: "d", Base: s.domain().Revision})
+		require.NotNil(t, s.installing("d"))
+		s.ends("d", Installation{})
+		require.Equal(t, Installation{}, s.Await(t.Context(), "d"))
+		require.Empty(t, s.domains)
+
+		s.commit(&record.DomainCreation{Name: "d"})
+		s.ends("d", Installation{})
+		// The namesake has an equal schedule, and the loop never sees the gap between the two.
+		s.held.Store(true)
+		s.commit(&record.DomainRemoval{Domain: "d", Base: s.domain().Revision})
+		s.commit(&record.DomainCreation{Name: "d"})
+		s.held.Store(false)
+		s.Review()
+		require.NotNil(t, s.installing("d"))
+		s.ends("d", Installation{})
 		s.rests()
 	})
 }

@@ -57,18 +57,40 @@ func (b *batch) apply(s statement.Statement) error {
 	return nil
 }
 
-// VisitCreateModel adds a model.
+// VisitCreateModel adds a model, or replaces one.
 func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 	key := s.Model.ModelKey()
-	if b.models.has(key) {
+	before, exists := b.models.find(key)
+	if exists && !s.OrReplace {
 		if !s.IfNotExists {
 			b.refused(key, b.duplicate(key, "name"))
 		}
 		return Outcome{Key: key, AlreadyExisted: true}
 	}
-	b.put(key, b.stored(s.Model))
+	b.refuseMasks(s.Model)
+	after := b.stored(s.Model)
 	b.prefix(key, s.Entity)
-	return Outcome{Key: key}
+	if exists && model.EqualModel(before, after) {
+		return Outcome{Key: key, Replaced: true, Unchanged: true}
+	}
+	b.put(key, after)
+	return Outcome{Key: key, Replaced: exists}
+}
+
+// Mask stands for a CONFIG value that a user may not see.
+const Mask = "<masked>"
+
+// refuseMasks keeps what SHOW CREATE has hidden from coming back as a value.
+func (b *batch) refuseMasks(m model.Model) {
+	client, is := m.(*model.Client)
+	if !is {
+		return
+	}
+	for i, entry := range client.Config {
+		if entry.Value == Mask {
+			b.refused(m.ModelKey(), &failure.MaskedValue{Client: client.Name, Setting: entry.Key, Place: failure.AtPath("config[" + strconv.Itoa(i) + "]")})
+		}
+	}
 }
 
 // put stores a model that the batch made.
@@ -171,7 +193,9 @@ func (b *batch) VisitDropModel(s *statement.DropModel) Outcome {
 	outcome := Outcome{Key: s.Key, Dropped: true}
 	m, exists := b.models.find(s.Key)
 	if !exists {
-		b.missing(s.Key, "key")
+		if outcome.Unchanged = s.IfExists; !s.IfExists {
+			b.missing(s.Key, "key")
+		}
 		return outcome
 	}
 	if ingestor, ok := m.(*model.Ingestor); ok {
@@ -226,7 +250,7 @@ func (b *batch) VisitRebindResource(s *statement.RebindResource) Outcome {
 	outcome.Version = version
 	for _, key := range b.users(s) {
 		before := b.models.get(key)
-		after := rebound(before, s.Resource, version)
+		after := Rebound(before, s.Resource, version)
 		if model.EqualModel(before, after) {
 			continue
 		}

@@ -69,8 +69,8 @@ func Binds(m model.Model, resource string) bool {
 	return false
 }
 
-// rebound returns a clone of a model that binds another version of a resource.
-func rebound(m model.Model, resource string, version uint64) model.Model {
+// Rebound returns a clone of a model that binds another version of a resource.
+func Rebound(m model.Model, resource string, version uint64) model.Model {
 	m = model.CloneModel(m)
 	for _, b := range bindings(m) {
 		if b.resource == resource {
@@ -78,4 +78,26 @@ func rebound(m model.Model, resource string, version uint64) model.Model {
 		}
 	}
 	return m
+}
+
+// Bound lists the versions of resources that a model binds.
+func Bound(m model.Model) (list []model.ResourceBinding) {
+	for _, b := range bindings(m) {
+		list = append(list, model.ResourceBinding{Resource: b.resource, Version: *b.version})
+	}
+	return list
+}
+
+// Unused checks that no model binds a resource. It fails with failure.ResourceInUse.
+func (g *Graph) Unused(resource string) error {
+	var users []string
+	for _, m := range g.Models() {
+		if Binds(m, resource) {
+			users = append(users, violation.Owner(m.ModelKey()))
+		}
+	}
+	if len(users) > 0 {
+		return &failure.ResourceInUse{Resource: resource, Domain: g.domain, Dependents: users, Place: failure.AtPath("name")}
+	}
+	return nil
 }

@@ -43,11 +43,13 @@ type Outcome struct {
 	Key model.Key
 	// Altered marks an ALTER or REBIND that changes something.
 	Altered bool
+	// Replaced marks a CREATE OR REPLACE that met a model.
+	Replaced bool
 	// Dropped marks a DROP.
 	Dropped bool
 	// AlreadyExisted tells that CREATE IF NOT EXISTS met an existing key and changes nothing.
 	AlreadyExisted bool
-	// Unchanged tells that an ALTER or REBIND leads to what was there.
+	// Unchanged tells that an ALTER, REBIND, CREATE OR REPLACE or DROP IF EXISTS leads to what was there.
 	Unchanged bool
 	// Former is the name before RENAME; empty without one.
 	Former string

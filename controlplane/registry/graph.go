@@ -152,6 +152,27 @@ func (g *Graph) Models() []model.Model {
 	return list
 }
 
+// Ordered lists the models so that each stands behind all that it names.
+func (g *Graph) Ordered() (list []model.Model) {
+	seen := map[model.Key]bool{}
+	var add func(model.Key)
+	add = func(key model.Key) {
+		m, exists := g.Find(key)
+		if !exists || seen[key] {
+			return
+		}
+		seen[key] = true
+		for _, named := range required(m, g.references.get(key)) {
+			add(named)
+		}
+		list = append(list, m)
+	}
+	for _, key := range g.Keys() {
+		add(key)
+	}
+	return list
+}
+
 // Dependents lists the models that name the key, in order; the key itself need not exist, except
 // that placements name existing nodes only.
 func (g *Graph) Dependents(key model.Key) []model.Key {

@@ -37,6 +37,9 @@ type Store struct {
 	sealing sync.Mutex
 	// verified holds the places whose files this process has compared with their digests.
 	verified sync.Map
+	// held counts the holds of each place; removing guards it.
+	held     map[string]int
+	removing sync.Mutex
 }
 
 // Open opens or creates a store. It fails with failure.StoreUnavailable.
@@ -47,7 +50,7 @@ func Open(root string, limits fileset.Limits, uploads Uploads) (*Store, error) {
 	if err := syncDirectory(filepath.Dir(root)); err != nil {
 		return nil, database.Unavailable(root, err)
 	}
-	return &Store{root: root, limits: limits, places: places{Uploads: uploads}}, nil
+	return &Store{root: root, limits: limits, held: map[string]int{}, places: places{Uploads: uploads}}, nil
 }
 
 // Limits returns the bounds of one version.
@@ -134,6 +137,43 @@ func (s *Store) Sweep(used [][]byte) error {
 	}
 	if err := errors.Join(faults...); err != nil {
 		return new(failure.StoreWrite{Operation: "the removal of unused resources"}).WithCause(err)
+	}
+	return nil
+}
+
+// Hold keeps a content from Remove until release is called. An upload holds its content until a record names it.
+func (s *Store) Hold(root []byte) (release func()) {
+	place := s.place(root)
+	s.removing.Lock()
+	defer s.removing.Unlock()
+	s.held[place]++
+	return func() {
+		s.removing.Lock()
+		defer s.removing.Unlock()
+		if s.held[place]--; s.held[place] == 0 {
+			delete(s.held, place)
+		}
+	}
+}
+
+// Remove deletes those of the contents that are neither held nor used. It may run beside uploads. It fails with
+// failure.StoreWrite after removing what it can.
+func (s *Store) Remove(roots [][]byte, used func() [][]byte) error {
+	s.removing.Lock()
+	defer s.removing.Unlock()
+	keep := map[string]bool{}
+	for _, root := range used() {
+		keep[s.place(root)] = true
+	}
+	var faults []error
+	for _, root := range roots {
+		if place := s.place(root); !keep[place] && s.held[place] == 0 {
+			s.verified.Delete(place)
+			faults = append(faults, os.RemoveAll(place))
+		}
+	}
+	if err := errors.Join(faults...); err != nil {
+		return new(failure.StoreWrite{Operation: "the removal of dropped resources"}).WithCause(err)
 	}
 	return nil
 }

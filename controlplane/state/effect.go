@@ -119,7 +119,8 @@ func (e *effects) VisitDomainCreation(c *record.DomainCreation) error {
 	if _, err := e.Domain(c.Name); err == nil {
 		return &failure.DuplicateDomain{Domain: c.Name}
 	}
-	return e.putDomain(&record.Domain{Name: c.Name, Pace: c.Pace, Placement: c.Placement, Revision: e.change()}, nil)
+	born := e.change()
+	return e.putDomain(&record.Domain{Name: c.Name, Pace: c.Pace, Placement: c.Placement, Revision: born, Born: born}, nil)
 }
 
 // VisitDomainAlteration changes the placement policy of a domain.
@@ -204,11 +205,7 @@ func (w *work) abandon(owner string) error {
 		if t.Owner != owner || machine.TransactionState(t.State) != machine.TransactionStateOpen {
 			continue
 		}
-		t = t.Clone()
-		if err := w.endTransaction(t, machine.TransactionEventClose); err != nil {
-			return err
-		}
-		if err := w.retire(t); err != nil {
+		if err := w.erase(t); err != nil {
 			return err
 		}
 	}

@@ -100,6 +100,25 @@ func (s effectStep) VisitCreateResource(m *statement.CreateResource) error {
 	return nil
 }
 
+// VisitDropResource plans DROP RESOURCE.
+func (s effectStep) VisitDropResource(m *statement.DropResource) error {
+	step := Step{First: s.at, Last: s.at, Kind: record.StepKindResource, Subject: "drop " + m.Name}
+	if _, exists := s.resources[m.Name]; !exists {
+		if !m.IfExists {
+			return &failure.UnknownResource{Resource: m.Name, Domain: s.domain.Name, Place: failure.AtPath("name")}
+		}
+		s.add(step, record.Outcome{Lines: []string{fmt.Sprintf("resource '%s' does not exist", m.Name)}})
+		return nil
+	}
+	if err := s.graph.Unused(m.Name); err != nil {
+		return err
+	}
+	step.Effect = &record.ResourceRemoval{Domain: s.domain.Name, Base: s.plan.Base, Name: m.Name}
+	s.add(step, record.Outcome{Lines: []string{fmt.Sprintf("dropped resource '%s'", m.Name)}})
+	delete(s.resources, m.Name)
+	return nil
+}
+
 // VisitResetState checks RESET WASM PROCESSOR STATE against the processor; no guest keeps any state yet.
 func (s effectStep) VisitResetState(m *statement.ResetState) error {
 	if m.Domain != "" && m.Domain != s.domain.Name {

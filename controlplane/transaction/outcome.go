@@ -28,6 +28,12 @@ func modelOutcome(domain string, o registry.Outcome) record.Outcome {
 	switch {
 	case o.Key.Kind == model.KindResource:
 		text = fmt.Sprintf("rebound %d model(s) of domain '%s' to version %d of resource '%s'", len(o.Rebound), domain, o.Version, o.Key.Name)
+	case o.Dropped && o.Unchanged:
+		text = fmt.Sprintf("model '%s' does not exist in domain '%s'", o.Key.Name, domain)
+	case o.Replaced && o.Unchanged:
+		text = fmt.Sprintf("model '%s' is unchanged in domain '%s'", o.Key.Name, domain)
+	case o.Replaced:
+		text = fmt.Sprintf("replaced model '%s' in domain '%s'", o.Key.Name, domain)
 	case o.Dropped:
 		text = fmt.Sprintf("dropped model '%s' from domain '%s'", o.Key.Name, domain)
 	case o.AlreadyExisted:
@@ -48,6 +54,9 @@ func Summarize(s statement.Statement) (string, *model.Key) {
 	}
 	switch s := s.(type) {
 	case *statement.CreateModel:
+		if s.OrReplace {
+			return about("CREATE OR REPLACE", s.Model.ModelKey())
+		}
 		return about("CREATE", s.Model.ModelKey())
 	case *statement.AlterModel:
 		return about("ALTER", s.Key)
@@ -56,6 +65,8 @@ func Summarize(s statement.Statement) (string, *model.Key) {
 	case *statement.RebindResource:
 		return s.Form() + " " + s.Resource, &model.Key{Kind: model.KindResource, Name: s.Resource}
 	case *statement.CreateResource:
+		return s.Form() + " " + s.Name, nil
+	case *statement.DropResource:
 		return s.Form() + " " + s.Name, nil
 	case *statement.AlterDomain:
 		return s.Form() + " SET PLACEMENT " + s.Placement.Text(), nil

@@ -752,3 +752,62 @@ func (f *DomainDown) WithCause(cause error) *DomainDown {
 	f.cause = cause
 	return f
 }
+
+// DomainNotStopped reports: DROP DOMAIN names a running domain.
+//
+// Code domain_not_stopped, class State.
+type DomainNotStopped struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *DomainNotStopped) Message() string {
+	return "domain '" + f.Domain + "' is running and cannot be dropped"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DomainNotStopped) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives domain_not_stopped.
+func (f *DomainNotStopped) Code() Code {
+	return CodeDomainNotStopped
+}
+
+// Class gives State.
+func (f *DomainNotStopped) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *DomainNotStopped) Hint() string {
+	if f.Domain == "" {
+		return ""
+	}
+	return "stop it first: USE " + f.Domain + "; STOP;"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DomainNotStopped) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DomainNotStopped) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DomainNotStopped) Is(target error) bool {
+	return target == CodeDomainNotStopped || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DomainNotStopped) WithCause(cause error) *DomainNotStopped {
+	f.cause = cause
+	return f
+}

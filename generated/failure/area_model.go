@@ -1147,3 +1147,73 @@ func (f *RelocationMember) Where() Place {
 func (f *RelocationMember) Locate(place Place) {
 	f.Place = place
 }
+
+// MaskedValue reports: a client is defined with what SHOW CREATE shows in place of a value.
+//
+// Code masked_value, class Validation.
+type MaskedValue struct {
+	Client  string
+	Setting string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *MaskedValue) Message() string {
+	return "setting '" + f.Setting + "' of client '" + f.Client + "' is a mask and no value"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *MaskedValue) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives masked_value.
+func (f *MaskedValue) Code() Code {
+	return CodeMaskedValue
+}
+
+// Class gives Validation.
+func (f *MaskedValue) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *MaskedValue) Hint() string {
+	return "write the real value; SHOW CREATE shows it to a user with CHANGE"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *MaskedValue) Fields() []Field {
+	return []Field{
+		{"Client", f.Client},
+		{"Setting", f.Setting},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *MaskedValue) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *MaskedValue) Is(target error) bool {
+	return target == CodeMaskedValue || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *MaskedValue) WithCause(cause error) *MaskedValue {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *MaskedValue) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *MaskedValue) Locate(place Place) {
+	f.Place = place
+}

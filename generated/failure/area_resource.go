@@ -4,6 +4,7 @@ package failure
 
 import (
 	"strconv"
+	"strings"
 	"time"
 )
 
@@ -1223,5 +1224,78 @@ func (f *UnknownMessage) Where() Place {
 
 // Locate sets the place of the fault.
 func (f *UnknownMessage) Locate(place Place) {
+	f.Place = place
+}
+
+// ResourceInUse reports: DROP RESOURCE names a resource that models bind.
+//
+// Code resource_in_use, class State.
+type ResourceInUse struct {
+	Resource string
+	Domain   string
+	// Dependents: kind and name of each model that binds it.
+	Dependents []string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ResourceInUse) Message() string {
+	return "resource '" + f.Resource + "' in domain '" + f.Domain + "' is used by " + strings.Join(f.Dependents, ", ")
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ResourceInUse) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives resource_in_use.
+func (f *ResourceInUse) Code() Code {
+	return CodeResourceInUse
+}
+
+// Class gives State.
+func (f *ResourceInUse) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *ResourceInUse) Hint() string {
+	return "drop or replace those first"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ResourceInUse) Fields() []Field {
+	return []Field{
+		{"Resource", f.Resource},
+		{"Domain", f.Domain},
+		{"Dependents", strings.Join(f.Dependents, ", ")},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ResourceInUse) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ResourceInUse) Is(target error) bool {
+	return target == CodeResourceInUse || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ResourceInUse) WithCause(cause error) *ResourceInUse {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ResourceInUse) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ResourceInUse) Locate(place Place) {
 	f.Place = place
 }

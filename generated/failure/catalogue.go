@@ -26,6 +26,11 @@ const (
 	CodeLastPart         Code = "last_part"
 	CodeUnfitSink        Code = "unfit_sink"
 
+	// Area apply.
+	CodeNotApplicable Code = "not_applicable"
+	CodeNotConfirmed  Code = "not_confirmed"
+	CodeDomainChanged Code = "domain_changed"
+
 	// Area client.
 	CodeUsageError             Code = "usage_error"
 	CodeUnknownCode            Code = "unknown_code"
@@ -149,6 +154,7 @@ const (
 	CodeActivationFailed     Code = "activation_failed"
 	CodeDomainComingUp       Code = "domain_coming_up"
 	CodeDomainDown           Code = "domain_down"
+	CodeDomainNotStopped     Code = "domain_not_stopped"
 
 	// Area interconnect.
 	CodeInvalidNodeCredentials Code = "invalid_node_credentials"
@@ -206,6 +212,7 @@ const (
 	CodeWrongResetKey      Code = "wrong_reset_key"
 	CodeWrongLookupKey     Code = "wrong_lookup_key"
 	CodeRelocationMember   Code = "relocation_member"
+	CodeMaskedValue        Code = "masked_value"
 
 	// Area planner.
 	CodeMissingPlanPart   Code = "missing_plan_part"
@@ -251,6 +258,7 @@ const (
 	CodeUnknownLookupKey       Code = "unknown_lookup_key"
 	CodeProtobufSource         Code = "protobuf_source"
 	CodeUnknownMessage         Code = "unknown_message"
+	CodeResourceInUse          Code = "resource_in_use"
 
 	// Area row.
 	CodeDivisionByZero     Code = "division_by_zero"
@@ -599,6 +607,41 @@ func All() []Description {
 			Name:    "UnfitSink",
 			New: func() Failure {
 				return &UnfitSink{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassValidation,
+			Code:    CodeNotApplicable,
+			Meaning: "The file does not describe one domain, or one that the present domain can become.",
+			Message: "the file cannot be applied: {Reason}",
+			Name:    "NotApplicable",
+			New: func() Failure {
+				return &NotApplicable{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassState,
+			Code:    CodeNotConfirmed,
+			Hint:    "--yes applies without a question, --dry-run only shows",
+			Meaning: "Nobody agreed to the changes.",
+			Message: "nothing was changed: {Reason}",
+			Name:    "NotConfirmed",
+			New: func() Failure {
+				return &NotConfirmed{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassPreview,
+			Code:    CodeDomainChanged,
+			Hint:    "apply the file again to see the present difference",
+			Meaning: "Somebody else changed the domain between showing and committing.",
+			Message: "domain '{Domain}' has changed since the difference was computed, and the difference was not committed",
+			Name:    "DomainChanged",
+			New: func() Failure {
+				return &DomainChanged{}
 			},
 		},
 		{
@@ -1848,6 +1891,18 @@ func All() []Description {
 			},
 		},
 		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodeDomainNotStopped,
+			Hint:    "stop it first: USE {Domain}; STOP;",
+			Meaning: "DROP DOMAIN names a running domain.",
+			Message: "domain '{Domain}' is running and cannot be dropped",
+			Name:    "DomainNotStopped",
+			New: func() Failure {
+				return &DomainNotStopped{}
+			},
+		},
+		{
 			Area:    "interconnect",
 			Class:   ClassConfiguration,
 			Code:    CodeInvalidNodeCredentials,
@@ -2427,6 +2482,19 @@ func All() []Description {
 			},
 		},
 		{
+			Area:    "model",
+			Class:   ClassValidation,
+			Code:    CodeMaskedValue,
+			Hint:    "write the real value; SHOW CREATE shows it to a user with CHANGE",
+			Local:   true,
+			Meaning: "A client is defined with what SHOW CREATE shows in place of a value.",
+			Message: "setting '{Setting}' of client '{Client}' is a mask and no value",
+			Name:    "MaskedValue",
+			New: func() Failure {
+				return &MaskedValue{}
+			},
+		},
+		{
 			Area:    "planner",
 			Class:   ClassInternal,
 			Code:    CodeMissingPlanPart,
@@ -2875,6 +2943,18 @@ func All() []Description {
 			Name:    "UnknownMessage",
 			New: func() Failure {
 				return &UnknownMessage{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassState,
+			Code:    CodeResourceInUse,
+			Hint:    "drop or replace those first",
+			Meaning: "DROP RESOURCE names a resource that models bind.",
+			Message: "resource '{Resource}' in domain '{Domain}' is used by {Dependents}",
+			Name:    "ResourceInUse",
+			New: func() Failure {
+				return &ResourceInUse{}
 			},
 		},
 		{

@@ -64,7 +64,7 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
+		"", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
 		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
 		"'+'", "'*'", "'/'", "'%'",
 	}
@@ -117,7 +117,7 @@ func nspllexerLexerInit() {
 		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
 		"KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "ADMIN", "CERTIFICATE",
 		"CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS",
-		"USERS", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
+		"USERS", "MODELS", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
 		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
 		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -135,7 +135,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 399, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 400, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -153,10 +153,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		371, 3, 372, 5, 373, 7, 374, 9, 375, 11, 376, 13, 377, 15, 378, 17, 379,
-		19, 380, 21, 381, 23, 382, 25, 383, 27, 384, 29, 385, 31, 386, 33, 387,
-		35, 388, 37, 389, 39, 390, 41, 391, 43, 392, 45, 393, 47, 394, 49, 395,
-		51, 396, 53, 397, 55, 398, 57, 399, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		372, 3, 373, 5, 374, 7, 375, 9, 376, 11, 377, 13, 378, 15, 379, 17, 380,
+		19, 381, 21, 382, 23, 383, 25, 384, 27, 385, 29, 386, 31, 387, 33, 388,
+		35, 389, 37, 390, 39, 391, 41, 392, 43, 393, 45, 394, 47, 395, 49, 396,
+		51, 397, 53, 398, 55, 399, 57, 400, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -607,55 +607,56 @@ const (
 	NsplLexerTOKEN             = 348
 	NsplLexerTOKENS            = 349
 	NsplLexerUSERS             = 350
-	NsplLexerCASE              = 351
-	NsplLexerWHEN              = 352
-	NsplLexerTHEN              = 353
-	NsplLexerELSE              = 354
-	NsplLexerEND               = 355
-	NsplLexerINPUT             = 356
-	NsplLexerMETADATA          = 357
-	NsplLexerPARTIAL_OUTPUT    = 358
-	NsplLexerRELAY_STATE       = 359
-	NsplLexerUINT8             = 360
-	NsplLexerINT8              = 361
-	NsplLexerUINT16            = 362
-	NsplLexerINT16             = 363
-	NsplLexerUINT32            = 364
-	NsplLexerINT32             = 365
-	NsplLexerUINT64            = 366
-	NsplLexerINT64             = 367
-	NsplLexerFLOAT32           = 368
-	NsplLexerFLOAT64           = 369
-	NsplLexerUTF8              = 370
-	NsplLexerWORD              = 371
-	NsplLexerNUMERAL           = 372
-	NsplLexerQUOTED            = 373
-	NsplLexerDOLLAR_QUOTED     = 374
-	NsplLexerSPACE             = 375
-	NsplLexerCOMMENT           = 376
-	NsplLexerLEFT_BRACE        = 377
-	NsplLexerRIGHT_BRACE       = 378
-	NsplLexerLEFT_BRACKET      = 379
-	NsplLexerRIGHT_BRACKET     = 380
-	NsplLexerLEFT_PARENTHESIS  = 381
-	NsplLexerRIGHT_PARENTHESIS = 382
-	NsplLexerCOMMA             = 383
-	NsplLexerSEMICOLON         = 384
-	NsplLexerSCOPE_MARK        = 385
-	NsplLexerCOLON             = 386
-	NsplLexerDOT               = 387
-	NsplLexerMINUS             = 388
-	NsplLexerEQUAL             = 389
-	NsplLexerNOT_EQUAL         = 390
-	NsplLexerGREATER           = 391
-	NsplLexerLESS              = 392
-	NsplLexerGREATER_OR_EQUAL  = 393
-	NsplLexerLESS_OR_EQUAL     = 394
-	NsplLexerPLUS              = 395
-	NsplLexerSTAR              = 396
-	NsplLexerSLASH             = 397
-	NsplLexerPERCENT           = 398
-	NsplLexerUNKNOWN           = 399
+	NsplLexerMODELS            = 351
+	NsplLexerCASE              = 352
+	NsplLexerWHEN              = 353
+	NsplLexerTHEN              = 354
+	NsplLexerELSE              = 355
+	NsplLexerEND               = 356
+	NsplLexerINPUT             = 357
+	NsplLexerMETADATA          = 358
+	NsplLexerPARTIAL_OUTPUT    = 359
+	NsplLexerRELAY_STATE       = 360
+	NsplLexerUINT8             = 361
+	NsplLexerINT8              = 362
+	NsplLexerUINT16            = 363
+	NsplLexerINT16             = 364
+	NsplLexerUINT32            = 365
+	NsplLexerINT32             = 366
+	NsplLexerUINT64            = 367
+	NsplLexerINT64             = 368
+	NsplLexerFLOAT32           = 369
+	NsplLexerFLOAT64           = 370
+	NsplLexerUTF8              = 371
+	NsplLexerWORD              = 372
+	NsplLexerNUMERAL           = 373
+	NsplLexerQUOTED            = 374
+	NsplLexerDOLLAR_QUOTED     = 375
+	NsplLexerSPACE             = 376
+	NsplLexerCOMMENT           = 377
+	NsplLexerLEFT_BRACE        = 378
+	NsplLexerRIGHT_BRACE       = 379
+	NsplLexerLEFT_BRACKET      = 380
+	NsplLexerRIGHT_BRACKET     = 381
+	NsplLexerLEFT_PARENTHESIS  = 382
+	NsplLexerRIGHT_PARENTHESIS = 383
+	NsplLexerCOMMA             = 384
+	NsplLexerSEMICOLON         = 385
+	NsplLexerSCOPE_MARK        = 386
+	NsplLexerCOLON             = 387
+	NsplLexerDOT               = 388
+	NsplLexerMINUS             = 389
+	NsplLexerEQUAL             = 390
+	NsplLexerNOT_EQUAL         = 391
+	NsplLexerGREATER           = 392
+	NsplLexerLESS              = 393
+	NsplLexerGREATER_OR_EQUAL  = 394
+	NsplLexerLESS_OR_EQUAL     = 395
+	NsplLexerPLUS              = 396
+	NsplLexerSTAR              = 397
+	NsplLexerSLASH             = 398
+	NsplLexerPERCENT           = 399
+	NsplLexerUNKNOWN           = 400
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

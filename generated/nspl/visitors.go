@@ -293,10 +293,12 @@ func VisitAlterStatement[R any](tree IAlterStatementContext, visitor AlterStatem
 
 // DropStatementVisitor has one method per alternative of the rule dropStatement.
 type DropStatementVisitor[R any] interface {
-	VisitDropNode(IDropNodeContext) R
-	VisitModelRef(IModelRefContext) R
-	VisitDropUser(IDropUserContext) R
-	VisitDropToken(IDropTokenContext) R
+	VisitDropNode(IDropStatementContext) R
+	VisitDroppedModel(IDropStatementContext) R
+	VisitDropUser(IDropStatementContext) R
+	VisitDropToken(IDropStatementContext) R
+	VisitDropDomain(IDropStatementContext) R
+	VisitDropResource(IDropStatementContext) R
 }
 
 // VisitDropStatement calls the method of the tree's alternative. The tree must have parsed
@@ -304,13 +306,17 @@ type DropStatementVisitor[R any] interface {
 func VisitDropStatement[R any](tree IDropStatementContext, visitor DropStatementVisitor[R]) R {
 	switch {
 	case hasRule(tree, NsplParserRULE_dropNode):
-		return visitor.VisitDropNode(tree.DropNode())
-	case hasRule(tree, NsplParserRULE_modelRef):
-		return visitor.VisitModelRef(tree.ModelRef())
+		return visitor.VisitDropNode(tree)
+	case hasRule(tree, NsplParserRULE_droppedModel):
+		return visitor.VisitDroppedModel(tree)
 	case hasRule(tree, NsplParserRULE_dropUser):
-		return visitor.VisitDropUser(tree.DropUser())
+		return visitor.VisitDropUser(tree)
 	case hasRule(tree, NsplParserRULE_dropToken):
-		return visitor.VisitDropToken(tree.DropToken())
+		return visitor.VisitDropToken(tree)
+	case hasRule(tree, NsplParserRULE_dropDomain):
+		return visitor.VisitDropDomain(tree)
+	case hasRule(tree, NsplParserRULE_dropResource):
+		return visitor.VisitDropResource(tree)
 	}
 	panic("nspl: incomplete dropStatement")
 }
@@ -318,6 +324,8 @@ func VisitDropStatement[R any](tree IDropStatementContext, visitor DropStatement
 // ShowStatementVisitor has one method per alternative of the rule showStatement.
 type ShowStatementVisitor[R any] interface {
 	VisitCreate(IShowStatementContext) R
+	VisitShowCreateDomain(IShowCreateDomainContext) R
+	VisitModels(IShowStatementContext) R
 	VisitClusterStatus(IShowStatementContext) R
 	VisitTransactions(IShowStatementContext) R
 	VisitPlacements(IShowStatementContext) R
@@ -334,6 +342,10 @@ func VisitShowStatement[R any](tree IShowStatementContext, visitor ShowStatement
 	switch {
 	case hasToken(tree, NsplParserCREATE) && hasRule(tree, NsplParserRULE_modelRef):
 		return visitor.VisitCreate(tree)
+	case hasRule(tree, NsplParserRULE_showCreateDomain):
+		return visitor.VisitShowCreateDomain(tree.ShowCreateDomain())
+	case hasToken(tree, NsplParserMODELS):
+		return visitor.VisitModels(tree)
 	case hasToken(tree, NsplParserCLUSTER) && hasToken(tree, NsplParserSTATUS):
 		return visitor.VisitClusterStatus(tree)
 	case hasToken(tree, NsplParserTRANSACTIONS):

@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "b07a5ae8b1730c2c99650f00b47ab085c6ed5c8655df95e99a49f25c2e1f4bdb"
+const Fingerprint = "432d084280f2e66374f14ed00a9b1ccaf914f851d47a1b7db8d7fc764e903fab"
 
 // Bounds and timers of the transport.
 const (

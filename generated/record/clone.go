@@ -735,6 +735,24 @@ func (v *Takeover) Clone() *Takeover {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *DomainRemoval) Clone() *DomainRemoval {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ResourceRemoval) Clone() *ResourceRemoval {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -809,6 +827,10 @@ func CloneEffect(value Effect) Effect {
 	case *TransactionReversal:
 		return v.Clone()
 	case *UserChange:
+		return v.Clone()
+	case *DomainRemoval:
+		return v.Clone()
+	case *ResourceRemoval:
 		return v.Clone()
 	}
 	return nil

@@ -150,9 +150,19 @@ func (v *Secret) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Domain) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 6)
+	if v.Born != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Domain) Encode() ([]byte, error) {
-	return canonical.Encode("Domain", recordwire.NewRootDomain, v.ToWire)
+	return canonical.Encode("Domain", canonical.Root[recordwire.Domain](v.WireSize()), v.ToWire)
 }
 
 // DecodeDomain reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1141,6 +1151,44 @@ func DecodeTakeover(data []byte) (*Takeover, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Takeover) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DomainRemoval) Encode() ([]byte, error) {
+	return canonical.Encode("DomainRemoval", recordwire.NewRootDomainRemoval, v.ToWire)
+}
+
+// DecodeDomainRemoval reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDomainRemoval(data []byte) (*DomainRemoval, error) {
+	v := new(DomainRemoval)
+	if err := canonical.Decode("DomainRemoval", data, recordwire.ReadRootDomainRemoval, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DomainRemoval) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ResourceRemoval) Encode() ([]byte, error) {
+	return canonical.Encode("ResourceRemoval", recordwire.NewRootResourceRemoval, v.ToWire)
+}
+
+// DecodeResourceRemoval reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeResourceRemoval(data []byte) (*ResourceRemoval, error) {
+	v := new(ResourceRemoval)
+	if err := canonical.Decode("ResourceRemoval", data, recordwire.ReadRootResourceRemoval, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ResourceRemoval) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -505,6 +505,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Takeover).Equal,
 		})
 	})
+	t.Run("DomainRemoval", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainRemoval]{
+			Clone:  (*record.DomainRemoval).Clone,
+			Decode: record.DecodeDomainRemoval,
+			Draw:   recordtest.DomainRemoval(),
+			Encode: (*record.DomainRemoval).Encode,
+			Equal:  (*record.DomainRemoval).Equal,
+		})
+	})
+	t.Run("ResourceRemoval", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ResourceRemoval]{
+			Clone:  (*record.ResourceRemoval).Clone,
+			Decode: record.DecodeResourceRemoval,
+			Draw:   recordtest.ResourceRemoval(),
+			Encode: (*record.ResourceRemoval).Encode,
+			Equal:  (*record.ResourceRemoval).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,

@@ -69,7 +69,7 @@ const (
 	StepKindDomain
 	// START or STOP.
 	StepKindLifecycle
-	// CREATE RESOURCE.
+	// CREATE RESOURCE or DROP RESOURCE.
 	StepKindResource
 	// RESET WASM PROCESSOR STATE.
 	StepKindReset

@@ -105,7 +105,8 @@ func (a *Domain) Equal(b *Domain) bool {
 		a.Fence == b.Fence &&
 		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Born == b.Born
 }
 
 // Equal compares all fields deeply.
@@ -740,6 +741,25 @@ func (a *Takeover) Equal(b *Takeover) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *DomainRemoval) Equal(b *DomainRemoval) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Base == b.Base
+}
+
+// Equal compares all fields deeply.
+func (a *ResourceRemoval) Equal(b *ResourceRemoval) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Base == b.Base &&
+		a.Name == b.Name
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -822,6 +842,12 @@ func EqualEffect(a, b Effect) bool {
 		return same && x.Equal(y)
 	case *UserChange:
 		y, same := b.(*UserChange)
+		return same && x.Equal(y)
+	case *DomainRemoval:
+		y, same := b.(*DomainRemoval)
+		return same && x.Equal(y)
+	case *ResourceRemoval:
+		y, same := b.(*ResourceRemoval)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "c55c1ac57a776968b291469afbe86a96ac21d020a82207f6f960fdf450e1138d"
+const Fingerprint = "f787897ba02aaa57cbf2dfa3d1c5674a562673663a9dd304b6ac6e6e5accb1b7"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

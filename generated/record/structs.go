@@ -120,6 +120,9 @@ type Domain struct {
 	Fence string
 	// Nodes: Every node of its models, by kind and name.
 	Nodes []ScheduledNode
+	// Born: Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain
+	// of release 1.
+	Born uint64
 }
 
 // Resource: A declared resource with the versions that were uploaded.
@@ -785,6 +788,24 @@ type UserChange struct {
 type Takeover struct {
 	// Node: The leader.
 	Node string
+}
+
+// DomainRemoval: The effect of DROP DOMAIN.
+type DomainRemoval struct {
+	// Domain: The domain.
+	Domain string
+	// Base: Revision of the domain that it was planned against.
+	Base uint64
+}
+
+// ResourceRemoval: The effect of DROP RESOURCE.
+type ResourceRemoval struct {
+	// Domain: The domain.
+	Domain string
+	// Base: Revision of the domain that it was planned against.
+	Base uint64
+	// Name: The resource.
+	Name string
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

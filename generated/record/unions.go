@@ -19,6 +19,8 @@ func (*UserCreation) isEffect()        {}
 func (*TransactionOpening) isEffect()  {}
 func (*TransactionReversal) isEffect() {}
 func (*UserChange) isEffect()          {}
+func (*DomainRemoval) isEffect()       {}
+func (*ResourceRemoval) isEffect()     {}
 
 // EffectVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -33,6 +35,8 @@ type EffectVisitor[R any] interface {
 	VisitTransactionOpening(*TransactionOpening) R
 	VisitTransactionReversal(*TransactionReversal) R
 	VisitUserChange(*UserChange) R
+	VisitDomainRemoval(*DomainRemoval) R
+	VisitResourceRemoval(*ResourceRemoval) R
 }
 
 // VisitEffect calls the method of the value's variant; value must not be nil.
@@ -58,6 +62,10 @@ func VisitEffect[R any](value Effect, visitor EffectVisitor[R]) R {
 		return visitor.VisitTransactionReversal(v)
 	case *UserChange:
 		return visitor.VisitUserChange(v)
+	case *DomainRemoval:
+		return visitor.VisitDomainRemoval(v)
+	case *ResourceRemoval:
+		return visitor.VisitResourceRemoval(v)
 	}
 	panic("record: nil Effect")
 }

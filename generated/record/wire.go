@@ -152,6 +152,9 @@ func (v *Domain) ToWire(w recordwire.Domain, e *canonical.Encoder) {
 	w.SetRevision(v.Revision)
 	e.Text("fence", v.Fence, w.SetFence)
 	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+	if v.Born != 0 {
+		w.SetBorn(v.Born)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -175,6 +178,7 @@ func (v *Domain) FromWire(w recordwire.Domain, d *canonical.Decoder) {
 	v.Revision = w.Revision()
 	v.Fence = d.Text("fence", w.Fence)
 	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+	v.Born = w.Born()
 }
 
 // ToWire fills the wire form of the record.
@@ -1141,6 +1145,32 @@ func (v *Takeover) FromWire(w recordwire.Takeover, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *DomainRemoval) ToWire(w recordwire.DomainRemoval, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	w.SetBase(v.Base)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DomainRemoval) FromWire(w recordwire.DomainRemoval, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Base = w.Base()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ResourceRemoval) ToWire(w recordwire.ResourceRemoval, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	w.SetBase(v.Base)
+	e.Text("name", v.Name, w.SetName)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ResourceRemoval) FromWire(w recordwire.ResourceRemoval, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Base = w.Base()
+	v.Name = d.Text("name", w.Name)
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1249,6 +1279,10 @@ func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewTransactionReversal, v.ToWire)
 	case *UserChange:
 		canonical.PutVariant(e, w.NewUserChange, v.ToWire)
+	case *DomainRemoval:
+		canonical.PutVariant(e, w.NewDomainRemoval, v.ToWire)
+	case *ResourceRemoval:
+		canonical.PutVariant(e, w.NewResourceRemoval, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1296,6 +1330,14 @@ func EffectFromWire(w recordwire.Effect, d *canonical.Decoder) Effect {
 	case recordwire.Effect_Which_userChange:
 		v := new(UserChange)
 		canonical.Variant(d, w.UserChange, v.FromWire)
+		return v
+	case recordwire.Effect_Which_domainRemoval:
+		v := new(DomainRemoval)
+		canonical.Variant(d, w.DomainRemoval, v.FromWire)
+		return v
+	case recordwire.Effect_Which_resourceRemoval:
+		v := new(ResourceRemoval)
+		canonical.Variant(d, w.ResourceRemoval, v.FromWire)
 		return v
 	}
 	d.Missing()

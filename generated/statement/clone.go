@@ -1144,6 +1144,42 @@ func (v *ShowTokens) Clone() *ShowTokens {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowModels) Clone() *ShowModels {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowCreateDomain) Clone() *ShowCreateDomain {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DropDomain) Clone() *DropDomain {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DropResource) Clone() *DropResource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1385,6 +1421,14 @@ func CloneStatement(value Statement) Statement {
 	case *ShowGrants:
 		return v.Clone()
 	case *ShowTokens:
+		return v.Clone()
+	case *ShowModels:
+		return v.Clone()
+	case *ShowCreateDomain:
+		return v.Clone()
+	case *DropDomain:
+		return v.Clone()
+	case *DropResource:
 		return v.Clone()
 	}
 	return nil

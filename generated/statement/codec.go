@@ -1100,9 +1100,19 @@ func (v *RenameModel) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *CreateModel) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.OrReplace {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *CreateModel) Encode() ([]byte, error) {
-	return canonical.Encode("CreateModel", statementwire.NewRootCreateModel, v.ToWire)
+	return canonical.Encode("CreateModel", canonical.Root[statementwire.CreateModel](v.WireSize()), v.ToWire)
 }
 
 // DecodeCreateModel reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1148,9 +1158,19 @@ func (v *AlterModel) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *DropModel) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.IfExists {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DropModel) Encode() ([]byte, error) {
-	return canonical.Encode("DropModel", statementwire.NewRootDropModel, v.ToWire)
+	return canonical.Encode("DropModel", canonical.Root[statementwire.DropModel](v.WireSize()), v.ToWire)
 }
 
 // DecodeDropModel reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1737,9 +1757,19 @@ func (v *DrainNode) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *DropNode) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if v.IfExists {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DropNode) Encode() ([]byte, error) {
-	return canonical.Encode("DropNode", statementwire.NewRootDropNode, v.ToWire)
+	return canonical.Encode("DropNode", canonical.Root[statementwire.DropNode](v.WireSize()), v.ToWire)
 }
 
 // DecodeDropNode reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2209,6 +2239,82 @@ func DecodeShowTokens(data []byte) (*ShowTokens, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *ShowTokens) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowModels) Encode() ([]byte, error) {
+	return canonical.Encode("ShowModels", statementwire.NewRootShowModels, v.ToWire)
+}
+
+// DecodeShowModels reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowModels(data []byte) (*ShowModels, error) {
+	v := new(ShowModels)
+	if err := canonical.Decode("ShowModels", data, statementwire.ReadRootShowModels, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowModels) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowCreateDomain) Encode() ([]byte, error) {
+	return canonical.Encode("ShowCreateDomain", statementwire.NewRootShowCreateDomain, v.ToWire)
+}
+
+// DecodeShowCreateDomain reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowCreateDomain(data []byte) (*ShowCreateDomain, error) {
+	v := new(ShowCreateDomain)
+	if err := canonical.Decode("ShowCreateDomain", data, statementwire.ReadRootShowCreateDomain, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowCreateDomain) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DropDomain) Encode() ([]byte, error) {
+	return canonical.Encode("DropDomain", statementwire.NewRootDropDomain, v.ToWire)
+}
+
+// DecodeDropDomain reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDropDomain(data []byte) (*DropDomain, error) {
+	v := new(DropDomain)
+	if err := canonical.Decode("DropDomain", data, statementwire.ReadRootDropDomain, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DropDomain) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DropResource) Encode() ([]byte, error) {
+	return canonical.Encode("DropResource", statementwire.NewRootDropResource, v.ToWire)
+}
+
+// DecodeDropResource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDropResource(data []byte) (*DropResource, error) {
+	v := new(DropResource)
+	if err := canonical.Decode("DropResource", data, statementwire.ReadRootDropResource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DropResource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

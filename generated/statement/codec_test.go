@@ -1045,6 +1045,42 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*statement.ShowTokens).Equal,
 		})
 	})
+	t.Run("ShowModels", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowModels]{
+			Clone:  (*statement.ShowModels).Clone,
+			Decode: statement.DecodeShowModels,
+			Draw:   statementtest.ShowModels(),
+			Encode: (*statement.ShowModels).Encode,
+			Equal:  (*statement.ShowModels).Equal,
+		})
+	})
+	t.Run("ShowCreateDomain", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowCreateDomain]{
+			Clone:  (*statement.ShowCreateDomain).Clone,
+			Decode: statement.DecodeShowCreateDomain,
+			Draw:   statementtest.ShowCreateDomain(),
+			Encode: (*statement.ShowCreateDomain).Encode,
+			Equal:  (*statement.ShowCreateDomain).Equal,
+		})
+	})
+	t.Run("DropDomain", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropDomain]{
+			Clone:  (*statement.DropDomain).Clone,
+			Decode: statement.DecodeDropDomain,
+			Draw:   statementtest.DropDomain(),
+			Encode: (*statement.DropDomain).Encode,
+			Equal:  (*statement.DropDomain).Equal,
+		})
+	})
+	t.Run("DropResource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropResource]{
+			Clone:  (*statement.DropResource).Clone,
+			Decode: statement.DecodeDropResource,
+			Draw:   statementtest.DropResource(),
+			Encode: (*statement.DropResource).Encode,
+			Equal:  (*statement.DropResource).Equal,
+		})
+	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.WrittenMode]{
 			Clone:  statement.CloneWrittenMode,

@@ -488,7 +488,8 @@ func (a *CreateModel) Equal(b *CreateModel) bool {
 	}
 	return a.IfNotExists == b.IfNotExists &&
 		a.Entity == b.Entity &&
-		model.EqualModel(a.Model, b.Model)
+		model.EqualModel(a.Model, b.Model) &&
+		a.OrReplace == b.OrReplace
 }
 
 // Equal compares all fields deeply.
@@ -510,7 +511,8 @@ func (a *DropModel) Equal(b *DropModel) bool {
 		return a == b
 	}
 	return a.Entity == b.Entity &&
-		a.Key.Equal(&b.Key)
+		a.Key.Equal(&b.Key) &&
+		a.IfExists == b.IfExists
 }
 
 // Equal compares all fields deeply.
@@ -788,7 +790,8 @@ func (a *DropNode) Equal(b *DropNode) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Node == b.Node
+	return a.Node == b.Node &&
+		a.IfExists == b.IfExists
 }
 
 // Equal compares all fields deeply.
@@ -948,7 +951,8 @@ func (a *DropUser) Equal(b *DropUser) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Name == b.Name
+	return a.Name == b.Name &&
+		a.IfExists == b.IfExists
 }
 
 // Equal compares all fields deeply.
@@ -994,7 +998,8 @@ func (a *DropToken) Equal(b *DropToken) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		a.User == b.User
+		a.User == b.User &&
+		a.IfExists == b.IfExists
 }
 
 // Equal compares all fields deeply.
@@ -1019,6 +1024,40 @@ func (a *ShowTokens) Equal(b *ShowTokens) bool {
 		return a == b
 	}
 	return true
+}
+
+// Equal compares all fields deeply.
+func (a *ShowModels) Equal(b *ShowModels) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return true
+}
+
+// Equal compares all fields deeply.
+func (a *ShowCreateDomain) Equal(b *ShowCreateDomain) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name
+}
+
+// Equal compares all fields deeply.
+func (a *DropDomain) Equal(b *DropDomain) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.IfExists == b.IfExists
+}
+
+// Equal compares all fields deeply.
+func (a *DropResource) Equal(b *DropResource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.IfExists == b.IfExists
 }
 
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
@@ -1371,6 +1410,18 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	case *ShowTokens:
 		y, same := b.(*ShowTokens)
+		return same && x.Equal(y)
+	case *ShowModels:
+		y, same := b.(*ShowModels)
+		return same && x.Equal(y)
+	case *ShowCreateDomain:
+		y, same := b.(*ShowCreateDomain)
+		return same && x.Equal(y)
+	case *DropDomain:
+		y, same := b.(*DropDomain)
+		return same && x.Equal(y)
+	case *DropResource:
+		y, same := b.(*DropResource)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "8b748a109c5fdcfc0d1c5fa88401bac712a907c8571cb13db3f5e19950576213"
+const Fingerprint = "9379ff63b9cf8290f4c757971ce02038851316d344c53ccc74dc4cd283c45a3d"

@@ -383,6 +383,8 @@ type CreateModel struct {
 	Entity Entity
 	// Model: The new Model.
 	Model model.Model
+	// OrReplace: An existing Model of the key is replaced.
+	OrReplace bool
 }
 
 // Class tells how this statement is admitted and routed.
@@ -475,6 +477,8 @@ type DropModel struct {
 	Entity Entity
 	// Key: The Model.
 	Key model.Key
+	// IfExists: A missing one is a success.
+	IfExists bool
 }
 
 // Class tells how this statement is admitted and routed.
@@ -1585,6 +1589,8 @@ func (s *DrainNode) Subject() (kind, name string) {
 type DropNode struct {
 	// Node: The node id.
 	Node string
+	// IfExists: A missing one is a success.
+	IfExists bool
 }
 
 // Class tells how this statement is admitted and routed.
@@ -2221,6 +2227,8 @@ func (s *AlterUser) Subject() (kind, name string) {
 type DropUser struct {
 	// Name: The user.
 	Name string
+	// IfExists: A missing one is a success.
+	IfExists bool
 }
 
 // Class tells how this statement is admitted and routed.
@@ -2407,6 +2415,8 @@ type DropToken struct {
 	Name string
 	// User: Its user; empty for the own one.
 	User string
+	// IfExists: A missing one is a success.
+	IfExists bool
 }
 
 // Class tells how this statement is admitted and routed.
@@ -2563,4 +2573,173 @@ func (s *ShowTokens) BesideTransaction() bool {
 // Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
 func (s *ShowTokens) Subject() (kind, name string) {
 	return "", ""
+}
+
+// ShowModels: Lists the Models and resources of the selected domain.
+type ShowModels struct{}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowModels) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowModels) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowModels) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowModels) Form() string {
+	return "SHOW MODELS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowModels) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowModels) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowModels) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowCreateDomain: Renders what is committed of a domain as one script.
+type ShowCreateDomain struct {
+	// Name: The domain; empty for the selected one.
+	Name string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowCreateDomain) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowCreateDomain) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowCreateDomain) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowCreateDomain) Form() string {
+	return "SHOW CREATE DOMAIN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowCreateDomain) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowCreateDomain) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowCreateDomain) Subject() (kind, name string) {
+	return "", ""
+}
+
+// DropDomain: Removes a domain that does not run with all that belongs to it.
+type DropDomain struct {
+	// Name: The domain.
+	Name string
+	// IfExists: A missing one is a success.
+	IfExists bool
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *DropDomain) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *DropDomain) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DropDomain) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *DropDomain) Form() string {
+	return "DROP DOMAIN"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DropDomain) Leaves() Legacy {
+	return LeavesChange
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DropDomain) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DropDomain) Subject() (kind, name string) {
+	return "DOMAIN", s.Name
+}
+
+// DropResource: Removes a resource that no Model uses with all its versions.
+type DropResource struct {
+	// Name: The resource.
+	Name string
+	// IfExists: A missing one is a success.
+	IfExists bool
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *DropResource) Class() Class {
+	return ClassEffect
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *DropResource) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DropResource) NeedsRight() Right {
+	return RightChange
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *DropResource) Form() string {
+	return "DROP RESOURCE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DropResource) Leaves() Legacy {
+	return LeavesChange
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DropResource) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DropResource) Subject() (kind, name string) {
+	return "RESOURCE", s.Name
 }

@@ -365,6 +365,10 @@ func (*DropToken) isStatement()           {}
 func (*ShowUsers) isStatement()           {}
 func (*ShowGrants) isStatement()          {}
 func (*ShowTokens) isStatement()          {}
+func (*ShowModels) isStatement()          {}
+func (*ShowCreateDomain) isStatement()    {}
+func (*DropDomain) isStatement()          {}
+func (*DropResource) isStatement()        {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -418,6 +422,10 @@ type StatementVisitor[R any] interface {
 	VisitShowUsers(*ShowUsers) R
 	VisitShowGrants(*ShowGrants) R
 	VisitShowTokens(*ShowTokens) R
+	VisitShowModels(*ShowModels) R
+	VisitShowCreateDomain(*ShowCreateDomain) R
+	VisitDropDomain(*DropDomain) R
+	VisitDropResource(*DropResource) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -521,6 +529,14 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitShowGrants(v)
 	case *ShowTokens:
 		return visitor.VisitShowTokens(v)
+	case *ShowModels:
+		return visitor.VisitShowModels(v)
+	case *ShowCreateDomain:
+		return visitor.VisitShowCreateDomain(v)
+	case *DropDomain:
+		return visitor.VisitDropDomain(v)
+	case *DropResource:
+		return visitor.VisitDropResource(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -575,6 +591,7 @@ func (*StartDomain) isEffectStatement()    {}
 func (*StopDomain) isEffectStatement()     {}
 func (*CreateResource) isEffectStatement() {}
 func (*ResetState) isEffectStatement()     {}
+func (*DropResource) isEffectStatement()   {}
 
 // EffectStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -584,6 +601,7 @@ type EffectStatementVisitor[R any] interface {
 	VisitStopDomain(*StopDomain) R
 	VisitCreateResource(*CreateResource) R
 	VisitResetState(*ResetState) R
+	VisitDropResource(*DropResource) R
 }
 
 // VisitEffectStatement calls the method of the value's variant; value must not be nil.
@@ -599,6 +617,8 @@ func VisitEffectStatement[R any](value EffectStatement, visitor EffectStatementV
 		return visitor.VisitCreateResource(v)
 	case *ResetState:
 		return visitor.VisitResetState(v)
+	case *DropResource:
+		return visitor.VisitDropResource(v)
 	}
 	panic("statement: nil EffectStatement")
 }
@@ -624,6 +644,7 @@ func (*GrantRight) isAdminStatement()   {}
 func (*RevokeRight) isAdminStatement()  {}
 func (*CreateToken) isAdminStatement()  {}
 func (*DropToken) isAdminStatement()    {}
+func (*DropDomain) isAdminStatement()   {}
 
 // AdminStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -641,6 +662,7 @@ type AdminStatementVisitor[R any] interface {
 	VisitRevokeRight(*RevokeRight) R
 	VisitCreateToken(*CreateToken) R
 	VisitDropToken(*DropToken) R
+	VisitDropDomain(*DropDomain) R
 }
 
 // VisitAdminStatement calls the method of the value's variant; value must not be nil.
@@ -672,6 +694,8 @@ func VisitAdminStatement[R any](value AdminStatement, visitor AdminStatementVisi
 		return visitor.VisitCreateToken(v)
 	case *DropToken:
 		return visitor.VisitDropToken(v)
+	case *DropDomain:
+		return visitor.VisitDropDomain(v)
 	}
 	panic("statement: nil AdminStatement")
 }
@@ -698,6 +722,8 @@ func (*Lookup) isReadStatement()             {}
 func (*ShowUsers) isReadStatement()          {}
 func (*ShowGrants) isReadStatement()         {}
 func (*ShowTokens) isReadStatement()         {}
+func (*ShowModels) isReadStatement()         {}
+func (*ShowCreateDomain) isReadStatement()   {}
 
 // ReadStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -716,6 +742,8 @@ type ReadStatementVisitor[R any] interface {
 	VisitShowUsers(*ShowUsers) R
 	VisitShowGrants(*ShowGrants) R
 	VisitShowTokens(*ShowTokens) R
+	VisitShowModels(*ShowModels) R
+	VisitShowCreateDomain(*ShowCreateDomain) R
 }
 
 // VisitReadStatement calls the method of the value's variant; value must not be nil.
@@ -749,6 +777,10 @@ func VisitReadStatement[R any](value ReadStatement, visitor ReadStatementVisitor
 		return visitor.VisitShowGrants(v)
 	case *ShowTokens:
 		return visitor.VisitShowTokens(v)
+	case *ShowModels:
+		return visitor.VisitShowModels(v)
+	case *ShowCreateDomain:
+		return visitor.VisitShowCreateDomain(v)
 	}
 	panic("statement: nil ReadStatement")
 }
@@ -992,5 +1024,9 @@ func All() []Statement {
 		&ShowUsers{},
 		&ShowGrants{},
 		&ShowTokens{},
+		&ShowModels{},
+		&ShowCreateDomain{},
+		&DropDomain{},
+		&DropResource{},
 	}
 }

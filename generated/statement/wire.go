@@ -637,6 +637,9 @@ func (v *CreateModel) ToWire(w statementwire.CreateModel, e *canonical.Encoder) 
 	w.SetIfNotExists(v.IfNotExists)
 	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
 	canonical.PutUnion(e, "model", v.Model, w.NewModel, model.ModelToWire)
+	if v.OrReplace {
+		w.SetOrReplace(v.OrReplace)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -644,6 +647,7 @@ func (v *CreateModel) FromWire(w statementwire.CreateModel, d *canonical.Decoder
 	v.IfNotExists = w.IfNotExists()
 	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
 	v.Model = canonical.Union(d, "model", w.Model, model.ModelFromWire)
+	v.OrReplace = w.OrReplace()
 }
 
 // ToWire fills the wire form of the record.
@@ -668,12 +672,16 @@ func (v *AlterModel) FromWire(w statementwire.AlterModel, d *canonical.Decoder) 
 func (v *DropModel) ToWire(w statementwire.DropModel, e *canonical.Encoder) {
 	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
 	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
+	if v.IfExists {
+		w.SetIfExists(v.IfExists)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *DropModel) FromWire(w statementwire.DropModel, d *canonical.Decoder) {
 	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
 	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
+	v.IfExists = w.IfExists()
 }
 
 // ToWire fills the wire form of the record.
@@ -1005,11 +1013,15 @@ func (v *DrainNode) FromWire(w statementwire.DrainNode, d *canonical.Decoder) {
 // ToWire fills the wire form of the record.
 func (v *DropNode) ToWire(w statementwire.DropNode, e *canonical.Encoder) {
 	e.Text("node", v.Node, w.SetNode)
+	if v.IfExists {
+		w.SetIfExists(v.IfExists)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *DropNode) FromWire(w statementwire.DropNode, d *canonical.Decoder) {
 	v.Node = d.Text("node", w.Node)
+	v.IfExists = w.IfExists()
 }
 
 // ToWire fills the wire form of the record.
@@ -1212,11 +1224,13 @@ func (v *AlterUser) FromWire(w statementwire.AlterUser, d *canonical.Decoder) {
 // ToWire fills the wire form of the record.
 func (v *DropUser) ToWire(w statementwire.DropUser, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
+	w.SetIfExists(v.IfExists)
 }
 
 // FromWire reads the wire form of the record.
 func (v *DropUser) FromWire(w statementwire.DropUser, d *canonical.Decoder) {
 	v.Name = d.Text("name", w.Name)
+	v.IfExists = w.IfExists()
 }
 
 // ToWire fills the wire form of the record.
@@ -1273,12 +1287,14 @@ func (v *CreateToken) FromWire(w statementwire.CreateToken, d *canonical.Decoder
 func (v *DropToken) ToWire(w statementwire.DropToken, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	e.Text("user", v.User, w.SetUser)
+	w.SetIfExists(v.IfExists)
 }
 
 // FromWire reads the wire form of the record.
 func (v *DropToken) FromWire(w statementwire.DropToken, d *canonical.Decoder) {
 	v.Name = d.Text("name", w.Name)
 	v.User = d.Text("user", w.User)
+	v.IfExists = w.IfExists()
 }
 
 // ToWire fills the wire form of the record.
@@ -1302,6 +1318,46 @@ func (*ShowTokens) ToWire(w statementwire.ShowTokens, e *canonical.Encoder) {}
 
 // FromWire reads the wire form of the record.
 func (*ShowTokens) FromWire(w statementwire.ShowTokens, d *canonical.Decoder) {}
+
+// ToWire fills the wire form of the record.
+func (*ShowModels) ToWire(w statementwire.ShowModels, e *canonical.Encoder) {}
+
+// FromWire reads the wire form of the record.
+func (*ShowModels) FromWire(w statementwire.ShowModels, d *canonical.Decoder) {}
+
+// ToWire fills the wire form of the record.
+func (v *ShowCreateDomain) ToWire(w statementwire.ShowCreateDomain, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ShowCreateDomain) FromWire(w statementwire.ShowCreateDomain, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DropDomain) ToWire(w statementwire.DropDomain, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	w.SetIfExists(v.IfExists)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DropDomain) FromWire(w statementwire.DropDomain, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.IfExists = w.IfExists()
+}
+
+// ToWire fills the wire form of the record.
+func (v *DropResource) ToWire(w statementwire.DropResource, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	w.SetIfExists(v.IfExists)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DropResource) FromWire(w statementwire.DropResource, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.IfExists = w.IfExists()
+}
 
 // WrittenModeToWire fills the wire form of the union.
 func WrittenModeToWire(value WrittenMode, w statementwire.WrittenMode, e *canonical.Encoder) {
@@ -1715,11 +1771,11 @@ func ResetScopeFromWire(w statementwire.ResetScope, d *canonical.Decoder) ResetS
 func StatementToWire(value Statement, w statementwire.Statement, e *canonical.Encoder) {
 	switch v := value.(type) {
 	case *CreateModel:
-		canonical.PutVariant(e, w.NewCreateModel, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetCreateModel), v.ToWire)
 	case *AlterModel:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetAlterModel), v.ToWire)
 	case *DropModel:
-		canonical.PutVariant(e, w.NewDropModel, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetDropModel), v.ToWire)
 	case *RebindResource:
 		canonical.PutVariant(e, w.NewRebindResource, v.ToWire)
 	case *CreateDomain:
@@ -1769,7 +1825,7 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 	case *DrainNode:
 		canonical.PutVariant(e, w.NewDrainNode, v.ToWire)
 	case *DropNode:
-		canonical.PutVariant(e, w.NewDropNode, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetDropNode), v.ToWire)
 	case *Relocate:
 		canonical.PutVariant(e, w.NewRelocate, v.ToWire)
 	case *Begin:
@@ -1812,6 +1868,14 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 		canonical.PutVariant(e, w.NewShowGrants, v.ToWire)
 	case *ShowTokens:
 		canonical.PutVariant(e, w.NewShowTokens, v.ToWire)
+	case *ShowModels:
+		canonical.PutVariant(e, w.NewShowModels, v.ToWire)
+	case *ShowCreateDomain:
+		canonical.PutVariant(e, w.NewShowCreateDomain, v.ToWire)
+	case *DropDomain:
+		canonical.PutVariant(e, w.NewDropDomain, v.ToWire)
+	case *DropResource:
+		canonical.PutVariant(e, w.NewDropResource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2015,6 +2079,22 @@ func StatementFromWire(w statementwire.Statement, d *canonical.Decoder) Statemen
 	case statementwire.Statement_Which_showTokens:
 		v := new(ShowTokens)
 		canonical.Variant(d, w.ShowTokens, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showModels:
+		v := new(ShowModels)
+		canonical.Variant(d, w.ShowModels, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showCreateDomain:
+		v := new(ShowCreateDomain)
+		canonical.Variant(d, w.ShowCreateDomain, v.FromWire)
+		return v
+	case statementwire.Statement_Which_dropDomain:
+		v := new(DropDomain)
+		canonical.Variant(d, w.DropDomain, v.FromWire)
+		return v
+	case statementwire.Statement_Which_dropResource:
+		v := new(DropResource)
+		canonical.Variant(d, w.DropResource, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -12,6 +12,10 @@ import (
 // was written before: the checks behind the grammar refuse it whatever follows.
 func (r *reading) dead(word string) bool {
 	switch {
+	case r.behind(2) == "or" && r.behind(1) == "replace" && r.word(0) == "create" && len(r.c.fragment.Spans) == 3:
+		return slices.Contains([]string{"DOMAIN", "PACED", "UNPACED", "USER", "RESOURCE"}, word)
+	case word == "IF" && r.within(nspl.NsplParserRULE_dropStatement):
+		return slices.Contains(r.words(1), "exists")
 	case r.within(nspl.NsplParserRULE_mqttSinkMode):
 		return r.deadQuality(word)
 	case r.within(nspl.NsplParserRULE_mqttMode):

@@ -191,7 +191,7 @@ var contents = map[int]string{
 // fits replaces what the grammar allows and a check behind it refuses.
 var fits = strings.NewReplacer("QOS 1 RETRY", "QOS 0 RETRY", "DURATION STEP 1 MESSAGES", "DURATION STEP 1s DURATION",
 	"MESSAGES STEP 5s DURATION", "MESSAGES STEP 1 MESSAGES",
-	"QUEUE 1 1", "QUEUE 11", "QUEUE 1 w", "QUEUE 1w")
+	"QUEUE 1 1", "QUEUE 11", "QUEUE 1 w", "QUEUE 1w", "OR REPLACE RESOURCE ", "OR REPLACE VHOST v ")
 
 // sentence writes pieces, with a distinct number for every question mark.
 func sentence(pieces []piece) string {

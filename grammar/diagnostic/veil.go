@@ -7,7 +7,7 @@ import (
 
 // part finds what matters for passwords in a text: comments, strings whole and broken, words,
 // semicolons. Of a dollar string it finds the delimiter.
-var part = regexp.MustCompile(`//[^\r\n]*|'[^'\n]*'?|"[^"\n]*"?|\$[A-Za-z0-9_]*\$|[A-Za-z_][A-Za-z0-9_]*|;`)
+var part = regexp.MustCompile(`//[^\r\n]*|--[^\r\n]*|/\*(?s:.*?)(?:\*/|$)|'[^'\n]*'?|"[^"\n]*"?|\$[A-Za-z0-9_]*\$|[A-Za-z_][A-Za-z0-9_]*|;`)
 
 // userPosition is the last word of a statement that may be the kind USER.
 const userPosition = 6
@@ -47,7 +47,8 @@ type veiler struct {
 // part takes one part and tells where it ends.
 func (v *veiler) part(start, end int) int {
 	switch token := v.text[start:end]; token[0] {
-	case '/':
+	case '/', '-':
+		v.comment(start, end)
 	case ';':
 		v.end()
 	case '\'', '"':
@@ -64,6 +65,16 @@ func (v *veiler) part(start, end int) int {
 		v.word(start, end)
 	}
 	return end
+}
+
+// password finds the word behind which a comment may hold one.
+var password = regexp.MustCompile(`(?i)\bPASSWORD\s+['"$]`)
+
+// comment covers the password of a statement that was commented out, or that follows two minus signs.
+func (v *veiler) comment(start, end int) {
+	if found := password.FindStringIndex(v.text[start:end]); found != nil {
+		v.cover(start+found[1], end)
+	}
 }
 
 func (v *veiler) string(start, end int) {

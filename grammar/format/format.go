@@ -110,12 +110,15 @@ func comments(text string, start, end int) (found []comment, lines int) {
 		switch gap[at] {
 		case '\n':
 			lines++
-		case '/':
+		case '/', '-':
 			length := strings.IndexByte(gap[at:], '\n')
+			if strings.HasPrefix(gap[at:], "/*") {
+				length = strings.Index(gap[at+2:], "*/") + len("/**/")
+			}
 			if length < 0 {
 				length = len(gap) - at
 			}
-			found = append(found, comment{text: strings.TrimSpace(gap[at : at+length]), lines: lines})
+			found = append(found, comment{text: strings.ReplaceAll(strings.TrimSpace(gap[at:at+length]), "\r\n", "\n"), lines: lines})
 			lines, at = 0, at+length-1
 		}
 	}

@@ -213,6 +213,9 @@ func (h *Host) prepare(ctx context.Context, s *slot, desired *revision.Execution
 // apply executes the instructions of a delta.
 func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
 	current := s.current
+	if _, ends := delta.Change.(*revision.Teardown); ends {
+		return h.teardown(ctx, s), nil
+	}
 	if current != nil && !bytes.Equal(delta.PredecessorDigest, current.revision.SourceDigest) {
 		// The delta was planned against another predecessor: only the complete revision counts.
 		return h.rebuild(ctx, s, desired)
@@ -234,8 +237,6 @@ func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRe
 		})
 	case *revision.EntitySwap:
 		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change, s.force) })
-	case *revision.Teardown:
-		return h.teardown(ctx, s), nil
 	}
 	return h.rebuild(ctx, s, desired)
 }
@@ -277,6 +278,13 @@ func (h *Host) teardown(ctx context.Context, s *slot) Outcome {
 	s.kept = newKeptState(s.kept.saved)
 	s.kept.saved.purge()
 	return outcome
+}
+
+// Remove ends a dropped domain with its subscriptions, certificates, series and saved state.
+func (h *Host) Remove(ctx context.Context, domain string) error {
+	_, err := h.Prepare(ctx, &revision.ExecutionRevision{Domain: domain}, &revision.ExecutionDelta{Domain: domain, Change: &revision.Teardown{}})
+	forgetDomain(&h.config, domain)
+	return err
 }
 
 // end drains and stops the current execution. Its endpoints are withdrawn unless another

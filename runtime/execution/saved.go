@@ -83,6 +83,14 @@ func (s saved) purge() {
 	}
 }
 
+// Claim is nodestate.Store.Claim for a domain that is not installed.
+func (h *Host) Claim(domain string, born, now uint64) error {
+	if h.config.Store == nil {
+		return nil
+	}
+	return h.config.Store.Claim(domain, born, now)
+}
+
 // Forget removes the saved state and offsets of nodes of a domain that is not installed.
 func (h *Host) Forget(domain string, nodes []revision.Identity) error {
 	if h.config.Store == nil {

@@ -11,5 +11,7 @@
 // The positions of sources whose domain owns them are records of their own. They are written when a
 // source asks, because it acknowledges by them.
 //
+// A claim ties the places under the name of a domain to one life of it, so that a namesake inherits nothing.
+//
 // The package never looks into rows, and never keeps acknowledgements.
 package nodestate

@@ -25,6 +25,7 @@ const (
 	spaceHeaders  = 'h'
 	spaceSections = 's'
 	spaceOffsets  = 'o'
+	spaceClaims   = 'c'
 )
 
 // domainKey begins the keys of all places of a domain.

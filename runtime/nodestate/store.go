@@ -3,6 +3,7 @@ package nodestate
 import (
 	"errors"
 	"fmt"
+	"sync"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
@@ -24,7 +25,11 @@ var format = &database.Format{
 }
 
 // Store is the durable node state of one cluster node. It is safe for concurrent use.
-type Store struct{ db *database.DB }
+type Store struct {
+	db *database.DB
+	// claiming keeps the test of a claim and the purge that follows together.
+	claiming sync.Mutex
+}
 
 // Open opens or creates the store in a directory of a file system; nil is the operating system's.
 // It fails like database.Open.
@@ -152,7 +157,7 @@ func (s *Store) Purge(place Place) error { return s.purge(place.key) }
 // purge forgets a place, or all of a domain: what begins with the key in each space.
 func (s *Store) purge(key func(space byte) []byte) error {
 	batch := s.db.NewBatch()
-	for _, space := range []byte{spaceHeaders, spaceSections, spaceOffsets} {
+	for _, space := range []byte{spaceHeaders, spaceSections, spaceOffsets, spaceClaims} {
 		prefix := key(space)
 		batch.DeleteRange(prefix, after(prefix))
 	}

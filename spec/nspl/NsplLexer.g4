@@ -24,4 +24,6 @@ DOLLAR_QUOTED : '$' [a-z0-9_]* '$' { l.dollarQuoted() } ;
 
 SPACE : [\p{White_Space}]+ -> skip ;
 
+// Comments of the forms -- and /* */ are read by grammar/comment.go, because only the grammar tells
+// the first from two minus signs.
 COMMENT : '//' ~[\r\n]* -> skip ;

@@ -44,7 +44,7 @@ statement
     ;
 
 createStatement
-    : CREATE ( ifNotExists? createNamed | createSubscription | createToken )
+    : CREATE ( ( ifNotExists | orReplace )? createNamed | createSubscription | createToken )
     ;
 
 createNamed
@@ -120,13 +120,14 @@ timeRate : TIME RATE NUMERAL ;
 stopDomain : STOP ;
 createUser : USER freshName WITH PASSWORD QUOTED ;
 alterUser : USER userRef SET PASSWORD QUOTED ;
-dropUser : USER userRef ;
+dropDomain : DOMAIN ifExists? domainRef ;
+dropUser : USER ifExists? userRef ;
 grant : GRANT scopedRight TO userRef ;
 revoke : REVOKE scopedRight FROM userRef ;
 scopedRight : ( READ | CHANGE | ADMIN ) ON ( CLUSTER | DOMAIN domainRef ) ;
 showGrants : GRANTS forUser? ;
 createToken : TOKEN freshName forUser? EXPIRES IN duration ;
-dropToken : TOKEN tokenRef forUser? ;
+dropToken : TOKEN ifExists? tokenRef forUser? ;
 forUser : FOR userRef ;
 
 // Schemas (3.2)
@@ -215,6 +216,7 @@ encodeRule : field AS ( RFC3339 | EPOCH | EPOCH_MS ) ;
 // Resources (3.4)
 
 createResource : RESOURCE freshName ;
+dropResource : RESOURCE ifExists? resourceRef ;
 uploadResource : UPLOAD RESOURCE resourceRef VERSION QUOTED ;
 rebindResource : REBIND RESOURCE resourceRef TO versionSelector ( FOR rebindUser ( ',' rebindUser )* )? ;
 rebindUser
@@ -320,13 +322,45 @@ deleteSubscription : DELETE SUBSCRIPTION subscriptionRef ;
 
 // Drop (3.22)
 
-dropStatement : DROP ( dropNode | modelRef | dropUser | dropToken ) ;
+// IF EXISTS stands before the kind, as IF NOT EXISTS does, or behind it, as in SQL.
+dropStatement
+    : DROP ifExists? ( dropNode | droppedModel | dropUser | dropToken | dropDomain | dropResource )
+    ;
+droppedModel
+    : SCHEMA ifExists? schemaRef
+    | WIRE JSON SCHEMA ifExists? jsonWireSchemaRef
+    | WIRE CBOR SCHEMA ifExists? cborWireSchemaRef
+    | WIRE AVRO SCHEMA ifExists? avroWireSchemaRef
+    | CODEC ifExists? codecRef
+    | CLIENT ifExists? clientRef
+    | VHOST ifExists? vhostRef
+    | ENDPOINT ifExists? endpointRef
+    | BRANCH ifExists? branchRef
+    | RELAY ifExists? relayRef
+    | ingestorEntity? INGESTOR ifExists? ingestorRef
+    | JUNCTION ifExists? junctionRef
+    | DEDUPLICATOR ifExists? deduplicatorRef
+    | WINDOW PROCESSOR ifExists? windowRef
+    | EMITTER ifExists? emitterRef
+    | SIGNALING PROTOCOL ifExists? signalingRef
+    | REINGESTOR ifExists? reingestorRef
+    | REORDERER ifExists? reordererRef
+    | CORRELATOR ifExists? correlatorRef
+    | INFERENCER ifExists? inferencerRef
+    | WASM PROCESSOR ifExists? wasmRef
+    | GENERATOR ifExists? generatorRef
+    | PLACEMENT ifExists? placementRef
+    | HASH MAP ifExists? hashMapRef
+    | UDF ifExists? udfRef
+    ;
 
 // Show and describe (3.23)
 
 showStatement
     : SHOW
       ( CREATE modelRef
+      | showCreateDomain
+      | MODELS
       | CLUSTER STATUS
       | TRANSACTIONS
       | PLACEMENTS
@@ -337,6 +371,8 @@ showStatement
       | RELAY relayRef MATERIALIZED STATE
       )
     ;
+
+showCreateDomain : CREATE DOMAIN domainRef? ;
 
 // A model named together with its kind.
 modelRef
@@ -403,7 +439,7 @@ formatSelector : FORMAT ( TEXT | JSON ) ;
 cordonNode : CORDON NODE nodeRef ;
 uncordonNode : UNCORDON NODE nodeRef ;
 drainNode : DRAIN NODE nodeRef ;
-dropNode : NODE nodeRef ;
+dropNode : NODE ifExists? nodeRef ;
 relocate : RELOCATE relocation ;
 relocation
     : ( members | FROM members TO members )

@@ -2,6 +2,8 @@
 parser grammar NsplShared;
 
 ifNotExists : IF NOT EXISTS ;
+ifExists : IF EXISTS ;
+orReplace : OR REPLACE ;
 attachment : ATTACHED | DETACHED ;
 
 // Quantities. Ranges and units are checked when the model is built, so that a fault names them.

@@ -39,7 +39,7 @@ added: [
   RESTORE, RESUME, RUN, SOCKET, SOURCE, SUSPEND, SYSLOG, TEXT, TRANSACTION, TRANSACTIONS,
   WITHOUT, ALIGNED, LATENESS, KEEP, TOMBSTONE, UNNEST, EPOCH, EPOCH_MS,
   ADMIN, CERTIFICATE, CHANGE, EXPIRES, GRANT, GRANTS,
-  READ, REVOKE, TOKEN, TOKENS, USERS
+  READ, REVOKE, TOKEN, TOKENS, USERS, MODELS
 ]
 
 # Words that have their own token for the grammar's sake and are no keywords.
@@ -119,6 +119,7 @@ slots:
   - {rule: statement, words: a statement such as CREATE, open: true}
   - {rule: createNamed, words: something to create such as RELAY, open: true}
   - {rule: modelRef, words: a kind of model such as RELAY, open: true}
+  - {rule: droppedModel, words: a kind of model such as RELAY, open: true}
   - {rule: describedModel, words: a kind of model such as EMITTER, open: true}
   - {rule: member, words: a kind of node such as JUNCTION, open: true}
   - {rule: nervixType, words: a type such as I64, open: true}

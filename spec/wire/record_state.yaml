@@ -14,7 +14,7 @@ enums:
       - {name: MODELS, text: model run, doc: A run of model statements as one change.}
       - {name: DOMAIN, text: domain, doc: ALTER DOMAIN.}
       - {name: LIFECYCLE, text: lifecycle, doc: START or STOP.}
-      - {name: RESOURCE, text: resource, doc: CREATE RESOURCE.}
+      - {name: RESOURCE, text: resource, doc: CREATE RESOURCE or DROP RESOURCE.}
       - {name: RESET, text: guest-state reset, doc: RESET WASM PROCESSOR STATE.}
   - name: EdgeKind
     doc: What passes along an edge of a reported topology.
@@ -89,6 +89,7 @@ structs:
       - {name: Revision, type: u64, doc: Cluster revision that last changed the domain.}
       - {name: Fence, type: string, doc: COMMITTING transaction that alone may change the domain; empty for none.}
       - {name: Nodes, type: "[]ScheduledNode", doc: "Every node of its models, by kind and name."}
+      - {name: Born, type: u64, doc: "Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain of release 1."}
   - name: Resource
     doc: A declared resource with the versions that were uploaded.
     fields:
@@ -461,10 +462,21 @@ structs:
     doc: Gives every placed node of all domains to one cluster node, also in frozen steps.
     fields:
       - {name: Node, type: string, doc: The leader.}
+  - name: DomainRemoval
+    doc: The effect of DROP DOMAIN.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
+  - name: ResourceRemoval
+    doc: The effect of DROP RESOURCE.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
+      - {name: Name, type: string, doc: The resource.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
-    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange]
+    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval]
   - name: Command
     doc: What the state machine applies.
     variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover]

@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -46,6 +47,24 @@ func TestFormerLeaderKeepsItsStateButNotThatOfWhatWasDropped(t *testing.T) {
 	}
 	require.Contains(t, strings.Join(c.run("SHOW RELAY kept MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 	require.Contains(t, strings.Join(c.run("SHOW RELAY dropped MATERIALIZED STATE;"), "\n"), "is empty")
+}
+
+func TestNamesakeOfADomainInheritsNothingOnAFormerLeader(t *testing.T) {
+	c := startCluster(t, steady)
+	first := c.settle()
+	const counted = "BEGIN; CREATE RELAY fresh SCHEMA row UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP; CREATE DEDUPLICATOR once " +
+		"FROM rows DEDUPLICATE ON id MAX TIME 1h UNBRANCHED TO fresh INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;"
+	c.run(counted)
+	c.posts(first, "/rows", `{"id":7}`, http.StatusOK)
+	c.must(first.Stop())
+	c.settle(slices.DeleteFunc(slices.Clone(c.Nodes), func(n *trio.Node) bool { return n == first })...)
+	c.run("STOP;", "DROP DOMAIN served;", "CREATE DOMAIN served;", servedGraph, counted, "START;")
+	c.must(first.Start())
+	for leader := c.settle(); leader != first; leader = c.handOver() {
+	}
+	require.Contains(t, strings.Join(c.run("SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), "is empty")
+	c.posts(first, "/rows", `{"id":7}`, http.StatusOK)
+	require.Contains(t, strings.Join(c.run("STOP;", "SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 }
 
 func TestDomainWithoutItsResourceSaysSoAndComesUpAfterAnUpload(t *testing.T) {

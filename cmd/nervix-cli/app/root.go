@@ -43,6 +43,7 @@ func (a *application) root() *cobra.Command {
 	manpage.Offer(root)
 	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.clusterCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
 	root.AddCommand(a.explainCommand())
+	root.AddCommand(a.applyCommand())
 	return root
 }
 

@@ -170,7 +170,7 @@ const (
 const shop = `CREATE SCHEMA order_v1 (tenant STRING, amount F64, note STRING OPTIONAL); // 🙂 umlaute: äöü
 CREATE RELAY orders SCHEMA order_v1 UNBRANCHED;
 CREATE RELAY large SCHEMA order_v1 UNBRANCHED;
-/* never */
+never
 CREATE JUNCTION pick FROM orders UNBRANCHED TO large INHERIT ALL SET note = upper(input.tenant) WHERE output.amount > 100.0 FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
 `
 
@@ -200,7 +200,7 @@ func TestDiagnostics(t *testing.T) {
 	require.Len(t, found, 1)
 	require.Equal(t, "syntax", found[0]["code"])
 
-	text := strings.Replace(shop, "/* never */\n", "", 1)
+	text := strings.Replace(shop, "never\n", "", 1)
 	e.change(here, text)
 	require.Empty(t, e.diagnostics(here))
 
@@ -244,7 +244,7 @@ func TestChangesAreJudgedTogether(t *testing.T) {
 
 func TestLanguageFeatures(t *testing.T) {
 	e, wait := initialized(t, lsp.Options{Catalogue: []lsp.Script{{URI: "file:///home/live.nspl", Text: "CREATE SCHEMA live (a I64); CREATE RELAY live SCHEMA live UNBRANCHED;"}}})
-	text := strings.Replace(shop, "/* never */\n", "", 1) + "DESCRIBE RELAY live;\n"
+	text := strings.Replace(shop, "never\n", "", 1) + "DESCRIBE RELAY live;\n"
 	require.Empty(t, e.open(here, text))
 	hover := func(mark string, shift int) string {
 		result, ok := e.result("textDocument/hover", place(here, text, mark, shift)).(map[string]any)

@@ -77,7 +77,7 @@ func (r *Reader) Next() (string, error) {
 			return piece.String(), nil
 		case err != nil:
 			return "", err
-		case strings.Contains(line, ";") && grammar.Ended(piece.String()):
+		case (strings.Contains(line, ";") || strings.Contains(line, "*/")) && grammar.Ended(piece.String()):
 			return piece.String(), nil
 		}
 	}

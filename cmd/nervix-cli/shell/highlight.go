@@ -2,10 +2,12 @@ package shell
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"github.com/antlr4-go/antlr/v4"
 
 	"nervix/generated/nspl"
+	"nervix/grammar"
 )
 
 // The terminal codes of typed text.
@@ -24,7 +26,7 @@ func Highlight(line []rune) string {
 	if len(line) > longestHighlighted {
 		return text
 	}
-	lexer := nspl.NewNsplLexer(antlr.NewInputStream(text))
+	lexer := nspl.NewNsplLexer(antlr.NewInputStream(uncommented(text)))
 	lexer.RemoveErrorListeners()
 	var out strings.Builder
 	done := 0
@@ -39,6 +41,17 @@ func Highlight(line []rune) string {
 	}
 	out.WriteString(string(line[done:]))
 	return out.String()
+}
+
+// uncommented returns the text with a blank for each character of the comments that the lexer does not know.
+func uncommented(text string) string {
+	var out strings.Builder
+	done := 0
+	for _, comment := range grammar.Comments(text) {
+		out.WriteString(text[done:comment.Start] + strings.Repeat(" ", utf8.RuneCountInString(text[comment.Start:comment.End])))
+		done = comment.End
+	}
+	return out.String() + text[done:]
 }
 
 // color chooses the code of a token type; most have none.

@@ -67,7 +67,7 @@ type (
 )
 
 func (d drafter) VisitCreateModel(s *statement.CreateModel) done {
-	if key := s.Model.ModelKey(); !d.Has(key) {
+	if key := s.Model.ModelKey(); s.OrReplace || !d.Has(key) {
 		d.models[key] = s.Model
 	}
 	return done{}
@@ -93,6 +93,11 @@ func (d drafter) VisitCreateResource(s *statement.CreateResource) done {
 	if _, exists := d.resources[s.Name]; !exists {
 		d.resources[s.Name] = 0
 	}
+	return done{}
+}
+
+func (d drafter) VisitDropResource(s *statement.DropResource) done {
+	delete(d.resources, s.Name)
 	return done{}
 }
 

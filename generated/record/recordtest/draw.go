@@ -157,6 +157,7 @@ func DrawDomain(t *rapid.T, depth int) *record.Domain {
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
 			return *DrawScheduledNode(t, depth-1)
 		}),
+		Born: rapid.Uint64().Draw(t, "Born"),
 	}
 }
 
@@ -1143,6 +1144,37 @@ func DrawTakeover(t *rapid.T, _ int) *record.Takeover {
 	}
 }
 
+// DomainRemoval draws values of any shape.
+func DomainRemoval() *rapid.Generator[*record.DomainRemoval] {
+	return rapid.Custom(func(t *rapid.T) *record.DomainRemoval {
+		return DrawDomainRemoval(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDomainRemoval draws a value that nests freely for depth levels.
+func DrawDomainRemoval(t *rapid.T, _ int) *record.DomainRemoval {
+	return &record.DomainRemoval{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+	}
+}
+
+// ResourceRemoval draws values of any shape.
+func ResourceRemoval() *rapid.Generator[*record.ResourceRemoval] {
+	return rapid.Custom(func(t *rapid.T) *record.ResourceRemoval {
+		return DrawResourceRemoval(t, canonicaltest.Depth)
+	})
+}
+
+// DrawResourceRemoval draws a value that nests freely for depth levels.
+func DrawResourceRemoval(t *rapid.T, _ int) *record.ResourceRemoval {
+	return &record.ResourceRemoval{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+		Name:   canonicaltest.Text().Draw(t, "Name"),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1237,9 +1269,9 @@ func Effect() *rapid.Generator[record.Effect] {
 
 // DrawEffect draws a value that nests freely for depth levels.
 func DrawEffect(t *rapid.T, depth int) record.Effect {
-	variants := 10
+	variants := 12
 	if depth <= 0 {
-		variants = 9
+		variants = 11
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Effect") {
 	case 0:
@@ -1260,6 +1292,10 @@ func DrawEffect(t *rapid.T, depth int) record.Effect {
 		return DrawTransactionReversal(t, depth-1)
 	case 8:
 		return DrawUserChange(t, depth-1)
+	case 9:
+		return DrawDomainRemoval(t, depth-1)
+	case 10:
+		return DrawResourceRemoval(t, depth-1)
 	default:
 		return DrawResourceImport(t, depth-1)
 	}

@@ -27,7 +27,7 @@ enum StepKind {
   lifecycle @2;
   # START or STOP.
   resource @3;
-  # CREATE RESOURCE.
+  # CREATE RESOURCE or DROP RESOURCE.
   reset @4;
   # RESET WASM PROCESSOR STATE.
 }
@@ -169,6 +169,9 @@ struct Domain {
   # COMMITTING transaction that alone may change the domain; empty for none.
   nodes @9 :List(ScheduledNode);
   # Every node of its models, by kind and name.
+  born @10 :UInt64;
+  # Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain of
+  # release 1.
 }
 
 struct Resource {
@@ -838,6 +841,24 @@ struct Takeover {
   # The leader.
 }
 
+struct DomainRemoval {
+  # The effect of DROP DOMAIN.
+  domain @0 :Text;
+  # The domain.
+  base @1 :UInt64;
+  # Revision of the domain that it was planned against.
+}
+
+struct ResourceRemoval {
+  # The effect of DROP RESOURCE.
+  domain @0 :Text;
+  # The domain.
+  base @1 :UInt64;
+  # Revision of the domain that it was planned against.
+  name @2 :Text;
+  # The resource.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -912,6 +933,8 @@ struct Effect {
     transactionOpening @8 :TransactionOpening;
     transactionReversal @9 :TransactionReversal;
     userChange @10 :UserChange;
+    domainRemoval @11 :DomainRemoval;
+    resourceRemoval @12 :ResourceRemoval;
   }
 }
 

@@ -928,12 +928,12 @@ type Domain capnp.Struct
 const Domain_TypeID = 0x9e31090286ffea08
 
 func NewDomain(s *capnp.Segment) (Domain, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 6})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6})
 	return Domain(st), err
 }
 
 func NewRootDomain(s *capnp.Segment) (Domain, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 6})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6})
 	return Domain(st), err
 }
 
@@ -1127,13 +1127,20 @@ func (s Domain) NewNodes(n int32) (ScheduledNode_List, error) {
 	err = capnp.Struct(s).SetPtr(5, l.ToPtr())
 	return l, err
 }
+func (s Domain) Born() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s Domain) SetBorn(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
 
 // Domain_List is a list of Domain.
 type Domain_List = capnp.StructList[Domain]
 
 // NewDomain creates a new list of Domain.
 func NewDomain_List(s *capnp.Segment, sz int32) (Domain_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 6}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6}, sz)
 	return capnp.StructList[Domain](l), err
 }
 
@@ -7514,6 +7521,178 @@ func NewTakeover_List(s *capnp.Segment, sz int32) (Takeover_List, error) {
 	return capnp.StructList[Takeover](l), err
 }
 
+type DomainRemoval capnp.Struct
+
+// DomainRemoval_TypeID is the unique identifier for the type DomainRemoval.
+const DomainRemoval_TypeID = 0xe0af9c3312a65a65
+
+func NewDomainRemoval(s *capnp.Segment) (DomainRemoval, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DomainRemoval(st), err
+}
+
+func NewRootDomainRemoval(s *capnp.Segment) (DomainRemoval, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DomainRemoval(st), err
+}
+
+func ReadRootDomainRemoval(msg *capnp.Message) (DomainRemoval, error) {
+	root, err := msg.Root()
+	return DomainRemoval(root.Struct()), err
+}
+
+func (s DomainRemoval) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DomainRemoval) DecodeFromPtr(p capnp.Ptr) DomainRemoval {
+	return DomainRemoval(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DomainRemoval) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DomainRemoval) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DomainRemoval) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DomainRemoval) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DomainRemoval) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DomainRemoval) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DomainRemoval) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DomainRemoval) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s DomainRemoval) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s DomainRemoval) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// DomainRemoval_List is a list of DomainRemoval.
+type DomainRemoval_List = capnp.StructList[DomainRemoval]
+
+// NewDomainRemoval creates a new list of DomainRemoval.
+func NewDomainRemoval_List(s *capnp.Segment, sz int32) (DomainRemoval_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[DomainRemoval](l), err
+}
+
+type ResourceRemoval capnp.Struct
+
+// ResourceRemoval_TypeID is the unique identifier for the type ResourceRemoval.
+const ResourceRemoval_TypeID = 0xd04da1c5d7e133d4
+
+func NewResourceRemoval(s *capnp.Segment) (ResourceRemoval, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return ResourceRemoval(st), err
+}
+
+func NewRootResourceRemoval(s *capnp.Segment) (ResourceRemoval, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return ResourceRemoval(st), err
+}
+
+func ReadRootResourceRemoval(msg *capnp.Message) (ResourceRemoval, error) {
+	root, err := msg.Root()
+	return ResourceRemoval(root.Struct()), err
+}
+
+func (s ResourceRemoval) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ResourceRemoval) DecodeFromPtr(p capnp.Ptr) ResourceRemoval {
+	return ResourceRemoval(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ResourceRemoval) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ResourceRemoval) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ResourceRemoval) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ResourceRemoval) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ResourceRemoval) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ResourceRemoval) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ResourceRemoval) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ResourceRemoval) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ResourceRemoval) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s ResourceRemoval) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s ResourceRemoval) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s ResourceRemoval) HasName() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ResourceRemoval) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s ResourceRemoval) SetName(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// ResourceRemoval_List is a list of ResourceRemoval.
+type ResourceRemoval_List = capnp.StructList[ResourceRemoval]
+
+// NewResourceRemoval creates a new list of ResourceRemoval.
+func NewResourceRemoval_List(s *capnp.Segment, sz int32) (ResourceRemoval_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[ResourceRemoval](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -8023,10 +8202,12 @@ const (
 	Effect_Which_transactionOpening  Effect_Which = 8
 	Effect_Which_transactionReversal Effect_Which = 9
 	Effect_Which_userChange          Effect_Which = 10
+	Effect_Which_domainRemoval       Effect_Which = 11
+	Effect_Which_resourceRemoval     Effect_Which = 12
 )
 
 func (w Effect_Which) String() string {
-	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChange"
+	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemoval"
 	switch w {
 	case Effect_Which_none:
 		return s[0:4]
@@ -8050,6 +8231,10 @@ func (w Effect_Which) String() string {
 		return s[120:139]
 	case Effect_Which_userChange:
 		return s[139:149]
+	case Effect_Which_domainRemoval:
+		return s[149:162]
+	case Effect_Which_resourceRemoval:
+		return s[162:177]
 
 	}
 	return "Effect_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -8419,6 +8604,70 @@ func (s Effect) NewUserChange() (UserChange, error) {
 	ss, err := NewUserChange(capnp.Struct(s).Segment())
 	if err != nil {
 		return UserChange{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Effect) DomainRemoval() (DomainRemoval, error) {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		panic("Which() != domainRemoval")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DomainRemoval(p.Struct()), err
+}
+
+func (s Effect) HasDomainRemoval() bool {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Effect) SetDomainRemoval(v DomainRemoval) error {
+	capnp.Struct(s).SetUint16(0, 11)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDomainRemoval sets the domainRemoval field to a newly
+// allocated DomainRemoval struct, preferring placement in s's segment.
+func (s Effect) NewDomainRemoval() (DomainRemoval, error) {
+	capnp.Struct(s).SetUint16(0, 11)
+	ss, err := NewDomainRemoval(capnp.Struct(s).Segment())
+	if err != nil {
+		return DomainRemoval{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Effect) ResourceRemoval() (ResourceRemoval, error) {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != resourceRemoval")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ResourceRemoval(p.Struct()), err
+}
+
+func (s Effect) HasResourceRemoval() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Effect) SetResourceRemoval(v ResourceRemoval) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewResourceRemoval sets the resourceRemoval field to a newly
+// allocated ResourceRemoval struct, preferring placement in s's segment.
+func (s Effect) NewResourceRemoval() (ResourceRemoval, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewResourceRemoval(capnp.Struct(s).Segment())
+	if err != nil {
+		return ResourceRemoval{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -855,6 +855,7 @@ func DrawCreateModel(t *rapid.T, depth int) *statement.CreateModel {
 		IfNotExists: rapid.Bool().Draw(t, "IfNotExists"),
 		Entity:      statement.Entity(rapid.Uint8Range(0, 15).Draw(t, "Entity")),
 		Model:       modeltest.DrawModel(t, depth-1),
+		OrReplace:   rapid.Bool().Draw(t, "OrReplace"),
 	}
 }
 
@@ -887,8 +888,9 @@ func DropModel() *rapid.Generator[*statement.DropModel] {
 // DrawDropModel draws a value that nests freely for depth levels.
 func DrawDropModel(t *rapid.T, depth int) *statement.DropModel {
 	return &statement.DropModel{
-		Entity: statement.Entity(rapid.Uint8Range(0, 15).Draw(t, "Entity")),
-		Key:    *modeltest.DrawKey(t, depth-1),
+		Entity:   statement.Entity(rapid.Uint8Range(0, 15).Draw(t, "Entity")),
+		Key:      *modeltest.DrawKey(t, depth-1),
+		IfExists: rapid.Bool().Draw(t, "IfExists"),
 	}
 }
 
@@ -1324,7 +1326,8 @@ func DropNode() *rapid.Generator[*statement.DropNode] {
 // DrawDropNode draws a value that nests freely for depth levels.
 func DrawDropNode(t *rapid.T, _ int) *statement.DropNode {
 	return &statement.DropNode{
-		Node: canonicaltest.Text().Draw(t, "Node"),
+		Node:     canonicaltest.Text().Draw(t, "Node"),
+		IfExists: rapid.Bool().Draw(t, "IfExists"),
 	}
 }
 
@@ -1570,7 +1573,8 @@ func DropUser() *rapid.Generator[*statement.DropUser] {
 // DrawDropUser draws a value that nests freely for depth levels.
 func DrawDropUser(t *rapid.T, _ int) *statement.DropUser {
 	return &statement.DropUser{
-		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		IfExists: rapid.Bool().Draw(t, "IfExists"),
 	}
 }
 
@@ -1645,8 +1649,9 @@ func DropToken() *rapid.Generator[*statement.DropToken] {
 // DrawDropToken draws a value that nests freely for depth levels.
 func DrawDropToken(t *rapid.T, _ int) *statement.DropToken {
 	return &statement.DropToken{
-		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
-		User: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "User"),
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		User:     rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "User"),
+		IfExists: rapid.Bool().Draw(t, "IfExists"),
 	}
 }
 
@@ -1682,6 +1687,60 @@ func ShowTokens() *rapid.Generator[*statement.ShowTokens] {
 // DrawShowTokens gives the only value there is.
 func DrawShowTokens(*rapid.T, int) *statement.ShowTokens {
 	return &statement.ShowTokens{}
+}
+
+// ShowModels gives the only value there is.
+func ShowModels() *rapid.Generator[*statement.ShowModels] {
+	return rapid.Just(&statement.ShowModels{})
+}
+
+// DrawShowModels gives the only value there is.
+func DrawShowModels(*rapid.T, int) *statement.ShowModels {
+	return &statement.ShowModels{}
+}
+
+// ShowCreateDomain draws values of any shape.
+func ShowCreateDomain() *rapid.Generator[*statement.ShowCreateDomain] {
+	return rapid.Custom(func(t *rapid.T) *statement.ShowCreateDomain {
+		return DrawShowCreateDomain(t, canonicaltest.Depth)
+	})
+}
+
+// DrawShowCreateDomain draws a value that nests freely for depth levels.
+func DrawShowCreateDomain(t *rapid.T, _ int) *statement.ShowCreateDomain {
+	return &statement.ShowCreateDomain{
+		Name: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Name"),
+	}
+}
+
+// DropDomain draws values of any shape.
+func DropDomain() *rapid.Generator[*statement.DropDomain] {
+	return rapid.Custom(func(t *rapid.T) *statement.DropDomain {
+		return DrawDropDomain(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDropDomain draws a value that nests freely for depth levels.
+func DrawDropDomain(t *rapid.T, _ int) *statement.DropDomain {
+	return &statement.DropDomain{
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		IfExists: rapid.Bool().Draw(t, "IfExists"),
+	}
+}
+
+// DropResource draws values of any shape.
+func DropResource() *rapid.Generator[*statement.DropResource] {
+	return rapid.Custom(func(t *rapid.T) *statement.DropResource {
+		return DrawDropResource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDropResource draws a value that nests freely for depth levels.
+func DrawDropResource(t *rapid.T, _ int) *statement.DropResource {
+	return &statement.DropResource{
+		Name:     rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
+		IfExists: rapid.Bool().Draw(t, "IfExists"),
+	}
 }
 
 // WrittenMode draws values of any shape.
@@ -1864,9 +1923,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 49
+	variants := 53
 	if depth <= 0 {
-		variants = 37
+		variants = 41
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -1944,26 +2003,34 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 36:
 		return DrawShowTokens(t, depth-1)
 	case 37:
-		return DrawCreateModel(t, depth-1)
+		return DrawShowModels(t, depth-1)
 	case 38:
-		return DrawAlterModel(t, depth-1)
+		return DrawShowCreateDomain(t, depth-1)
 	case 39:
-		return DrawDropModel(t, depth-1)
+		return DrawDropDomain(t, depth-1)
 	case 40:
-		return DrawResetState(t, depth-1)
+		return DrawDropResource(t, depth-1)
 	case 41:
-		return DrawShowCreate(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 42:
-		return DrawDescribeModel(t, depth-1)
+		return DrawAlterModel(t, depth-1)
 	case 43:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawDropModel(t, depth-1)
 	case 44:
-		return DrawLookup(t, depth-1)
+		return DrawResetState(t, depth-1)
 	case 45:
-		return DrawRelocate(t, depth-1)
+		return DrawShowCreate(t, depth-1)
 	case 46:
-		return DrawGrantRight(t, depth-1)
+		return DrawDescribeModel(t, depth-1)
 	case 47:
+		return DrawDescribeRelocation(t, depth-1)
+	case 48:
+		return DrawLookup(t, depth-1)
+	case 49:
+		return DrawRelocate(t, depth-1)
+	case 50:
+		return DrawGrantRight(t, depth-1)
+	case 51:
 		return DrawRevokeRight(t, depth-1)
 	default:
 		return DrawCreateToken(t, depth-1)

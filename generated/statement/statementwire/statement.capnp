@@ -503,6 +503,8 @@ struct CreateModel {
   # Entity prefix of an ingestor.
   model @2 :Model.Model;
   # The new Model.
+  orReplace @3 :Bool;
+  # An existing Model of the key is replaced.
 }
 
 struct AlterModel {
@@ -523,6 +525,8 @@ struct DropModel {
   # Entity prefix of an ingestor.
   key @1 :Model.Key;
   # The Model.
+  ifExists @2 :Bool;
+  # A missing one is a success.
 }
 
 struct RebindResource {
@@ -741,6 +745,8 @@ struct DropNode {
   # Removes a node from the cluster.
   node @0 :Text;
   # The node id.
+  ifExists @1 :Bool;
+  # A missing one is a success.
 }
 
 struct RelocationException {
@@ -879,6 +885,8 @@ struct DropUser {
   # Removes a user with its rights and tokens.
   name @0 :Text;
   # The user.
+  ifExists @1 :Bool;
+  # A missing one is a success.
 }
 
 struct Grant {
@@ -921,6 +929,8 @@ struct DropToken {
   # The token.
   user @1 :Text;
   # Its user; empty for the own one.
+  ifExists @2 :Bool;
+  # A missing one is a success.
 }
 
 struct ShowUsers {
@@ -935,6 +945,32 @@ struct ShowGrants {
 
 struct ShowTokens {
   # Lists the own tokens, or all of them for an ADMIN of the cluster.
+}
+
+struct ShowModels {
+  # Lists the Models and resources of the selected domain.
+}
+
+struct ShowCreateDomain {
+  # Renders what is committed of a domain as one script.
+  name @0 :Text;
+  # The domain; empty for the selected one.
+}
+
+struct DropDomain {
+  # Removes a domain that does not run with all that belongs to it.
+  name @0 :Text;
+  # The domain.
+  ifExists @1 :Bool;
+  # A missing one is a success.
+}
+
+struct DropResource {
+  # Removes a resource that no Model uses with all its versions.
+  name @0 :Text;
+  # The resource.
+  ifExists @1 :Bool;
+  # A missing one is a success.
 }
 
 struct WrittenMode {
@@ -1075,5 +1111,9 @@ struct Statement {
     showUsers @47 :ShowUsers;
     showGrants @48 :ShowGrants;
     showTokens @49 :ShowTokens;
+    showModels @50 :ShowModels;
+    showCreateDomain @51 :ShowCreateDomain;
+    dropDomain @52 :DropDomain;
+    dropResource @53 :DropResource;
   }
 }

@@ -4829,6 +4829,14 @@ func (s CreateModel) NewModel() (modelwire.Model, error) {
 	return ss, err
 }
 
+func (s CreateModel) OrReplace() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s CreateModel) SetOrReplace(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
 // CreateModel_List is a list of CreateModel.
 type CreateModel_List = capnp.StructList[CreateModel]
 
@@ -5024,6 +5032,14 @@ func (s DropModel) NewKey() (modelwire.Key, error) {
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
+}
+
+func (s DropModel) IfExists() bool {
+	return capnp.Struct(s).Bit(16)
+}
+
+func (s DropModel) SetIfExists(v bool) {
+	capnp.Struct(s).SetBit(16, v)
 }
 
 // DropModel_List is a list of DropModel.
@@ -7334,12 +7350,12 @@ type DropNode capnp.Struct
 const DropNode_TypeID = 0xc3e5254fb6145878
 
 func NewDropNode(s *capnp.Segment) (DropNode, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return DropNode(st), err
 }
 
 func NewRootDropNode(s *capnp.Segment) (DropNode, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return DropNode(st), err
 }
 
@@ -7388,12 +7404,20 @@ func (s DropNode) SetNode(v string) error {
 	return capnp.Struct(s).SetText(0, v)
 }
 
+func (s DropNode) IfExists() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DropNode) SetIfExists(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
 // DropNode_List is a list of DropNode.
 type DropNode_List = capnp.StructList[DropNode]
 
 // NewDropNode creates a new list of DropNode.
 func NewDropNode_List(s *capnp.Segment, sz int32) (DropNode_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[DropNode](l), err
 }
 
@@ -8725,12 +8749,12 @@ type DropUser capnp.Struct
 const DropUser_TypeID = 0xe28df5871a6f2f47
 
 func NewDropUser(s *capnp.Segment) (DropUser, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return DropUser(st), err
 }
 
 func NewRootDropUser(s *capnp.Segment) (DropUser, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return DropUser(st), err
 }
 
@@ -8779,12 +8803,20 @@ func (s DropUser) SetName(v string) error {
 	return capnp.Struct(s).SetText(0, v)
 }
 
+func (s DropUser) IfExists() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DropUser) SetIfExists(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
 // DropUser_List is a list of DropUser.
 type DropUser_List = capnp.StructList[DropUser]
 
 // NewDropUser creates a new list of DropUser.
 func NewDropUser_List(s *capnp.Segment, sz int32) (DropUser_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[DropUser](l), err
 }
 
@@ -9168,12 +9200,12 @@ type DropToken capnp.Struct
 const DropToken_TypeID = 0x9a4c9d56f6cc6acd
 
 func NewDropToken(s *capnp.Segment) (DropToken, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return DropToken(st), err
 }
 
 func NewRootDropToken(s *capnp.Segment) (DropToken, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return DropToken(st), err
 }
 
@@ -9240,12 +9272,20 @@ func (s DropToken) SetUser(v string) error {
 	return capnp.Struct(s).SetText(1, v)
 }
 
+func (s DropToken) IfExists() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DropToken) SetIfExists(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
 // DropToken_List is a list of DropToken.
 type DropToken_List = capnp.StructList[DropToken]
 
 // NewDropToken creates a new list of DropToken.
 func NewDropToken_List(s *capnp.Segment, sz int32) (DropToken_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[DropToken](l), err
 }
 
@@ -9420,6 +9460,281 @@ type ShowTokens_List = capnp.StructList[ShowTokens]
 func NewShowTokens_List(s *capnp.Segment, sz int32) (ShowTokens_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0}, sz)
 	return capnp.StructList[ShowTokens](l), err
+}
+
+type ShowModels capnp.Struct
+
+// ShowModels_TypeID is the unique identifier for the type ShowModels.
+const ShowModels_TypeID = 0xaec52e2de2d0aa8b
+
+func NewShowModels(s *capnp.Segment) (ShowModels, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	return ShowModels(st), err
+}
+
+func NewRootShowModels(s *capnp.Segment) (ShowModels, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	return ShowModels(st), err
+}
+
+func ReadRootShowModels(msg *capnp.Message) (ShowModels, error) {
+	root, err := msg.Root()
+	return ShowModels(root.Struct()), err
+}
+
+func (s ShowModels) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowModels) DecodeFromPtr(p capnp.Ptr) ShowModels {
+	return ShowModels(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowModels) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowModels) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowModels) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowModels) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+
+// ShowModels_List is a list of ShowModels.
+type ShowModels_List = capnp.StructList[ShowModels]
+
+// NewShowModels creates a new list of ShowModels.
+func NewShowModels_List(s *capnp.Segment, sz int32) (ShowModels_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0}, sz)
+	return capnp.StructList[ShowModels](l), err
+}
+
+type ShowCreateDomain capnp.Struct
+
+// ShowCreateDomain_TypeID is the unique identifier for the type ShowCreateDomain.
+const ShowCreateDomain_TypeID = 0xb1d3f1ba4621c685
+
+func NewShowCreateDomain(s *capnp.Segment) (ShowCreateDomain, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ShowCreateDomain(st), err
+}
+
+func NewRootShowCreateDomain(s *capnp.Segment) (ShowCreateDomain, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ShowCreateDomain(st), err
+}
+
+func ReadRootShowCreateDomain(msg *capnp.Message) (ShowCreateDomain, error) {
+	root, err := msg.Root()
+	return ShowCreateDomain(root.Struct()), err
+}
+
+func (s ShowCreateDomain) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowCreateDomain) DecodeFromPtr(p capnp.Ptr) ShowCreateDomain {
+	return ShowCreateDomain(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowCreateDomain) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowCreateDomain) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowCreateDomain) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowCreateDomain) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ShowCreateDomain) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ShowCreateDomain) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ShowCreateDomain) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ShowCreateDomain) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// ShowCreateDomain_List is a list of ShowCreateDomain.
+type ShowCreateDomain_List = capnp.StructList[ShowCreateDomain]
+
+// NewShowCreateDomain creates a new list of ShowCreateDomain.
+func NewShowCreateDomain_List(s *capnp.Segment, sz int32) (ShowCreateDomain_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ShowCreateDomain](l), err
+}
+
+type DropDomain capnp.Struct
+
+// DropDomain_TypeID is the unique identifier for the type DropDomain.
+const DropDomain_TypeID = 0xd94220295aa98d5b
+
+func NewDropDomain(s *capnp.Segment) (DropDomain, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DropDomain(st), err
+}
+
+func NewRootDropDomain(s *capnp.Segment) (DropDomain, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DropDomain(st), err
+}
+
+func ReadRootDropDomain(msg *capnp.Message) (DropDomain, error) {
+	root, err := msg.Root()
+	return DropDomain(root.Struct()), err
+}
+
+func (s DropDomain) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DropDomain) DecodeFromPtr(p capnp.Ptr) DropDomain {
+	return DropDomain(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DropDomain) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DropDomain) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DropDomain) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DropDomain) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DropDomain) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DropDomain) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DropDomain) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DropDomain) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s DropDomain) IfExists() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DropDomain) SetIfExists(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// DropDomain_List is a list of DropDomain.
+type DropDomain_List = capnp.StructList[DropDomain]
+
+// NewDropDomain creates a new list of DropDomain.
+func NewDropDomain_List(s *capnp.Segment, sz int32) (DropDomain_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[DropDomain](l), err
+}
+
+type DropResource capnp.Struct
+
+// DropResource_TypeID is the unique identifier for the type DropResource.
+const DropResource_TypeID = 0x8799d4484cb61f80
+
+func NewDropResource(s *capnp.Segment) (DropResource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DropResource(st), err
+}
+
+func NewRootDropResource(s *capnp.Segment) (DropResource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DropResource(st), err
+}
+
+func ReadRootDropResource(msg *capnp.Message) (DropResource, error) {
+	root, err := msg.Root()
+	return DropResource(root.Struct()), err
+}
+
+func (s DropResource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DropResource) DecodeFromPtr(p capnp.Ptr) DropResource {
+	return DropResource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DropResource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DropResource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DropResource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DropResource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DropResource) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DropResource) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DropResource) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DropResource) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s DropResource) IfExists() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DropResource) SetIfExists(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// DropResource_List is a list of DropResource.
+type DropResource_List = capnp.StructList[DropResource]
+
+// NewDropResource creates a new list of DropResource.
+func NewDropResource_List(s *capnp.Segment, sz int32) (DropResource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[DropResource](l), err
 }
 
 type WrittenMode capnp.Struct
@@ -11801,10 +12116,14 @@ const (
 	Statement_Which_showUsers           Statement_Which = 47
 	Statement_Which_showGrants          Statement_Which = 48
 	Statement_Which_showTokens          Statement_Which = 49
+	Statement_Which_showModels          Statement_Which = 50
+	Statement_Which_showCreateDomain    Statement_Which = 51
+	Statement_Which_dropDomain          Statement_Which = 52
+	Statement_Which_dropResource        Statement_Which = 53
 )
 
 func (w Statement_Which) String() string {
-	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokens"
+	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokensshowModelsshowCreateDomaindropDomaindropResource"
 	switch w {
 	case Statement_Which_none:
 		return s[0:4]
@@ -11906,6 +12225,14 @@ func (w Statement_Which) String() string {
 		return s[531:541]
 	case Statement_Which_showTokens:
 		return s[541:551]
+	case Statement_Which_showModels:
+		return s[551:561]
+	case Statement_Which_showCreateDomain:
+		return s[561:577]
+	case Statement_Which_dropDomain:
+		return s[577:587]
+	case Statement_Which_dropResource:
+		return s[587:599]
 
 	}
 	return "Statement_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -13523,6 +13850,134 @@ func (s Statement) NewShowTokens() (ShowTokens, error) {
 	ss, err := NewShowTokens(capnp.Struct(s).Segment())
 	if err != nil {
 		return ShowTokens{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowModels() (ShowModels, error) {
+	if capnp.Struct(s).Uint16(0) != 50 {
+		panic("Which() != showModels")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowModels(p.Struct()), err
+}
+
+func (s Statement) HasShowModels() bool {
+	if capnp.Struct(s).Uint16(0) != 50 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowModels(v ShowModels) error {
+	capnp.Struct(s).SetUint16(0, 50)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowModels sets the showModels field to a newly
+// allocated ShowModels struct, preferring placement in s's segment.
+func (s Statement) NewShowModels() (ShowModels, error) {
+	capnp.Struct(s).SetUint16(0, 50)
+	ss, err := NewShowModels(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowModels{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowCreateDomain() (ShowCreateDomain, error) {
+	if capnp.Struct(s).Uint16(0) != 51 {
+		panic("Which() != showCreateDomain")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowCreateDomain(p.Struct()), err
+}
+
+func (s Statement) HasShowCreateDomain() bool {
+	if capnp.Struct(s).Uint16(0) != 51 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowCreateDomain(v ShowCreateDomain) error {
+	capnp.Struct(s).SetUint16(0, 51)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowCreateDomain sets the showCreateDomain field to a newly
+// allocated ShowCreateDomain struct, preferring placement in s's segment.
+func (s Statement) NewShowCreateDomain() (ShowCreateDomain, error) {
+	capnp.Struct(s).SetUint16(0, 51)
+	ss, err := NewShowCreateDomain(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowCreateDomain{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) DropDomain() (DropDomain, error) {
+	if capnp.Struct(s).Uint16(0) != 52 {
+		panic("Which() != dropDomain")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DropDomain(p.Struct()), err
+}
+
+func (s Statement) HasDropDomain() bool {
+	if capnp.Struct(s).Uint16(0) != 52 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetDropDomain(v DropDomain) error {
+	capnp.Struct(s).SetUint16(0, 52)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDropDomain sets the dropDomain field to a newly
+// allocated DropDomain struct, preferring placement in s's segment.
+func (s Statement) NewDropDomain() (DropDomain, error) {
+	capnp.Struct(s).SetUint16(0, 52)
+	ss, err := NewDropDomain(capnp.Struct(s).Segment())
+	if err != nil {
+		return DropDomain{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) DropResource() (DropResource, error) {
+	if capnp.Struct(s).Uint16(0) != 53 {
+		panic("Which() != dropResource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DropResource(p.Struct()), err
+}
+
+func (s Statement) HasDropResource() bool {
+	if capnp.Struct(s).Uint16(0) != 53 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetDropResource(v DropResource) error {
+	capnp.Struct(s).SetUint16(0, 53)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDropResource sets the dropResource field to a newly
+// allocated DropResource struct, preferring placement in s's segment.
+func (s Statement) NewDropResource() (DropResource, error) {
+	capnp.Struct(s).SetUint16(0, 53)
+	ss, err := NewDropResource(capnp.Struct(s).Segment())
+	if err != nil {
+		return DropResource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1,0 +1,115 @@
+package app
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"nervix/cmd/nervix-cli/apply"
+	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/runner"
+	"nervix/controlplane/client"
+	"nervix/generated/failure"
+)
+
+const aboutApply = `Apply brings a domain to what a file describes. It creates and replaces models, and drops
+those that the file does not have. It shows the difference with what it pauses and which
+state it discards, asks, and commits one transaction. It refuses if the domain has changed
+in between. Applying a file twice changes nothing.
+
+The domain is the one that the file creates or uses, or else that of --domain. The file -
+is standard input. Without a terminal nothing is changed unless --yes is given.
+
+The exit code is 0 when the domain is as the file describes it, and after --dry-run.
+Otherwise it is that of the failure; see nervix-cli --help.`
+
+// applying is one run of apply.
+type applying struct {
+	*application
+	yes, dryRun bool
+}
+
+func (a *application) applyCommand() *cobra.Command {
+	r := &applying{application: a}
+	command := &cobra.Command{
+		Use: "apply FILE", Short: "Bring a domain to what a file describes", Args: cobra.ExactArgs(1), Long: aboutApply,
+		Example: "  nervix-cli apply graph.nspl\n  nervix-cli apply --dry-run graph.nspl\n  nervix-cli --output json apply --yes graph.nspl",
+		RunE:    func(c *cobra.Command, files []string) error { return r.run(c.Context(), files[0]) },
+	}
+	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without a question.")
+	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
+	return command
+}
+
+func (r *applying) run(ctx context.Context, path string) error {
+	text, err := r.read(path)
+	if err != nil {
+		return (&failure.ReadFailed{Path: path}).WithCause(failure.Safe(err))
+	}
+	file, err := apply.Read(text, strings.ToLower(r.settings.Domain))
+	if err == nil {
+		r.settings.Domain = "" // It may not exist yet.
+		ctx, stop := r.Interruptible(ctx)
+		defer stop()
+		err = r.connected(ctx, func(ctx context.Context, c *client.Client, _ *runner.Runner) error {
+			return r.apply(ctx, &apply.Session{Client: c, Wait: r.settings.WaitTimeout}, file)
+		})
+	}
+	if _, explained := errors.AsType[*output.Problem](err); err == nil || explained {
+		return err
+	}
+	problem := output.Because(text, err)
+	problem.File = named(path)
+	return problem
+}
+
+func (r *applying) apply(ctx context.Context, session *apply.Session, file *apply.File) error {
+	plan, err := session.Plan(ctx, file)
+	if err != nil {
+		return err
+	}
+	// Whoever may only read a domain can still see the difference.
+	if err := session.Preview(ctx, plan); err != nil && (!r.dryRun || !errors.Is(err, failure.CodePermissionDenied)) {
+		return err
+	}
+	if err := r.printer.Difference(plan.Difference); err != nil || r.dryRun || len(plan.Difference.Changes) == 0 {
+		return err
+	}
+	if err := r.confirm(ctx, file.Domain); err != nil {
+		return err
+	}
+	if err := session.Commit(ctx, plan); err != nil {
+		return err
+	}
+	return r.printer.Applied(plan.Difference)
+}
+
+// confirm returns nil when the changes are wanted.
+func (r *applying) confirm(ctx context.Context, domain string) error {
+	if r.yes {
+		return nil
+	}
+	if !r.InTerminal || !r.ErrTerminal {
+		return &failure.NotConfirmed{Reason: "there is no terminal to ask on"}
+	}
+	fmt.Fprintf(r.Err, "Apply this to domain '%s'? [y/N] ", domain)
+	answers := make(chan string, 1)
+	// A read of the terminal cannot be interrupted, and ends with the process.
+	go func() {
+		line, _ := bufio.NewReader(r.In).ReadString('\n')
+		answers <- strings.ToLower(strings.TrimSpace(line))
+	}()
+	select {
+	case answer := <-answers:
+		if answer != "y" && answer != "yes" {
+			return &failure.NotConfirmed{Reason: "the answer was not yes"}
+		}
+		return nil
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}

@@ -1,0 +1,65 @@
+package apply
+
+import (
+	"bytes"
+	"maps"
+	"slices"
+
+	"nervix/controlplane/definition"
+	"nervix/controlplane/registry"
+	"nervix/generated/model"
+	"nervix/generated/statement"
+	"nervix/grammar"
+)
+
+// domain is a domain as a server has it.
+type domain struct {
+	// creation is nil when the domain does not exist.
+	creation *statement.CreateDomain
+	running  bool
+	graph    *registry.Graph
+	// contents has the root checksums of the versions of each resource.
+	contents map[string][][]byte
+}
+
+// domainOf reads the script of SHOW CREATE DOMAIN. An empty one is a domain that does not exist.
+func domainOf(name, script string) (*domain, error) {
+	request, err := grammar.Parse(script)
+	if err != nil {
+		return nil, err
+	}
+	d := &domain{contents: map[string][][]byte{}}
+	var models []model.Model
+	for _, parsed := range request.Statements {
+		switch s := parsed.Statement.(type) {
+		case *statement.CreateDomain:
+			d.creation = s
+		case *statement.CreateResource:
+			d.contents[s.Name] = nil
+		case *statement.UploadResource:
+			d.contents[s.Name] = append(d.contents[s.Name], definition.Root(s.Directory))
+		case *statement.CreateModel:
+			models = append(models, s.Model)
+		case *statement.StartDomain:
+			d.running = true
+		}
+	}
+	d.graph, err = registry.NewGraph(name, models)
+	return d, err
+}
+
+func (d *domain) equal(other *domain) bool {
+	if d.creation == nil || other.creation == nil {
+		return d.creation == other.creation
+	}
+	return samePace(d.creation.Pace, other.creation.Pace) && d.creation.Placement == other.creation.Placement && d.running == other.running &&
+		slices.EqualFunc(d.graph.Models(), other.graph.Models(), model.EqualModel) &&
+		maps.EqualFunc(d.contents, other.contents, func(a, b [][]byte) bool { return slices.EqualFunc(a, b, bytes.Equal) })
+}
+
+func samePace(a, b *statement.Pace) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Period.Nanoseconds == b.Period.Nanoseconds && a.Skew.Nanoseconds == b.Skew.Nanoseconds
+}

@@ -1,0 +1,130 @@
+package apply
+
+import (
+	"fmt"
+	"slices"
+
+	"nervix/controlplane/bounds"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/statement"
+	"nervix/grammar"
+)
+
+// File is what a text says of one domain.
+type File struct {
+	// Domain is the name that the text gives, or else the selected one.
+	Domain string
+	// Skipped lists the forms of the statements that say nothing of the domain, each once.
+	Skipped []string
+
+	// The following are nil where the text is silent.
+	creation  *statement.CreateDomain
+	placement *model.PlacementPolicy
+	// lifecycle is the last START or STOP.
+	lifecycle statement.Statement
+	// uploads has the directories of each declared resource, in written order.
+	uploads map[string][]string
+	models  []grammar.Parsed
+}
+
+// Read reads a text. Selected is the domain of the command line, if it names one. It fails like grammar.Parse, and
+// with failure.NotApplicable or failure.NoSelectedDomain.
+func Read(text, selected string) (*File, error) {
+	request, err := grammar.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	statements, err := committed(request.Statements)
+	if err != nil {
+		return nil, err
+	}
+	f := &File{Domain: selected, uploads: map[string][]string{}}
+	for _, parsed := range statements {
+		if err := f.take(parsed); err != nil {
+			parsed.Spans.Resolve(err)
+			return nil, err
+		}
+	}
+	switch {
+	case f.creation == nil && len(f.models) == 0 && len(f.uploads) == 0:
+		return nil, &failure.NotApplicable{Reason: "it defines nothing, so that everything would be dropped"}
+	case f.Domain == "":
+		return nil, &failure.NoSelectedDomain{}
+	}
+	return f, nil
+}
+
+// committed returns the statements without the marks of transactions, and without those that are reverted.
+func committed(all []grammar.Parsed) (kept []grammar.Parsed, _ error) {
+	var begin *grammar.Parsed
+	first := 0
+	for i, parsed := range all {
+		switch parsed.Statement.(type) {
+		case *statement.Begin:
+			if begin != nil {
+				return nil, refused(parsed, "a transaction begins inside another")
+			}
+			begin, first = &all[i], len(kept)
+		case *statement.Commit, *statement.Revert:
+			if begin == nil {
+				return nil, refused(parsed, "no transaction was begun")
+			}
+			if _, reverts := parsed.Statement.(*statement.Revert); reverts {
+				kept = kept[:first]
+			}
+			begin = nil
+		default:
+			kept = append(kept, parsed)
+		}
+	}
+	if begin != nil {
+		return nil, refused(*begin, "it ends inside this transaction")
+	}
+	return kept, nil
+}
+
+func refused(at grammar.Parsed, reason string) error {
+	return &failure.NotApplicable{Reason: reason, Place: failure.AtSpan(at.Start, at.End)}
+}
+
+func (f *File) take(parsed grammar.Parsed) error {
+	if err := bounds.Check(parsed.Statement); err != nil {
+		return err
+	}
+	switch s := parsed.Statement.(type) {
+	case statement.ModelStatement:
+		f.models = append(f.models, parsed)
+	case *statement.CreateDomain:
+		f.creation, f.placement = s, &s.Placement
+		return f.name(parsed, s.Name)
+	case *statement.UseDomain:
+		return f.name(parsed, s.Name)
+	case *statement.AlterDomain:
+		f.placement = &s.Placement
+	case *statement.StartDomain, *statement.StopDomain:
+		f.lifecycle = s
+	case *statement.CreateResource:
+		if _, declared := f.uploads[s.Name]; !declared {
+			f.uploads[s.Name] = nil
+		}
+	case *statement.UploadResource:
+		f.uploads[s.Name] = append(f.uploads[s.Name], s.Directory)
+	case *statement.DropResource:
+		delete(f.uploads, s.Name)
+	default:
+		if !slices.Contains(f.Skipped, s.Form()) {
+			f.Skipped = append(f.Skipped, s.Form())
+		}
+	}
+	return nil
+}
+
+// name refuses a second domain, also that of the command line: whoever names staging must not change production.
+func (f *File) name(at grammar.Parsed, domain string) error {
+	if f.Domain != "" && f.Domain != domain {
+		return refused(at, fmt.Sprintf("it names domain '%s' while '%s' is selected, and apply changes one domain", domain, f.Domain))
+	}
+	f.Domain = domain
+	return nil
+}

@@ -1,0 +1,209 @@
+package apply
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"time"
+
+	"nervix/cmd/nervix-cli/output"
+	"nervix/controlplane/client"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/statement"
+	"nervix/grammar"
+)
+
+// commitTries bounds how often COMMIT is sent. Its preview also grows stale by changes of other domains.
+const commitTries = 5
+
+// Session applies one file. The transaction that it leaves open ends when the client is closed.
+type Session struct {
+	Client *client.Client
+	// Wait bounds the wait for one result; 0 is no bound.
+	Wait time.Duration
+
+	staged bool
+}
+
+// Plan computes the difference between a file and its domain. It changes nothing.
+func (s *Session) Plan(ctx context.Context, f *File) (*Plan, error) {
+	present, err := s.read(ctx, f.Domain)
+	if err != nil {
+		return nil, err
+	}
+	return newPlan(f, present)
+}
+
+// Preview lets the server judge the transaction, and adds the rows that it would discard. A plan with preparations
+// cannot be queued yet, and stays as it is.
+func (s *Session) Preview(ctx context.Context, p *Plan) error {
+	if len(p.preparations) > 0 || len(p.transaction) == 0 {
+		return nil
+	}
+	if err := s.stage(ctx, p); err != nil {
+		return err
+	}
+	described, err := s.run(ctx, &statement.DescribeTransaction{})
+	if err != nil {
+		return err
+	}
+	var document struct {
+		Report struct {
+			Reason   string
+			Discards []struct {
+				Node output.Named
+				Rows int
+			}
+		}
+	}
+	if err := json.Unmarshal([]byte(described.Document), &document); err != nil {
+		return err
+	}
+	if document.Report.Reason != "" {
+		return s.explained(ctx, p, &failure.NotApplicable{Reason: document.Report.Reason})
+	}
+	d := &p.Difference
+	for _, counted := range document.Report.Discards {
+		at := slices.IndexFunc(d.Discards, func(known output.Discard) bool { return known.Named == counted.Node })
+		if at < 0 {
+			at, d.Discards = len(d.Discards), append(d.Discards, output.Discard{Named: counted.Node})
+		}
+		d.Discards[at].Rows = counted.Rows
+	}
+	return nil
+}
+
+// Commit makes the preparations and commits the transaction. It fails with failure.DomainChanged unless the domain is
+// still the one that was compared.
+func (s *Session) Commit(ctx context.Context, p *Plan) error {
+	if err := s.prepare(ctx, p); err != nil || len(p.transaction) == 0 {
+		return err
+	}
+	err := s.stage(ctx, p)
+	if err != nil {
+		return err
+	}
+	for range commitTries {
+		if err = s.commit(ctx, p); !errors.Is(err, failure.CodePreviewMismatch) && !errors.Is(err, failure.CodePreviewStale) {
+			break
+		}
+	}
+	return err
+}
+
+// commit takes the preview before it compares. The server refuses that preview after any later change, so that no
+// change goes unseen.
+func (s *Session) commit(ctx context.Context, p *Plan) error {
+	described, err := s.run(ctx, &statement.DescribeTransaction{})
+	if err != nil {
+		return s.explained(ctx, p, err)
+	}
+	if err := s.unchanged(ctx, p.prepared); err != nil {
+		return err
+	}
+	if described.Transaction == nil {
+		return &failure.NoTransaction{}
+	}
+	result, err := s.Client.Run(ctx, client.Command{Text: "COMMIT;", Wait: s.Wait, ExpectedPreview: described.Transaction.Preview})
+	return problemOf("", result, err)
+}
+
+func (s *Session) prepare(ctx context.Context, p *Plan) error {
+	if len(p.preparations) == 0 {
+		return nil
+	}
+	if err := s.unchanged(ctx, p.present); err != nil {
+		return err
+	}
+	for _, each := range p.preparations {
+		if _, creates := each.(*statement.CreateDomain); !creates {
+			if err := s.use(ctx, p.Difference.Domain); err != nil {
+				return err
+			}
+		}
+		if _, err := s.run(ctx, each); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// stage opens the transaction and queues its statements, once.
+func (s *Session) stage(ctx context.Context, p *Plan) error {
+	if s.staged {
+		return nil
+	}
+	if err := s.use(ctx, p.Difference.Domain); err != nil {
+		return err
+	}
+	for _, each := range append([]statement.Statement{&statement.Begin{}}, p.transaction...) {
+		if _, err := s.run(ctx, each); err != nil {
+			return s.explained(ctx, p, err)
+		}
+	}
+	s.staged = true
+	return nil
+}
+
+// explained returns failure.DomainChanged in place of a refusal that somebody else may have caused.
+func (s *Session) explained(ctx context.Context, p *Plan, refusal error) error {
+	if err := s.unchanged(ctx, p.prepared); errors.Is(err, failure.CodeDomainChanged) {
+		return err
+	}
+	return refusal
+}
+
+func (s *Session) unchanged(ctx context.Context, expected *domain) error {
+	name := expected.graph.Domain()
+	present, err := s.read(ctx, name)
+	if err == nil && !present.equal(expected) {
+		return &failure.DomainChanged{Domain: name}
+	}
+	return err
+}
+
+func (s *Session) read(ctx context.Context, name string) (*domain, error) {
+	result, err := s.run(ctx, &statement.ShowCreateDomain{Name: name})
+	switch {
+	case errors.Is(err, failure.CodeUnknownDomain):
+		return domainOf(name, "")
+	case err != nil:
+		return nil, err
+	}
+	return domainOf(name, strings.Join(result.Lines, "\n"))
+}
+
+func (s *Session) use(ctx context.Context, name string) error {
+	if s.Client.Domain() == name {
+		return nil
+	}
+	result, err := s.Client.SelectDomain(ctx, name)
+	return problemOf("", result, err)
+}
+
+func (s *Session) run(ctx context.Context, one statement.Statement) (*client.Result, error) {
+	if upload, is := one.(*statement.UploadResource); is {
+		result, err := s.Client.Upload(ctx, upload.Name, upload.Directory)
+		return result, problemOf("", result, err)
+	}
+	text := grammar.RenderStatement(one)
+	result, err := s.Client.Run(ctx, client.Command{Text: text, Wait: s.Wait})
+	if create, is := one.(*statement.CreateModel); is && create.Model.ModelKind() == model.KindClient {
+		text = "" // No excerpt shows CONFIG values.
+	}
+	return result, problemOf(text, result, err)
+}
+
+// problemOf returns why a request has not completed, as an *output.Problem; nil when it has.
+func problemOf(text string, result *client.Result, err error) error {
+	switch {
+	case err != nil:
+		return output.Because(text, err)
+	case result.Err() != nil:
+		return output.Refused(text, 0, result)
+	}
+	return nil
+}

@@ -1,0 +1,138 @@
+package apply
+
+import (
+	"bytes"
+	"errors"
+	"io/fs"
+	"math"
+	"os"
+	"slices"
+
+	"nervix/controlplane/definition"
+	"nervix/controlplane/fileset"
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/violation"
+	"nervix/generated/model"
+	"nervix/generated/statement"
+)
+
+// numbering has, for each resource, the version on the server that holds the first, second… upload of the file.
+type numbering map[string][]uint64
+
+// version turns a version of the file into that of the server; 0 is the last upload. A version that the file does not
+// upload stays as it is.
+func (n numbering) version(resource string, written uint64) uint64 {
+	switch versions := n[resource]; {
+	case len(versions) == 0 || written > uint64(len(versions)):
+		return written
+	case written == 0:
+		return versions[len(versions)-1]
+	default:
+		return versions[written-1]
+	}
+}
+
+// locate finds the uploads of a resource among the versions that it has, and returns the directories that are new.
+func (n numbering) locate(resource string, directories []string, contents map[string][][]byte) (fresh []string, _ error) {
+	roots := slices.Clone(contents[resource])
+	for i, directory := range directories {
+		root, err := rootOf(directory, roots)
+		if err != nil {
+			return nil, err
+		}
+		at := i
+		if i >= len(roots) || !bytes.Equal(roots[i], root) {
+			at = indexOf(roots, root)
+		}
+		if at < 0 {
+			at, roots, fresh = len(roots), append(roots, root), append(fresh, directory)
+		}
+		n[resource] = append(n[resource], uint64(at+1))
+	}
+	contents[resource] = roots
+	return fresh, nil
+}
+
+func indexOf(roots [][]byte, root []byte) int {
+	return slices.IndexFunc(roots, func(other []byte) bool { return bytes.Equal(other, root) })
+}
+
+// rootOf returns the checksum of a directory. One that SHOW CREATE DOMAIN has named need not exist while the server
+// has its content.
+func rootOf(directory string, known [][]byte) ([]byte, error) {
+	if _, err := os.Stat(directory); errors.Is(err, fs.ErrNotExist) && indexOf(known, definition.Root(directory)) >= 0 {
+		return definition.Root(directory), nil
+	}
+	files, err := fileset.Scan(directory, fileset.Limits{Files: math.MaxInt32, Bytes: math.MaxInt64})
+	if err != nil {
+		return nil, err
+	}
+	defer files.Close()
+	return fileset.Root(&files.Manifest), nil
+}
+
+// graph returns the models of the file in the form in which the server would store them. They are judged as one
+// change, so that the order of the definitions does not matter.
+func (f *File) graph(prepared *domain, versions numbering) (*registry.Graph, error) {
+	options := registry.Options{DeriveQuiesce: true, Resources: registry.Resources{}, Paced: prepared.creation.Pace != nil}
+	for name, roots := range prepared.contents {
+		options.Resources[name] = uint64(len(roots))
+	}
+	statements := make([]statement.Statement, len(f.models))
+	for i, parsed := range f.models {
+		statements[i] = translated(parsed.Statement, prepared.graph, versions)
+	}
+	empty, _ := registry.NewGraph(f.Domain, nil)
+	candidate, err := empty.Apply(statements, options)
+	if err != nil {
+		for _, found := range violation.All(err) {
+			if found.Statement > 0 {
+				f.models[found.Statement-1].Spans.Resolve(found)
+			}
+		}
+		return nil, err
+	}
+	return candidate.Graph, nil
+}
+
+// translated returns a statement with the versions of the server, and with the present values in place of masks.
+func translated(s statement.Statement, present *registry.Graph, versions numbering) statement.Statement {
+	switch s := s.(type) {
+	case *statement.RebindResource:
+		return &statement.RebindResource{Resource: s.Resource, Version: versions.version(s.Resource, s.Version), Users: s.Users}
+	case *statement.CreateModel:
+		create := *s
+		for _, bound := range registry.Bound(s.Model) {
+			create.Model = registry.Rebound(create.Model, bound.Resource, versions.version(bound.Resource, bound.Version))
+		}
+		if client, is := create.Model.(*model.Client); is {
+			create.Model = unmasked(client, present)
+		}
+		return &create
+	}
+	return s
+}
+
+// unmasked returns a client that keeps the values which the file has masked. The registry refuses a mask that is left.
+func unmasked(client *model.Client, present *registry.Graph) *model.Client {
+	stored, _ := present.Find(client.ModelKey())
+	client = client.Clone()
+	for i, entry := range client.Config {
+		if value, set := setting(stored, entry.Key); set && entry.Value == registry.Mask {
+			client.Config[i].Value = value
+		}
+	}
+	return client
+}
+
+// setting returns a CONFIG value of a model that may be a client.
+func setting(m model.Model, key string) (value string, set bool) {
+	if client, is := m.(*model.Client); is {
+		for _, entry := range client.Config {
+			if entry.Key == key {
+				return entry.Value, true
+			}
+		}
+	}
+	return "", false
+}

@@ -1,0 +1,186 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+package failure
+
+// Area apply: refusals of nervix-cli apply.
+
+// NotApplicable reports: the file does not describe one domain, or one that the present domain
+// can become.
+//
+// Code not_applicable, class Validation.
+type NotApplicable struct {
+	Reason string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NotApplicable) Message() string {
+	return "the file cannot be applied: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NotApplicable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives not_applicable.
+func (f *NotApplicable) Code() Code {
+	return CodeNotApplicable
+}
+
+// Class gives Validation.
+func (f *NotApplicable) Class() Class {
+	return ClassValidation
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *NotApplicable) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NotApplicable) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NotApplicable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NotApplicable) Is(target error) bool {
+	return target == CodeNotApplicable || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NotApplicable) WithCause(cause error) *NotApplicable {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *NotApplicable) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *NotApplicable) Locate(place Place) {
+	f.Place = place
+}
+
+// NotConfirmed reports: nobody agreed to the changes.
+//
+// Code not_confirmed, class State.
+type NotConfirmed struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *NotConfirmed) Message() string {
+	return "nothing was changed: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NotConfirmed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives not_confirmed.
+func (f *NotConfirmed) Code() Code {
+	return CodeNotConfirmed
+}
+
+// Class gives State.
+func (f *NotConfirmed) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *NotConfirmed) Hint() string {
+	return "--yes applies without a question, --dry-run only shows"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NotConfirmed) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NotConfirmed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NotConfirmed) Is(target error) bool {
+	return target == CodeNotConfirmed || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NotConfirmed) WithCause(cause error) *NotConfirmed {
+	f.cause = cause
+	return f
+}
+
+// DomainChanged reports: somebody else changed the domain between showing and committing.
+//
+// Code domain_changed, class Preview.
+type DomainChanged struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *DomainChanged) Message() string {
+	return "domain '" + f.Domain + "' has changed since the difference was computed, and the difference was not committed"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DomainChanged) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives domain_changed.
+func (f *DomainChanged) Code() Code {
+	return CodeDomainChanged
+}
+
+// Class gives Preview.
+func (f *DomainChanged) Class() Class {
+	return ClassPreview
+}
+
+// Hint advises what to do.
+func (f *DomainChanged) Hint() string {
+	return "apply the file again to see the present difference"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DomainChanged) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DomainChanged) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DomainChanged) Is(target error) bool {
+	return target == CodeDomainChanged || target == ClassPreview
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DomainChanged) WithCause(cause error) *DomainChanged {
+	f.cause = cause
+	return f
+}
