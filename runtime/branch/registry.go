@@ -101,6 +101,13 @@ func (r *Registry) End() {
 // Name is the name of the declared branch.
 func (r *Registry) Name() string { return r.name }
 
+// TTL is the idle time after which a concrete branch ends.
+func (r *Registry) TTL() int64 {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.ttl
+}
+
 // Len is the number of live concrete branches.
 func (r *Registry) Len() int {
 	r.mu.Lock()

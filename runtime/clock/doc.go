@@ -7,6 +7,6 @@
 // Acknowledgement timeouts, retries and connectors use package time and not a domain clock. Tests
 // drive both with testing/synctest or a Clock of their own.
 //
-// Main types: Clock, Wall, Paced, Admission (which event times fit a paced domain), Alarm (exact
+// Main types: Clock, Wall, Paced, Manual (that of a replay), Admission (which event times fit a paced domain), Alarm (exact
 // waits below a millisecond).
 package clock

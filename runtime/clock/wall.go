@@ -24,6 +24,7 @@ func NewWall(utc func() int64) Wall { return Wall{&system{utc: utc}} }
 // system is a source of UTC that may be set at any time.
 type system struct {
 	utc    func() int64 // nil is that of package time
+	manual *Manual      // shown instead, unless it is nil
 	course atomic.Pointer[course]
 	latest atomic.Int64 // the highest wall time that was read
 }
@@ -49,6 +50,9 @@ type course struct {
 // read returns the wall time, and how far it is ahead of the system's UTC.
 func (w Wall) read() (wall, lead int64) {
 	s := cmp.Or(w.system, &machine)
+	if s.manual != nil {
+		return s.manual.now, 0
+	}
 	for {
 		c := s.course.Load()
 		now := time.Now()

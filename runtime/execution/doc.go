@@ -16,6 +16,8 @@
 //   - A change waits for its turn, and for the startup of sources, until the context of its caller ends. The turn
 //     is all that it holds during a wait, and Host.Close ends the change that has it.
 //
+// A Replay runs a revision on recorded input instead, on one goroutine and by the time of the records.
+//
 // The package plans nothing and reads no Model: a revision states every decision. Main types:
-// Host, Domain, Snapshot, Subscription.
+// Host, Domain, Snapshot, Subscription, Replay.
 package execution

@@ -128,7 +128,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.evicted,
-		Flow:    d.kept.summaries.flow,
+		Flow: d.kept.summaries.flow, Replayed: d.config.replayed,
 		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
 	}
 	if d.config.Gather {

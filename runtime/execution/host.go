@@ -59,7 +59,8 @@ type Config struct {
 	// Wall is the wall clock. Default: that of the machine.
 	Wall clock.Wall
 
-	alarm *clock.Alarm // the host's own
+	alarm    *clock.Alarm // the host's own
+	replayed bool
 }
 
 // Host owns the domains that are installed on this node.

@@ -132,7 +132,9 @@ func (b *barrier) retained(t *Task) {
 		until := c.outbox.released + len(c.outbox.staged) // only the task changes these
 		b.fences = append(b.fences, func() bool { return c.outbox.released >= until })
 	}
-	b.cost += time.Since(began)
+	if !t.env.Replayed {
+		b.cost += time.Since(began)
+	}
 }
 
 // unsent waits for the rows of an emitter: each may still become an error record.

@@ -46,6 +46,7 @@ type builder struct {
 type compiled interface {
 	Reads(source revision.ColumnSource) bool
 	ReadsHeaders() bool
+	ReadsClock() bool
 }
 
 // check notes the fault of a program, or what it reads.
@@ -56,6 +57,7 @@ func (b *builder) check(made compiled, err error) {
 	}
 	b.readsKey = b.readsKey || made.Reads(revision.ColumnSourceBranch)
 	b.readsHeaders = b.readsHeaders || made.ReadsHeaders()
+	b.task.readsClock = b.task.readsClock || made.ReadsClock()
 	b.readsMetadata = b.readsMetadata || made.Reads(revision.ColumnSourceMetadata)
 }
 

@@ -75,6 +75,8 @@ func (e *emitter) consume(ctx context.Context, input int, b *batch.Batch, state 
 	e.publishDue(ctx)
 }
 
+func (e *emitter) timeless() bool { return true }
+
 // add puts the records of a batch into the buffer.
 func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	r := e.task.begin(b, state)

@@ -35,6 +35,8 @@ type Environment struct {
 	Metrics  *metric.Families
 	// Saves tells that a checkpointer keeps the part that Task.Saved returns.
 	Saves bool
+	// Replayed tells that work takes no time on the clocks; see Task.Begin.
+	Replayed bool
 	// Budget counts what the nodes hold, and pauses ingestors; nil does neither.
 	Budget *budget.Budget
 	// Relays, Branches and Lookups are indexed as in the revision.

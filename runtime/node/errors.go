@@ -152,7 +152,7 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 	records.frame.Left = spread(r.frame.Left, r.frame.Rows, selected)
 	records.frame.Right = spread(r.frame.Right, r.frame.Rows, selected)
 	records.frame.State = spread(r.frame.State, r.frame.Rows, selected)
-	records.frame.Error = errorColumns(report.Name(e.task.identity), failed, references)
+	records.frame.Error = errorColumns(report.Name(e.task.identity), e.task.env.Wall.Now(), failed, references)
 	records.frame.PartialOutput = partial
 	if partial == nil {
 		records.frame.PartialOutput = e.noPartial(len(failed))
@@ -193,7 +193,7 @@ func (e *errorRoute) noPartial(count int) []arrow.Array {
 }
 
 // errorColumns returns the ERROR source of failed rows; node names the failing one.
-func errorColumns(node string, failed []failedRow, references []string) []arrow.Array {
+func errorColumns(node string, at int64, failed []failedRow, references []string) []arrow.Array {
 	var text [4]*array.StringBuilder
 	for i := range text {
 		text[i] = array.NewStringBuilder(memory.DefaultAllocator)
@@ -202,7 +202,6 @@ func errorColumns(node string, failed []failedRow, references []string) []arrow.
 	fields := array.NewListBuilderWithField(memory.DefaultAllocator, columnar.ArrowType(errorSchema.Fields[shape.ErrorRecordFields].Type).(*arrow.ListType).ElemField())
 	paths := fields.ValueBuilder().(*array.StringBuilder)
 	occurred := array.NewTimestampBuilder(memory.DefaultAllocator, columnar.Timestamp)
-	now := arrow.Timestamp(time.Now().UnixNano())
 	for i := range failed {
 		f := &failed[i]
 		for column, value := range [4]string{references[i], f.code, node + " " + f.detail(), f.operation} {
@@ -215,7 +214,7 @@ func errorColumns(node string, failed []failedRow, references []string) []arrow.
 		}
 		fields.Append(true)
 		paths.AppendValues(f.fields, nil)
-		occurred.Append(now)
+		occurred.Append(arrow.Timestamp(at))
 	}
 	return []arrow.Array{
 		shape.ErrorRecordReference: text[0].NewArray(), shape.ErrorRecordCode: text[1].NewArray(),

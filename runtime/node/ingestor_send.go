@@ -129,5 +129,5 @@ func (o *refusalRoute) errorColumns(refused []refusedRecord) []arrow.Array {
 			failed[i].fields = []string{fault.Field}
 		}
 	}
-	return errorColumns(report.Name(o.task.identity), failed, references)
+	return errorColumns(report.Name(o.task.identity), o.task.env.Wall.Now(), failed, references)
 }

@@ -33,6 +33,8 @@ type Task struct {
 	errors  []*output
 	inputs  []*input
 	machine program.Machine
+	// readsClock tells that a program calls now().
+	readsClock bool
 	// rows are those of the batch in process.
 	rows rows
 	// states is nil without materialized dependencies.

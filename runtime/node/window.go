@@ -84,7 +84,7 @@ type failedWindow struct {
 
 func newWindowProcessor(task *Task, plan *revision.WindowProcessor, arguments *program.Values) *windowProcessor {
 	w := &windowProcessor{task: task, plan: plan, arguments: arguments, windowStates: newWindowStates(), owners: owners(plan.Accumulators)}
-	w.grid, w.nextProbe = gridOf(plan), math.MinInt64
+	w.grid, w.nextProbe, w.earliestProbe = gridOf(plan), math.MinInt64, math.MinInt64
 	w.reset()
 	return w
 }

@@ -93,6 +93,24 @@ func (w *windowProcessor) deadline() (int64, bool) {
 	return clock.Add(w.running.at, wait), pending
 }
 
+// urgentFrom lets barriers wait until a window can be over. They become rarer while something upstream holds it open.
+func (w *windowProcessor) urgentFrom(now int64) (int64, bool) {
+	if w.plan.Alignment == nil {
+		return math.MinInt64, true
+	}
+	due, pending := w.due.next()
+	due = clock.Add(due, w.plan.Alignment.Lateness)
+	return max(due, clock.Add(now, clock.Sub(now, due)/8)), pending
+}
+
+// timeless holds for windows that are told by the rows alone, unless a branch can end while its window is open.
+func (w *windowProcessor) timeless() bool {
+	if w.plan.Alignment != nil {
+		return w.task.outlives(clock.Add(w.plan.Width.Duration, w.plan.Alignment.Lateness))
+	}
+	return w.plan.Width.Duration == 0 && w.task.branches == nil
+}
+
 // overdue reports whether a barrier has shown windows to be over that are still open.
 func (w *windowProcessor) overdue() bool { return w.due.expired(w.closed) != nil }
 

@@ -28,7 +28,7 @@ type program struct {
 	columns   []column
 	sites     []site
 	// headers tells that the program reads the headers of the frame.
-	headers bool
+	headers, clock bool
 }
 
 // site is an operation that row errors are attributed to.

@@ -179,6 +179,15 @@ func (p *Construction) ReadsInput(index uint32) bool {
 	return slices.ContainsFunc(p.program.columns, func(c column) bool { return c.source == revision.ColumnSourceInput && c.index == index })
 }
 
+// ReadsClock reports whether the predicate calls now().
+func (p *Filter) ReadsClock() bool { return p.program.clock }
+
+// ReadsClock reports whether the values call now().
+func (p *Values) ReadsClock() bool { return p.program.clock }
+
+// ReadsClock reports whether the construction calls now().
+func (p *Construction) ReadsClock() bool { return p.program.clock }
+
 // ReadsHeaders reports whether the predicate needs the headers of the frame.
 func (p *Filter) ReadsHeaders() bool { return p.program.headers }
 

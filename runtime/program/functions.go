@@ -35,7 +35,11 @@ func registersOf(arguments []term) []uint32 {
 	return registers
 }
 
-func (functions) Now([]term) (term, error)    { return term{step: now{}}, nil }
+func (f functions) Now([]term) (term, error) {
+	f.compiler.program.clock = true
+	return term{step: now{}}, nil
+}
+
 func (functions) UUIDV4([]term) (term, error) { return term{step: unique{version: 4}}, nil }
 func (functions) UUIDV7([]term) (term, error) { return term{step: unique{version: 7}}, nil }
 

@@ -2,6 +2,7 @@ package relay
 
 import (
 	"context"
+	"math"
 	"sync"
 
 	"nervix/generated/failure"
@@ -97,11 +98,17 @@ const (
 	fullBytes  = 64 << 20
 )
 
+// Unbounded is the capacity at which no publisher waits. It is for consumers that run on the goroutine of their publishers.
+const Unbounded = math.MaxInt
+
 func (i *Inbox) admits(b *batch.Batch) bool {
+	keys, capacity := b.Keys, i.capacity()
+	if capacity == Unbounded {
+		return true
+	}
 	if b.Size >= largeBatch && i.bytes >= fullBytes {
 		return false
 	}
-	keys, capacity := b.Keys, i.capacity()
 	if len(i.queue)-i.head < capacity && len(i.holds) == 0 {
 		return true
 	}

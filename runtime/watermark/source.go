@@ -106,6 +106,9 @@ func New(on clock.Clock, dated bool) *Source {
 	}
 }
 
+// Open begins a source that has nothing to start, at the present time of its clock.
+func (s *Source) Open() { s.causes, s.at = 0, s.clock.Now() }
+
 // Want tells whether any window depends on the source.
 func (s *Source) Want(on bool) { s.wanted.Store(on) }
 

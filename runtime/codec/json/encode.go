@@ -71,6 +71,10 @@ func (e *Encoder) record(row int) {
 			used++
 		}
 		to = to[:used+key.put(to[used:cap(to)])]
+		if field.Verbatim {
+			to = append(to, view.Text(row)...)
+			continue
+		}
 		var ok bool
 		if to, ok = e.append(to, field, view, row); !ok {
 			err = &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: format}

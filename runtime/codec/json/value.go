@@ -21,6 +21,9 @@ func (d *Decoder) value(at, row int, field *codec.Field, column *codec.Column) (
 	}
 	switch field.Kind {
 	case datatype.KindString:
+		if field.Verbatim {
+			return d.verbatimValue(at, row, column)
+		}
 		return d.stringValue(at, row, field, column)
 	case datatype.KindF64, datatype.KindF32:
 		return d.floatValue(at, row, field, column)
@@ -50,6 +53,18 @@ func (d *Decoder) null(at, row int, field *codec.Field, column *codec.Column) (i
 		return at, d.full()
 	}
 	return at + len("null"), true
+}
+
+// verbatimValue keeps the text of any value, on one line.
+func (d *Decoder) verbatimValue(at, row int, column *codec.Column) (int, bool) {
+	end, ok := d.skipValue(at, 1)
+	if !ok {
+		return end, false
+	}
+	for line := range bytes.Lines(d.text[at:end]) {
+		column.Text = append(column.Text, bytes.Trim(line, " \t\r\n")...)
+	}
+	return end, column.EndText(row) || d.full()
 }
 
 // full reports that a column has no room for the record in this batch.

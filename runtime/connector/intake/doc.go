@@ -6,7 +6,7 @@
 // state. A virtual host with TLS is known on the HTTPS listener alone, any other one on the plain
 // listener alone.
 //
-// A body is cut into records as its media type and the codecs allow (framing.go, splitter.go), and goes on in
+// A body is cut into records as its media type and the codecs allow (framing.go), and goes on in
 // bounded pieces, straight from the socket. The answer counts the records that every ingestor took and names
 // the refused ones (answer.go). In ACK mode it waits for the outcome of each piece (flight.go).
 //

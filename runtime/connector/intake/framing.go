@@ -48,7 +48,7 @@ func (r *request) take(declaredLines bool) error {
 	if err := r.readAsUTF8(); err != nil {
 		return err
 	}
-	return r.values(splitter{elements: framing == connector.FramingObjects}, declaredLines)
+	return r.values(connector.Splitter{Elements: framing == connector.FramingObjects}, declaredLines)
 }
 
 // beginsWithFlatLine reports whether the first line is one object with none inside. Most bodies of lines begin so, and
@@ -99,13 +99,13 @@ func (r *request) readAsUTF8() error {
 
 // values admits the JSON records of the body. A body that is declared as lines and begins with an object on
 // a line of its own goes on as lines, which the decoder finds without a second pass.
-func (r *request) values(split splitter, declaredLines bool) error {
+func (r *request) values(split connector.Splitter, declaredLines bool) error {
 	limit := r.server.options.MaximumRecord
 	for first := true; ; {
-		record, start := split.next(r.text, r.ended)
+		record, start := split.Next(r.text, r.ended)
 		if record != nil && len(record) <= limit {
-			if first && declaredLines && record[0] == '{' && split.tookLine(r.text) {
-				r.piece.LinesBefore = start.Lines - bytes.Count(r.text[:split.at], newline)
+			if first && declaredLines && record[0] == '{' && split.TookLine(r.text) {
+				r.piece.LinesBefore = start.Lines - bytes.Count(r.text[:split.Scanned()], newline)
 				return r.lines()
 			}
 			first, r.records, r.starts = false, append(r.records, record), append(r.starts, start)
@@ -121,13 +121,13 @@ func (r *request) values(split splitter, declaredLines bool) error {
 		case record != nil:
 			continue
 		case r.ended:
-			if split.inArray {
+			if split.InArray() {
 				unclosed := &failure.MalformedPayload{Format: "JSON", Reason: "the array has no end"}
 				r.tally.refuseRest((&failure.InPayload{Line: start.Lines + 1, Column: start.Characters + 1}).WithCause(unclosed))
 			}
 			return nil
 		}
-		if r.discard(split.discard()); len(r.text) > limit {
+		if r.discard(split.Discard()); len(r.text) > limit {
 			return tooLarge(limit)
 		}
 		if err := r.fill(); err != nil {

@@ -15,7 +15,7 @@ func (r *request) messages() error {
 	}
 	text := charset.TrimMark(r.text)
 	for line := 0; len(text) > 0; {
-		size, lines := firstMessage(text)
+		size, lines := connector.FirstMessage(text)
 		if message := bytes.TrimRight(text[:size], "\r\n"); len(message) > 0 {
 			r.records, r.starts = append(r.records, message), append(r.starts, connector.Start{Lines: line})
 		}
@@ -26,21 +26,4 @@ func (r *request) messages() error {
 		}
 	}
 	return r.admitRecords()
-}
-
-// firstMessage returns the bytes and the lines before the second message.
-func firstMessage(text []byte) (size, lines int) {
-	for line := range bytes.Lines(text) {
-		if lines > 0 && beginsWithPriority(line) {
-			break
-		}
-		size, lines = size+len(line), lines+1
-	}
-	return size, lines
-}
-
-// beginsWithPriority reports whether a line begins like "<165>".
-func beginsWithPriority(line []byte) bool {
-	end := bytes.IndexByte(line[:min(len(line), len("<191>"))], '>')
-	return end > 1 && line[0] == '<' && len(bytes.Trim(line[1:end], "0123456789")) == 0
 }

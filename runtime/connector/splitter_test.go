@@ -1,4 +1,4 @@
-package intake
+package connector
 
 import (
 	"encoding/json"
@@ -11,11 +11,11 @@ import (
 
 // split returns the records of a body that arrives step bytes at a time, each behind its line and column.
 func split(body string, step int, elements bool) (records []string) {
-	s, text := splitter{elements: elements}, []byte{}
-	for end := false; !end; text = text[s.discard():] {
+	s, text := Splitter{Elements: elements}, []byte{}
+	for end := false; !end; text = text[s.Discard():] {
 		size := min(step, len(body))
 		text, body, end = append(text, body[:size]...), body[size:], size == len(body)
-		for record, start := s.next(text, end); record != nil; record, start = s.next(text, end) {
+		for record, start := s.Next(text, end); record != nil; record, start = s.Next(text, end) {
 			records = append(records, fmt.Sprintf("%d:%d %s", start.Lines+1, start.Characters+1, record))
 		}
 	}

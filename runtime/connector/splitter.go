@@ -1,4 +1,4 @@
-package intake
+package connector
 
 import (
 	"bytes"
@@ -6,16 +6,16 @@ import (
 	"strings"
 
 	"nervix/runtime/charset"
-	"nervix/runtime/connector"
 )
 
-// splitter finds the records of a JSON text that arrives in parts: values one behind the other, and the
+// Splitter finds the records of a JSON text that arrives in parts: values one behind the other, and the
 // elements of arrays at the top. It follows brackets and strings; the decoder judges the rest.
 //
 // A valid value is never cut. A damaged one ends before the first line that looks like the next record, so
 // that it costs no neighbour. No byte is scanned more than twice.
-type splitter struct {
-	elements bool // an array at the top holds records
+type Splitter struct {
+	// Elements tells that an array at the top holds records.
+	Elements bool
 	inArray  bool
 	cursor
 	// damaged is the index up to which a damaged value was scanned.
@@ -28,7 +28,7 @@ type splitter struct {
 // cursor is an index in the text, with its place in the body.
 type cursor struct {
 	at int
-	connector.Start
+	Start
 }
 
 // value is the state of the record that is being scanned.
@@ -58,9 +58,9 @@ func (c *cursor) step(b byte) {
 	}
 }
 
-// next returns the next record, or nil when the text holds no complete one. The text may have grown since
+// Next returns the next record, or nil when the text holds no complete one. The text may have grown since
 // the last call; end tells that it is complete.
-func (s *splitter) next(text []byte, end bool) ([]byte, connector.Start) {
+func (s *Splitter) Next(text []byte, end bool) ([]byte, Start) {
 	if !s.open && !s.begin(text, end) {
 		return nil, s.Start
 	}
@@ -80,10 +80,10 @@ func (s *splitter) next(text []byte, end bool) ([]byte, connector.Start) {
 }
 
 // begin skips what lies between records, and reports whether one begins.
-func (s *splitter) begin(text []byte, end bool) bool {
+func (s *Splitter) begin(text []byte, end bool) bool {
 	for s.at < len(text) {
 		b := text[s.at]
-		if b == '[' && !s.inArray && s.elements {
+		if b == '[' && !s.inArray && s.Elements {
 			if label, known := isLabel(text[s.at+1:], end); label || !known {
 				s.open, s.value = known, value{begin: s.cursor, line: s.Lines, plain: true}
 				return known
@@ -91,7 +91,7 @@ func (s *splitter) begin(text []byte, end bool) bool {
 		}
 		switch {
 		case isBlank(b), s.inArray && b == ',':
-		case s.inArray && b == ']', !s.inArray && s.elements && b == '[':
+		case s.inArray && b == ']', !s.inArray && s.Elements && b == '[':
 			s.inArray = !s.inArray
 		case b == charset.Mark[0] && !end && len(text)-s.at < len(charset.Mark):
 			return false
@@ -119,7 +119,7 @@ func isLabel(text []byte, end bool) (label, known bool) {
 }
 
 // scan moves to the end of the open record, and reports whether the text holds it.
-func (s *splitter) scan(text []byte) bool {
+func (s *Splitter) scan(text []byte) bool {
 	v := &s.value
 	for _, b := range text[s.at:] {
 		switch {
@@ -147,7 +147,7 @@ func (s *splitter) scan(text []byte) bool {
 }
 
 // endsBefore reports whether a byte outside of all brackets is no part of the open record.
-func (s *splitter) endsBefore(b byte) bool {
+func (s *Splitter) endsBefore(b byte) bool {
 	if s.inArray {
 		return b == ',' || b == ']'
 	}
@@ -156,7 +156,7 @@ func (s *splitter) endsBefore(b byte) bool {
 
 // breaksAt looks at the first byte of a line inside of brackets. It reports whether the line looks like a
 // record and cannot continue the open one.
-func (s *splitter) breaksAt(b byte) bool {
+func (s *Splitter) breaksAt(b byte) bool {
 	v := &s.value
 	if s.Characters > v.begin.Characters || strings.IndexByte(`"}],:`, b) >= 0 {
 		return false
@@ -169,7 +169,7 @@ func (s *splitter) breaksAt(b byte) bool {
 }
 
 // rewind ends a damaged record at its restart.
-func (s *splitter) rewind() { s.damaged, s.cursor = max(s.damaged, s.at), s.value.restart }
+func (s *Splitter) rewind() { s.damaged, s.cursor = max(s.damaged, s.at), s.value.restart }
 
 func (v *value) follow(b byte) {
 	switch v.last = b; b {
@@ -184,8 +184,8 @@ func (v *value) follow(b byte) {
 	}
 }
 
-// discard returns how many leading bytes are done with. The caller removes them from the text.
-func (s *splitter) discard() int {
+// Discard returns how many leading bytes are done with. The caller removes them from the text.
+func (s *Splitter) Discard() int {
 	done := s.at
 	if v := &s.value; s.open {
 		done = v.begin.at
@@ -195,9 +195,32 @@ func (s *splitter) discard() int {
 	return done
 }
 
-// tookLine reports whether the last record had a line to itself, with no array before it.
-func (s *splitter) tookLine(text []byte) bool {
+// TookLine reports whether the last record had a line to itself, with no array before it.
+func (s *Splitter) TookLine(text []byte) bool {
 	begin := s.value.begin
 	return !s.inArray && begin.Characters == 0 && begin.Lines == s.Lines && (s.at == len(text) || text[s.at] == '\n') &&
 		bytes.IndexByte(text[:begin.at], ']') < 0
+}
+
+// InArray reports whether an array at the top is open.
+func (s *Splitter) InArray() bool { return s.inArray }
+
+// Scanned is the index in the text behind the last record.
+func (s *Splitter) Scanned() int { return s.at }
+
+// FirstMessage returns the bytes and the lines before the second syslog message of a text.
+func FirstMessage(text []byte) (size, lines int) {
+	for line := range bytes.Lines(text) {
+		if lines > 0 && beginsWithPriority(line) {
+			break
+		}
+		size, lines = size+len(line), lines+1
+	}
+	return size, lines
+}
+
+// beginsWithPriority reports whether a line begins like "<165>".
+func beginsWithPriority(line []byte) bool {
+	end := bytes.IndexByte(line[:min(len(line), len("<191>"))], '>')
+	return end > 1 && line[0] == '<' && len(bytes.Trim(line[1:end], "0123456789")) == 0
 }

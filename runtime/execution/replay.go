@@ -1,0 +1,267 @@
+package execution
+
+import (
+	"context"
+	"math"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"nervix/generated/driver"
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
+	"nervix/runtime/content"
+	"nervix/runtime/node"
+	"nervix/runtime/relay"
+	"nervix/runtime/report"
+)
+
+// ReplayConfig is what a replay runs with. All functions are called on the goroutine of its owner.
+type ReplayConfig struct {
+	Content content.Library
+	// Report gets the failures of rows and nodes.
+	Report func(report.Event)
+	// Relays get the batches of relays, and Emitters the messages of emitters, by name. An error ends the replay.
+	Relays   map[string]func(*batch.Batch) error
+	Emitters map[string]func([]connector.Message) error
+	// Start is the time at which the clock begins when no record tells one.
+	Start int64
+}
+
+// Replay runs a revision on recorded input, without a system to connect to and without waiting.
+//
+// It runs the tasks of a server, but on the goroutine of its owner and in a fixed order, so that equal input gives
+// equal output. Its clock jumps from one record or deadline to the next, and stands still while the graph works.
+// No relay is bounded, because nobody could make room: the graph is emptied after each group of records instead.
+type Replay struct {
+	config ReplayConfig
+	domain *Domain
+	tasks  []*node.Task
+	clock  *clock.Manual
+	taps   []tap
+	// expiries holds for each declared branch the time at which one of its concrete branches may end.
+	expiries []int64
+	begun    bool
+	muted    bool
+	err      error
+}
+
+// tap is a consumer that hands the batches of a relay to the owner.
+type tap struct {
+	inbox *relay.Inbox
+	take  func(*batch.Batch) error
+}
+
+// Leftover counts the rows that a node still holds at the end of a replay.
+type Leftover struct {
+	Node revision.Identity
+	// Retained rows lie in windows that are not full. Waiting ones never got their materialized state.
+	Retained, Waiting int
+}
+
+// NewReplay builds a running revision. It uses no client: sources deliver what Play reads, and sinks what Emitters take.
+func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config ReplayConfig) (*Replay, error) {
+	families, err := metric.New(prometheus.NewRegistry())
+	if err != nil {
+		return nil, err
+	}
+	r := &Replay{config: config, clock: clock.NewManual(math.MinInt64), expiries: make([]int64, len(desired.Branches))}
+	offline := *desired
+	offline.Clock, offline.Clients = nil, make([]revision.Client, len(desired.Clients))
+	for i := range offline.Clients {
+		offline.Clients[i].Name = desired.Clients[i].Name
+	}
+	host := &Config{
+		Connectors: r.connectors(&offline), Content: config.Content, Reporter: replayReporter{r}, Metrics: families,
+		DrainTimeout: time.Hour, Wall: r.clock.Wall(), replayed: true,
+	}
+	if r.domain, err = build(ctx, host, &offline, newKeptState(saved{host, desired.Domain}), newSubscriptions(families)); err != nil {
+		return nil, err
+	}
+	snapshot := r.domain.Snapshot()
+	r.tasks = snapshot.Tasks
+	for i := range desired.Relays {
+		name := desired.Relays[i].Name
+		target := snapshot.Relays[name]
+		target.SetCapacity(relay.Unbounded)
+		if take := config.Relays[name]; take != nil {
+			inbox := relay.NewInbox(target.Capacity, make(chan struct{}, 1))
+			target.Attach(&relay.Consumer{Inbox: inbox})
+			r.taps = append(r.taps, tap{inbox, take})
+		}
+	}
+	return r, nil
+}
+
+// Now is the time of the clock; false before the first records or Advance.
+func (r *Replay) Now() (int64, bool) { return r.clock.Now(), r.begun }
+
+// begin starts the tasks at a time, unless they run.
+func (r *Replay) begin(ctx context.Context, at int64) {
+	if r.begun {
+		return
+	}
+	r.begun = true
+	r.clock.Advance(at)
+	for i := range r.expiries {
+		r.expiries[i] = at
+	}
+	for _, task := range r.tasks {
+		task.Attach()
+	}
+	timeless := node.Timeless(r.tasks)
+	for _, task := range r.tasks {
+		task.Begin(ctx, timeless)
+	}
+	r.settle(ctx)
+}
+
+// Advance lets time pass up to an instant, with everything that becomes due on the way.
+func (r *Replay) Advance(ctx context.Context, to int64) error {
+	r.begin(ctx, to)
+	for r.err == nil && r.clock.Now() < to {
+		next, _ := r.nextStop()
+		r.clock.Advance(min(to, next, r.nextExpiry()))
+		r.settle(ctx)
+		r.expire(ctx)
+	}
+	return r.err
+}
+
+// Finish ends the input. Generators stop, and time passes until no window with a duration is open and no
+// row waits for a deadline. No branch expires meanwhile. It returns what is left then.
+func (r *Replay) Finish(ctx context.Context) ([]Leftover, error) {
+	r.begin(ctx, r.config.Start)
+	for _, task := range r.tasks {
+		task.Suspend()
+	}
+	for r.err == nil && r.clock.Now() < math.MaxInt64 {
+		next, pending := r.nextStop()
+		if !pending {
+			break
+		}
+		r.clock.Advance(next)
+		r.settle(ctx)
+	}
+	var left []Leftover
+	for _, task := range r.tasks {
+		if retained, waiting := task.Left(); retained+waiting > 0 {
+			left = append(left, Leftover{task.Identity(), retained, waiting})
+		}
+	}
+	return left, r.err
+}
+
+// Close gives up what the nodes still hold.
+func (r *Replay) Close() {
+	if r.muted = true; r.begun {
+		for _, task := range r.tasks {
+			task.Stop(ack.ErrStopped)
+		}
+	}
+	for _, end := range r.domain.watches {
+		end()
+	}
+}
+
+// nextStop returns the next deadline of a task. It is later than the clock, so that time always passes.
+func (r *Replay) nextStop() (next int64, pending bool) {
+	next = math.MaxInt64
+	for _, task := range r.tasks {
+		if at, stops := task.Stops(); stops {
+			next, pending = min(next, at), true
+		}
+	}
+	return max(next, clock.Add(r.clock.Now(), 1)), pending
+}
+
+// settle steps the tasks until none has anything to do at this time.
+func (r *Replay) settle(ctx context.Context) {
+	for busy := true; busy && r.err == nil; {
+		busy = false
+		for _, task := range r.tasks {
+			busy = task.Step(ctx) || busy
+		}
+		for _, t := range r.taps {
+			for b := t.inbox.Take(); b != nil && r.err == nil; b = t.inbox.Take() {
+				r.err = t.take(b)
+			}
+		}
+		if r.err == nil {
+			r.err = ctx.Err()
+		}
+	}
+}
+
+func (r *Replay) nextExpiry() int64 {
+	next, snapshot := int64(math.MaxInt64), r.domain.Snapshot()
+	for i, at := range r.expiries {
+		if at < next && snapshot.Branches[snapshot.Revision.Branches[i].Name].Len() > 0 {
+			next = at
+		}
+	}
+	return next
+}
+
+// expire ends the branches that have been idle for their TTL.
+func (r *Replay) expire(ctx context.Context) {
+	now, snapshot := r.clock.Now(), r.domain.Snapshot()
+	for i, at := range r.expiries {
+		if at > now {
+			continue
+		}
+		gone, wait := snapshot.Branches[snapshot.Revision.Branches[i].Name].Expire(now)
+		r.expiries[i] = clock.Add(now, int64(max(wait, time.Millisecond)))
+		if len(gone) > 0 {
+			r.domain.evicted(gone)
+			r.settle(ctx)
+		}
+	}
+}
+
+type replayReporter struct{ *Replay }
+
+func (r replayReporter) Report(event report.Event) {
+	if !r.muted {
+		r.config.Report(event)
+	}
+}
+
+// connectors stands in for every system of a revision.
+func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Registry {
+	offline := connector.System{
+		// The source of an ingestor is never run.
+		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return nil, nil },
+		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+			return replaySink{r, r.config.Emitters[config.Emitter]}, nil
+		},
+	}
+	systems := connector.Registry{}
+	for i := range desired.Nodes {
+		switch plan := desired.Nodes[i].Plan.(type) {
+		case *revision.Ingestor:
+			systems[driver.UseSource(plan.Source).Name] = offline
+		case *revision.Emitter:
+			systems[driver.UseSink(plan.Sink).Name] = offline
+		}
+	}
+	return systems
+}
+
+// replaySink confirms every message: an emitter would try a failed one again for ever.
+type replaySink struct {
+	replay *Replay
+	take   func([]connector.Message) error
+}
+
+func (s replaySink) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
+	if clear(outcomes); s.take != nil && s.replay.err == nil {
+		s.replay.err = s.take(messages)
+	}
+}
+
+func (replaySink) Close(context.Context) error { return nil }

@@ -1,0 +1,291 @@
+package execution
+
+import (
+	"context"
+	"errors"
+	"io"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow/array"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
+	"nervix/runtime/node"
+)
+
+// Feed is one sequence of recorded payloads for an ingestor.
+type Feed struct {
+	Ingestor string
+	// Time is the DATETIME column of the codec's schema that tells when a record arrives. Without one, all arrive at once.
+	Time *uint32
+	// Next returns the next payloads, or io.EOF. They need a Piece, and stay valid until the next call. idle tells that
+	// the following ones may take long, so that nothing waits for them.
+	Next func() (payloads connector.Payloads, idle bool, err error)
+	// Refused gets the records that do not decode, where the ingestor would log them.
+	Refused func(error)
+}
+
+// A record arrives at the latest time that its feed has shown so far. A wrong clock must not take the feed with it, or
+// every later row would be late. So a time that jumps ahead by more than lead counts as from the future, and moves
+// nothing, when most of the next records go on from before the jump. It takes a few witnesses, or a jump of days: a
+// single late row looks the same.
+const (
+	lead      = int64(time.Minute)
+	lookAhead = 32
+	witnesses = 3
+	farAhead  = int64(24 * time.Hour)
+	// unsetBefore ends the year 1970, which a clock shows that nobody has set.
+	unsetBefore = int64(365 * 24 * time.Hour)
+	// mostAhead bounds the parts that are decoded in search of times.
+	mostAhead = 32
+
+	// undated is the arrival of a record that tells no time: the present.
+	undated int64 = math.MinInt64
+)
+
+// cursor is the place in a feed.
+type cursor struct {
+	Feed
+	replay   *Replay
+	ingestor *node.Ingestor
+	logs     bool
+	pace     node.Pace
+	decoding *node.Decoding
+	piece    *connector.Piece
+	// idle and ended are what Next told last.
+	idle, ended bool
+	// parts are decoded and not fed in whole; the first one is fed up to row.
+	parts []*part
+	row   int
+	// latest is the arrival of the last row that has one.
+	latest int64
+}
+
+// part is a group of decoded records.
+type part struct {
+	*node.Records
+	times    *array.Timestamp // nil in a feed without times
+	arrivals []int64          // nil until they are worked out
+	// future lists the rows that are from the future. A group ends with each, because the clock must stay behind it.
+	future []int
+}
+
+// Play feeds records until all feeds have ended, merged by their arrivals. The first feed wins a tie.
+func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
+	cursors := make([]*cursor, len(feeds))
+	for i, feed := range feeds {
+		identity := revision.Identity{Kind: revision.NodeKindIngestor, Name: feed.Ingestor}
+		ingestor := r.domain.ingestors[identity]
+		if ingestor == nil {
+			return errRelayMissing
+		}
+		cursors[i] = &cursor{
+			Feed: feed, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: node.PaceOf(r.tasks, ingestor.Task), latest: undated,
+		}
+	}
+	if !r.begun {
+		r.begin(ctx, r.start(ctx, cursors))
+	}
+	for r.err == nil {
+		cursors = slices.DeleteFunc(cursors, func(c *cursor) bool { return !c.load(ctx) })
+		if len(cursors) == 0 || r.err != nil {
+			break
+		}
+		first, until := cursors[0], int64(math.MaxInt64)
+		for _, c := range cursors[1:] {
+			if c.arrival() < first.arrival() {
+				first, until = c, min(until, first.arrival()-1)
+			} else {
+				until = min(until, c.arrival())
+			}
+		}
+		first.feed(ctx, until)
+	}
+	return r.err
+}
+
+// start returns the first arrival of the feeds.
+func (r *Replay) start(ctx context.Context, cursors []*cursor) int64 {
+	start := int64(math.MaxInt64)
+	for _, c := range cursors {
+		if c.Time != nil {
+			start = min(start, c.first(ctx))
+		}
+	}
+	if start == math.MaxInt64 {
+		return r.config.Start
+	}
+	return start
+}
+
+// first returns the first arrival of a feed, or else the earliest time in its first parts.
+func (c *cursor) first(ctx context.Context) int64 {
+	earliest := int64(math.MaxInt64)
+	for i := 0; i < mostAhead && (i < len(c.parts) || c.decode(ctx)); i++ {
+		p := c.parts[i]
+		c.date(ctx, i)
+		for row, at := range p.arrivals {
+			if at != undated {
+				return at
+			}
+			if p.times.IsValid(row) {
+				earliest = min(earliest, int64(p.times.Value(row)))
+			}
+		}
+	}
+	return earliest
+}
+
+// load reports whether the feed has a part, and dates it.
+func (c *cursor) load(ctx context.Context) bool {
+	if len(c.parts) == 0 && !c.decode(ctx) {
+		return false
+	}
+	c.date(ctx, 0)
+	return true
+}
+
+// decode appends a part, unless the feed has ended.
+func (c *cursor) decode(ctx context.Context) bool {
+	for c.replay.err == nil {
+		if c.decoding != nil {
+			if records := c.decodePart(); records != nil {
+				p := &part{Records: records}
+				if c.Time != nil {
+					p.times = records.Column(*c.Time).(*array.Timestamp)
+				}
+				c.parts = append(c.parts, p)
+				return true
+			}
+		}
+		if c.ended {
+			break
+		}
+		payloads, idle, err := c.Next()
+		switch c.decoding, c.idle = nil, idle; {
+		case errors.Is(err, io.EOF):
+			c.ended = true
+		case err != nil:
+			c.replay.err = err
+		default:
+			c.decoding, c.piece = c.ingestor.Decode(ctx, payloads), payloads.Piece
+		}
+	}
+	return false
+}
+
+// decodePart tells the feed of refused records instead of the log, because only the feed knows its file.
+func (c *cursor) decodePart() *node.Records {
+	c.replay.muted = true
+	records := c.decoding.Next()
+	c.replay.muted = false
+	for _, refusal := range c.piece.Refused {
+		if c.logs && !errors.Is(refusal.Err, failure.CodeExecutionStopped) {
+			c.Refused(refusal.Err)
+		}
+	}
+	c.piece.Refused = nil
+	return records
+}
+
+// date works out the arrivals of a part. Those of the parts before it are known.
+func (c *cursor) date(ctx context.Context, index int) {
+	p := c.parts[index]
+	if p.arrivals != nil {
+		return
+	}
+	p.arrivals = make([]int64, p.Rows())
+	for row := range p.arrivals {
+		if p.times != nil && p.times.IsValid(row) {
+			switch at := int64(p.times.Value(row)); {
+			case at <= c.latest:
+			case clock.Sub(at, c.latest) > lead && c.misdated(ctx, at, index, row):
+				p.future = append(p.future, row)
+			default:
+				c.latest = at
+			}
+		}
+		p.arrivals[row] = c.latest
+	}
+}
+
+// misdated reports whether the records behind a row contradict its time.
+func (c *cursor) misdated(ctx context.Context, at int64, index, row int) bool {
+	floor := clock.Sub(c.latest, lead)
+	if c.latest == undated && at >= unsetBefore {
+		floor = unsetBefore
+	}
+	seen, set, back, nearest := 0, 0, 0, undated
+	for row++; seen < lookAhead; row++ {
+		for row >= c.parts[index].Rows() {
+			if index, row = index+1, 0; index == len(c.parts) && (c.idle || index >= mostAhead || !c.decode(ctx)) {
+				return contradicted(at, c.latest, seen, set, back, nearest)
+			}
+		}
+		if times := c.parts[index].times; times.IsValid(row) {
+			next := int64(times.Value(row))
+			if seen++; next >= unsetBefore+farAhead {
+				set++
+			}
+			if next >= floor && clock.Sub(at, next) > lead {
+				back, nearest = back+1, max(nearest, next)
+			}
+		}
+	}
+	return contradicted(at, c.latest, seen, set, back, nearest)
+}
+
+// contradicted judges a time by the seen ones behind it. Of those, set are after 1970, and back go on from before it, up to nearest.
+func contradicted(at, latest int64, seen, set, back int, nearest int64) bool {
+	if latest == undated && at >= 0 && at < unsetBefore && 2*set > seen {
+		return true
+	}
+	return 2*back > seen && (back >= witnesses || clock.Sub(at, nearest) > farAhead)
+}
+
+// arrival is that of the next row.
+func (c *cursor) arrival() int64 {
+	if arrivals := c.parts[0].arrivals; c.row < len(arrivals) {
+		return arrivals[c.row]
+	}
+	return undated
+}
+
+// feed feeds the next rows that may go together, as far as they arrive until a time.
+func (c *cursor) feed(ctx context.Context, until int64) {
+	r, p := c.replay, c.parts[0]
+	if r.Advance(ctx, c.arrival()) != nil {
+		return
+	}
+	last := len(p.arrivals)
+	switch c.pace {
+	case node.ByRecord:
+		last = min(last, c.row+1)
+	case node.ByInstant:
+		until = min(until, r.clock.Now())
+	case node.ByBatch:
+	}
+	for len(p.future) > 0 && p.future[0] < c.row {
+		p.future = p.future[1:]
+	}
+	if len(p.future) > 0 {
+		last = min(last, p.future[0]+1)
+	}
+	end, now := c.row, r.clock.Now()
+	for ; end < last && (end == c.row || p.arrivals[end] <= until); end++ {
+		p.arrivals[end] = max(p.arrivals[end], now)
+	}
+	if end > c.row {
+		r.clock.Advance(p.arrivals[end-1]) // no deadline is met before these rows are in
+	}
+	c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end:end])
+	if c.row = end; end == len(p.arrivals) {
+		c.parts[0] = nil
+		c.parts, c.row = c.parts[1:], 0
+	}
+	r.settle(ctx)
+}
