@@ -649,3 +649,180 @@ func (f *NodeProcessFailed) WithCause(cause error) *NodeProcessFailed {
 	f.cause = cause
 	return f
 }
+
+// UnusableFile reports: a file of run does not have the format that its name or --in-format
+// tells, or lacks a column. The failure holds no value of it.
+//
+// Code unusable_file, class Configuration.
+type UnusableFile struct {
+	Path   string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnusableFile) Message() string {
+	return "'" + f.Path + "' cannot be used: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnusableFile) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unusable_file.
+func (f *UnusableFile) Code() Code {
+	return CodeUnusableFile
+}
+
+// Class gives Configuration.
+func (f *UnusableFile) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnusableFile) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnusableFile) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnusableFile) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnusableFile) Is(target error) bool {
+	return target == CodeUnusableFile || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnusableFile) WithCause(cause error) *UnusableFile {
+	f.cause = cause
+	return f
+}
+
+// RecordsFailed reports: run has met failures that no policy sends to a relay or ignores. The
+// lines above name them.
+//
+// Code records_failed, class Row.
+type RecordsFailed struct {
+	Count int
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *RecordsFailed) Message() string {
+	return strconv.Itoa(f.Count) + " record(s) or row(s) failed; the others are written"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *RecordsFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives records_failed.
+func (f *RecordsFailed) Code() Code {
+	return CodeRecordsFailed
+}
+
+// Class gives Row.
+func (f *RecordsFailed) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *RecordsFailed) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *RecordsFailed) Fields() []Field {
+	return []Field{
+		{"Count", strconv.Itoa(f.Count)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *RecordsFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *RecordsFailed) Is(target error) bool {
+	return target == CodeRecordsFailed || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *RecordsFailed) WithCause(cause error) *RecordsFailed {
+	f.cause = cause
+	return f
+}
+
+// InvalidTest reports: a test file cannot be understood, or names something that its graph does
+// not have.
+//
+// Code invalid_test, class Configuration.
+type InvalidTest struct {
+	Path   string
+	Line   int
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidTest) Message() string {
+	return f.Path + unlessZero(f.Line, ":"+strconv.Itoa(f.Line)) + ": " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidTest) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_test.
+func (f *InvalidTest) Code() Code {
+	return CodeInvalidTest
+}
+
+// Class gives Configuration.
+func (f *InvalidTest) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *InvalidTest) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidTest) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Line", strconv.Itoa(f.Line)},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidTest) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidTest) Is(target error) bool {
+	return target == CodeInvalidTest || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidTest) WithCause(cause error) *InvalidTest {
+	f.cause = cause
+	return f
+}

@@ -43,6 +43,9 @@ const (
 	CodeAuthorityUnusable      Code = "authority_unusable"
 	CodeServerNotStarted       Code = "server_not_started"
 	CodeNodeProcessFailed      Code = "node_process_failed"
+	CodeUnusableFile           Code = "unusable_file"
+	CodeRecordsFailed          Code = "records_failed"
+	CodeInvalidTest            Code = "invalid_test"
 
 	// Area codec.
 	CodeDecodeFailed         Code = "decode_failed"
@@ -773,6 +776,39 @@ func All() []Description {
 			Name:    "NodeProcessFailed",
 			New: func() Failure {
 				return &NodeProcessFailed{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeUnusableFile,
+			Meaning: "A file of run does not have the format that its name or --in-format tells, or lacks a column. The failure holds no value of it.",
+			Message: "'{Path}' cannot be used: {Reason}",
+			Name:    "UnusableFile",
+			New: func() Failure {
+				return &UnusableFile{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassRow,
+			Code:    CodeRecordsFailed,
+			Meaning: "run has met failures that no policy sends to a relay or ignores. The lines above name them.",
+			Message: "{Count} record(s) or row(s) failed; the others are written",
+			Name:    "RecordsFailed",
+			New: func() Failure {
+				return &RecordsFailed{}
+			},
+		},
+		{
+			Area:    "client",
+			Class:   ClassConfiguration,
+			Code:    CodeInvalidTest,
+			Meaning: "A test file cannot be understood, or names something that its graph does not have.",
+			Message: "{Path}{:?Line}: {Reason}",
+			Name:    "InvalidTest",
+			New: func() Failure {
+				return &InvalidTest{}
 			},
 		},
 		{

@@ -1,11 +1,14 @@
 package app
 
 import (
+	"context"
 	"fmt"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/replay"
 	"nervix/controlplane/check"
 	"nervix/generated/failure"
 )
@@ -18,11 +21,16 @@ lines of FILE:LINE:COLUMN with --output plain, as JSON documents with --output j
 A script is judged against nothing, or against the scripts of --catalogue, such as the
 saved output of SHOW CREATE. A script that selects no domain is judged in an implied one.
 What a statement with a mistake would have made counts as there, so that nothing is
-reported twice. Resources have as many versions as the script uploads; directories and
-their content are not looked at.
+reported twice. Resources have as many versions as the script uploads.
+
+A script without mistakes is also built, as run would build it. A part that this release
+does not run is a mistake if the script has a START, and else a warning on standard error.
+So is content of a resource that does not load. With --run both are mistakes.
 
 Exit codes: 0 all files are valid, 1 there are mistakes, 2 a file cannot be read or the
 command line is wrong.`
+
+const aboutDerive = "Judges as a server with --derive-quiesce: ingestors need no ON QUIESCE."
 
 // ended is an exit code that was explained already.
 type ended int
@@ -41,6 +49,7 @@ type checking struct {
 	catalogue []string
 	syntax    bool
 	derive    bool
+	runs      bool
 	// code is the exit code so far.
 	code ended
 }
@@ -50,25 +59,27 @@ func (a *application) checkCommand() *cobra.Command {
 	command := &cobra.Command{
 		Use: "check FILE...", Short: "Check NSPL files without a server", Args: cobra.MinimumNArgs(1), Long: aboutCheck,
 		Example: "  nervix-cli check graph.nspl\n  nervix-cli check --catalogue live.nspl --output json change.nspl",
-		RunE:    func(_ *cobra.Command, files []string) error { return c.run(files) },
+		RunE:    func(command *cobra.Command, files []string) error { return c.run(command.Context(), files) },
 	}
 	flags := command.Flags()
 	flags.StringArrayVar(&c.catalogue, "catalogue", nil, "Script that says what exists already; may be repeated, each in order.")
 	flags.BoolVar(&c.syntax, "syntax", false, "Checks the text only, without names, types and rules of models.")
-	flags.BoolVar(&c.derive, "derive-quiesce", false, "Judges as a server with --derive-quiesce: ingestors need no ON QUIESCE.")
+	flags.BoolVar(&c.derive, "derive-quiesce", false, aboutDerive)
+	flags.BoolVar(&c.runs, "run", false, "Counts what run and START would refuse as mistakes, not as warnings.")
 	return command
 }
 
 // run checks all files and goes on after mistakes.
-func (c *checking) run(files []string) error {
+func (c *checking) run(ctx context.Context, files []string) error {
 	base := check.New(check.Options{DeriveQuiesce: c.derive, SyntaxOnly: c.syntax})
 	for _, file := range c.catalogue {
-		if err := c.file(base, file); err != nil {
+		if err := c.file(base, file, nil); err != nil {
 			return err
 		}
 	}
 	for _, file := range files {
-		if err := c.file(base.Clone(), file); err != nil {
+		r := base.Clone()
+		if err := c.file(r, file, func(text string) []check.Finding { return c.refusals(ctx, r, file, text) }); err != nil {
 			return err
 		}
 	}
@@ -81,8 +92,8 @@ func (c *checking) run(files []string) error {
 	return nil
 }
 
-// file checks one file. The error is that of the output.
-func (c *checking) file(r *check.Checker, file string) error {
+// file checks one file. further, unless it is nil, judges a script without mistakes. The error is that of the output.
+func (c *checking) file(r *check.Checker, file string, further func(text string) []check.Finding) error {
 	text, err := c.read(file)
 	if err != nil {
 		c.printer.Problem(output.Because("", (&failure.ReadFailed{Path: file}).WithCause(failure.Safe(err))))
@@ -92,6 +103,9 @@ func (c *checking) file(r *check.Checker, file string) error {
 	bar := c.reading(file, len(text))
 	found := r.Script(text, bar.to)
 	bar.end()
+	if len(found) == 0 && further != nil && !c.syntax && c.code != exitUnusable {
+		found = further(text)
+	}
 	if len(found) > 0 {
 		c.code = max(c.code, exitFindings)
 	}
@@ -99,6 +113,20 @@ func (c *checking) file(r *check.Checker, file string) error {
 		c.printer.Remark(fmt.Sprintf("%s: only the first %d mistakes are reported", named(file), len(found)))
 	}
 	return c.printer.Findings(named(file), text, found)
+}
+
+// refusals returns what keeps a script from running, as far as that is a mistake, and warns of the rest.
+func (c *checking) refusals(ctx context.Context, r *check.Checker, file, text string) (found []check.Finding) {
+	graph := replay.Checked(r, text, filepath.Dir(file))
+	for _, refusal := range graph.Refusals(ctx) {
+		// The resources of a catalogue lie on its server.
+		if unsupported := refusal.Failure.Class == failure.ClassUnsupported; c.runs || unsupported && graph.Starts {
+			found = append(found, refusal)
+		} else if unsupported || len(c.catalogue) == 0 {
+			c.printer.Warning(named(file), text, refusal.Failure)
+		}
+	}
+	return found
 }
 
 // named is what a file is called in messages.

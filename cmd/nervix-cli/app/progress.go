@@ -1,12 +1,16 @@
 package app
 
 import (
+	"context"
+	"sync"
 	"time"
 
 	"github.com/vbauerster/mpb/v8"
 	"github.com/vbauerster/mpb/v8/decor"
 
+	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/output"
+	"nervix/runtime/connector"
 )
 
 const (
@@ -74,4 +78,50 @@ func (p *progress) end() {
 	p.bar.Abort(true)
 	p.container.Wait()
 	p.restore()
+}
+
+const (
+	// longRun is the time after which a run shows its bar, and barRefresh how often the bar moves.
+	longRun    = 500 * time.Millisecond
+	barRefresh = 100 * time.Millisecond
+)
+
+// feeding shows how much of its inputs a long run has read, when a person watches and no rows go to the terminal.
+func (a *application) feeding(inputs []*datafile.Input, rowsOnTerminal bool) (end func()) {
+	if !a.ErrTerminal || a.settings.Quiet || rowsOnTerminal || output.Format(a.settings.Output) == output.JSON {
+		return func() {}
+	}
+	var size int64
+	for _, in := range inputs {
+		size += in.Size
+	}
+	counters := decor.CountersKibiByte("% .1f / % .1f")
+	if size == 0 {
+		counters = decor.CurrentKibiByte("% .1f")
+	}
+	container := mpb.New(mpb.WithOutput(a.Err), mpb.WithAutoRefresh(), mpb.WithWidth(40))
+	restore := a.printer.Redirect(a.Out, container)
+	ctx, cancel := context.WithCancel(context.Background())
+	var moving sync.WaitGroup
+	moving.Go(func() {
+		if !connector.Pause(ctx, longRun) {
+			return
+		}
+		// A bar without a total does not complete by itself: the windows still close after the last byte.
+		bar := container.AddBar(0, mpb.PrependDecorators(decor.Name("read ")), mpb.AppendDecorators(counters))
+		defer bar.Abort(true)
+		for bar.SetTotal(size, false); ctx.Err() == nil; connector.Pause(ctx, barRefresh) {
+			var read int64
+			for _, in := range inputs {
+				read += in.Position()
+			}
+			bar.SetCurrent(read)
+		}
+	})
+	return func() {
+		cancel()
+		moving.Wait()
+		container.Wait()
+		restore()
+	}
 }

@@ -1,0 +1,379 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/replay"
+	"nervix/controlplane/check"
+	"nervix/generated/failure"
+	"nervix/grammar/quantity"
+)
+
+const aboutReplay = `Run runs a graph on files, in this process. It connects to no server and no broker.
+
+Records arrive at their own times, and the clock jumps from one to the next: an hour of data
+gives what that hour would have given live, without the wait. At the end of the input every
+window with a duration closes.
+
+Without a graph, --where and --set describe one junction, and --window makes it a window
+processor. The schema is inferred from the first records.
+
+Files are JSON lines, CSV, TSV, Arrow or Parquet, by their names or their content. Access logs
+of web servers and plain lines can be read. Files may be compressed: .gz, .zst, .xz and .lz4,
+and .bz2 for reading. Without a file, standard input is read and standard output written.
+
+Exit codes: 0 done; 1 some records failed, and the others are written; 2 the command line, the
+graph or a file is unusable; 6 the graph needs what this release does not run; 130 interrupted.`
+
+const replayExamples = `  nervix-cli run --where 'amount > 100' --set 'item = upper(item)' < orders.jsonl
+  nervix-cli run access.log.gz --where 'status >= 500' --window 1m --by host
+  nervix-cli run orders.csv --out orders.parquet
+  nervix-cli run graph.nspl orders.jsonl --out large_orders
+  nervix-cli run graph.nspl --in prices=prices.csv --in orders=- --out totals=totals.csv`
+
+// mostInputs bounds the files of a run: all are open at once, because they are merged by time.
+const mostInputs = 512
+
+// running is one run of run.
+type running struct {
+	*application
+	job                     replay.Job
+	short                   replay.Short
+	in, out                 []string
+	inFormat, outFormat     string
+	start                   string
+	window, step, lateness  string
+	derive                  bool
+	printSchema, printGraph bool
+	// shown is the most failures that are printed; failed counts all, by their codes.
+	shown, printed int
+	failed         map[failure.Code]int
+	inputs         []*datafile.Input
+}
+
+// shortFlags describe the graph of the short form.
+var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "print-schema", "print-graph"}
+
+func (a *application) replayCommand() *cobra.Command {
+	r := &running{application: a, failed: map[failure.Code]int{}}
+	command := &cobra.Command{
+		Use: "run [GRAPH.nspl] [FILE...]", Short: "Run a graph on files, without a server", Long: aboutReplay, Example: replayExamples,
+		RunE: func(c *cobra.Command, arguments []string) error {
+			ctx, stop := a.Interruptible(c.Context())
+			defer stop()
+			return r.run(ctx, arguments, c.Flags().Changed)
+		},
+	}
+	flags := command.Flags()
+	flags.SortFlags = false
+	flags.StringArrayVar(&r.in, "in", nil, "NAME=FILE reads a file into an endpoint, an ingestor or a relay; - is standard input. May be repeated.")
+	flags.StringArrayVar(&r.out, "out", nil, "NAME=FILE writes a relay or an emitter to a file; either may be left out. May be repeated.")
+	flags.StringVar(&r.inFormat, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
+	flags.StringVar(&r.outFormat, "out-format", "", "Format of the outputs: "+formats(datafile.Written)+".")
+	flags.StringVar(&r.job.Time, "time", "", "Field that tells when a record arrives. Default: that of TIMESTAMP AT.")
+	flags.StringVar(&r.start, "start", "", "Instant at which records without a time arrive. Default: now.")
+	flags.StringVar(&r.short.Where, "where", "", "Keeps the records for which this expression is true.")
+	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2'; with --window of aggregates. May be repeated.")
+	flags.StringSliceVar(&r.short.Fields, "fields", nil, "Writes only these fields, in this order.")
+	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m. Without --set they count records.")
+	flags.StringVar(&r.step, "step", "", "Time from the start of one window to that of the next. Default: the width.")
+	flags.StringVar(&r.lateness, "lateness", "1m", "How far a record may lie behind the latest one and still count in its window.")
+	flags.StringSliceVar(&r.short.By, "by", nil, "Fields whose values each have windows of their own.")
+	flags.IntVar(&r.job.Sample, "sample", replay.DefaultSample, "Records of each file from which the schema is inferred.")
+	flags.BoolVar(&r.printSchema, "print-schema", false, "Prints the inferred schema as NSPL instead of running.")
+	flags.BoolVar(&r.printGraph, "print-graph", false, "Prints the graph that the flags stand for instead of running.")
+	flags.IntVar(&r.shown, "failures", 20, "Failed records that are named; all are counted.")
+	flags.BoolVar(&r.job.LeakSensitive, "leak-sensitive", false, "Writes the sensitive fields of relays unmasked.")
+	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes texts such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
+	flags.BoolVar(&r.derive, "derive-quiesce", false, aboutDerive)
+	return command
+}
+
+func formats(list []datafile.Format) string {
+	return strings.ReplaceAll(strings.Trim(fmt.Sprint(list), "[]"), " ", ", ")
+}
+
+func misuse(format string, arguments ...any) error {
+	return &failure.UsageError{Reason: fmt.Sprintf(format, arguments...)}
+}
+
+func (r *running) run(ctx context.Context, arguments []string, given func(flag string) bool) error {
+	var graph *replay.Graph
+	if len(arguments) > 0 && strings.EqualFold(filepath.Ext(arguments[0]), ".nspl") {
+		if at := slices.IndexFunc(shortFlags, given); at >= 0 {
+			return misuse("--%s describes a graph, and %s is one already", shortFlags[at], arguments[0])
+		}
+		var err error
+		if graph, err = r.graph(arguments[0], check.Options{DeriveQuiesce: r.derive}); err != nil {
+			return err
+		}
+		arguments = arguments[1:]
+	}
+	if err := r.configure(given); err != nil {
+		return err
+	}
+	defer func() {
+		for _, in := range r.inputs {
+			in.Close()
+		}
+	}()
+	if err := r.open(ctx, arguments); err != nil {
+		return err
+	}
+	if graph == nil {
+		var err error
+		if graph, err = r.draw(); graph == nil {
+			return err
+		}
+	}
+	return r.execute(ctx, graph)
+}
+
+// graph loads a script. Its mistakes go to standard error, because standard output is for rows.
+func (a *application) graph(file string, options check.Options) (*replay.Graph, error) {
+	text, err := a.read(file)
+	if err != nil {
+		return nil, (&failure.ReadFailed{Path: file}).WithCause(failure.Safe(err))
+	}
+	graph, findings := replay.Load(text, filepath.Dir(file), options)
+	if graph == nil {
+		return nil, a.mistakes(file, text, findings)
+	}
+	return graph, nil
+}
+
+func (a *application) mistakes(file, text string, findings []check.Finding) error {
+	problem := &output.Problem{Text: text, File: file}
+	for _, finding := range findings {
+		problem.Failures = append(problem.Failures, finding.Failure)
+	}
+	a.printer.Problem(problem)
+	return exitUnusable
+}
+
+// configure reads the flags that are text.
+func (r *running) configure(given func(flag string) bool) (err error) {
+	r.job.Standard, r.job.Start, r.job.Remark = r.Out, time.Now().UnixNano(), r.printer.Remark
+	if r.start != "" {
+		var is bool
+		if r.job.Start, is = datafile.ParseInstant([]byte(r.start)); !is {
+			return misuse("--start takes an instant, such as 2026-01-01T00:00:00Z")
+		}
+	}
+	if r.job.Format, err = formatOf("--out-format", r.outFormat, datafile.Written); err != nil {
+		return err
+	}
+	for _, span := range []struct {
+		flag, text string
+		to         *time.Duration
+	}{{"window", r.window, &r.short.Window}, {"step", r.step, &r.short.Step}, {"lateness", r.lateness, &r.short.Lateness}} {
+		parsed, err := quantity.Duration(span.text)
+		if *span.to = time.Duration(parsed.Nanoseconds); given(span.flag) && (err != nil || *span.to == 0 && span.flag != "lateness" || *span.to > mostSpan) {
+			return misuse("--%s takes a duration of at most 50 years, such as 30s, 5m or 1h", span.flag)
+		}
+	}
+	switch {
+	case r.short.Window == 0 && (given("step") || given("lateness") || given("by")):
+		return misuse("--step, --lateness and --by need --window")
+	case r.short.Window > 0 && given("fields"):
+		return misuse("--fields does not go with --window, which writes the fields of --by and --set")
+	case r.job.Sample < 1:
+		return misuse("--sample is at least 1")
+	}
+	return nil
+}
+
+const mostSpan = 50 * 365 * 24 * time.Hour
+
+func formatOf(flag, text string, known []datafile.Format) (datafile.Format, error) {
+	named := datafile.Format(strings.ToLower(text))
+	if named == "jsonl" || named == "ndjson" {
+		named = datafile.JSON
+	}
+	if named != "" && !slices.Contains(known, named) {
+		return "", misuse("%s is one of %s", flag, formats(known))
+	}
+	return named, nil
+}
+
+// binding is NAME=FILE, or a NAME alone. A file with = in its name is written ./a=b.
+var binding = regexp.MustCompile(`^((?:[A-Za-z]+:)?\w+)(?:=(.+))?$`)
+
+// open opens the inputs, and makes sure that no file is used twice.
+func (r *running) open(ctx context.Context, files []string) error {
+	inFormat, err := formatOf("--in-format", r.inFormat, datafile.Read)
+	if err != nil {
+		return err
+	}
+	var inputs []replay.Output
+	for _, file := range files {
+		inputs = append(inputs, replay.Output{Path: file})
+	}
+	if inputs = append(inputs, bindings(r.in)...); len(inputs) == 0 {
+		if r.InTerminal {
+			return misuse("name a file to read, or pipe records in")
+		}
+		inputs = bindings([]string{datafile.Standard})
+	}
+	if r.job.Outputs = bindings(r.out); len(r.out) == 0 {
+		r.job.Outputs = bindings([]string{datafile.Standard})
+	}
+	if err := r.distinct(inputs); err != nil {
+		return err
+	}
+	for _, input := range inputs {
+		open := func() (*datafile.Input, error) {
+			in, err := datafile.Open(ctx, input.Path, r.In, inFormat)
+			if err == nil {
+				r.inputs = append(r.inputs, in)
+			}
+			return in, err
+		}
+		first, err := open()
+		if err != nil {
+			return err
+		}
+		if input.Path == datafile.Standard || first.Size == 0 && !first.Empty() {
+			open = func() (*datafile.Input, error) {
+				return nil, misuse("the endpoint has several ingestors, and %s can be read once; name a file, or one ingestor", first.Name)
+			}
+		}
+		r.job.Inputs = append(r.job.Inputs, replay.Input{Name: input.Name, Input: first, Again: open})
+	}
+	return nil
+}
+
+func bindings(texts []string) (list []replay.Output) {
+	for _, text := range texts {
+		if parts := binding.FindStringSubmatch(text); parts != nil {
+			list = append(list, replay.Output{Name: parts[1], Path: cmp.Or(parts[2], datafile.Standard)})
+		} else {
+			list = append(list, replay.Output{Path: text})
+		}
+	}
+	return list
+}
+
+// distinct refuses an output that would replace an input or another output, and a second use of a standard stream.
+func (r *running) distinct(inputs []replay.Output) error {
+	standard := func(o replay.Output) bool { return o.Path == datafile.Standard }
+	if len(inputs) > mostInputs {
+		return misuse("a run reads at most %d files; pipe them in with cat", mostInputs)
+	}
+	if first := slices.IndexFunc(inputs, standard); first >= 0 && slices.ContainsFunc(inputs[first+1:], standard) {
+		return misuse("only one input can be standard input")
+	}
+	for i, out := range r.job.Outputs {
+		switch {
+		case standard(out) && slices.ContainsFunc(r.job.Outputs[:i], standard):
+			return misuse("only one output can be standard output; name a file, as in --out NAME=FILE")
+		case standard(out) && r.OutTerminal && (r.job.Format == datafile.Arrow || r.job.Format == datafile.Parquet):
+			return misuse("%s is binary; name a file, or pipe it on", r.job.Format)
+		case !standard(out) && slices.ContainsFunc(slices.Concat(inputs, r.job.Outputs[:i]), func(o replay.Output) bool { return sameFile(o.Path, out.Path) }):
+			return misuse("'%s' is named twice; an output needs a file of its own", out.Path)
+		}
+	}
+	return nil
+}
+
+func sameFile(a, b string) bool {
+	first, err := os.Stat(a)
+	if second, other := os.Stat(b); err == nil && other == nil {
+		return os.SameFile(first, second) && first.Mode().IsRegular()
+	}
+	a, _ = filepath.Abs(a)
+	b, _ = filepath.Abs(b)
+	return a == b
+}
+
+// draw returns the graph of the short form; nil when there is nothing to run.
+func (r *running) draw() (*replay.Graph, error) {
+	var inference datafile.Inference
+	for _, in := range r.inputs {
+		if err := inference.Sample(in, r.job.Sample); err != nil {
+			return nil, err
+		}
+	}
+	if len(inference.Columns) == 0 {
+		r.printer.Remark("the input has no field, so nothing was written")
+		return nil, nil
+	}
+	r.short.Time, r.job.Time = r.job.Time, ""
+	drawn, err := r.short.Draw(inference.Columns)
+	if mistake, is := errors.AsType[*replay.Mistake](err); is {
+		problem := output.Because(mistake.Text, mistake.Err)
+		problem.Where = mistake.Flag + "; --print-schema shows the fields"
+		r.printer.Problem(problem)
+		err = exitUnusable
+	}
+	switch {
+	case r.printSchema && drawn != nil:
+		return nil, r.printer.Text(drawn.Schema)
+	case err != nil:
+		return nil, err
+	case r.printGraph:
+		return nil, r.printer.Text(drawn.Script)
+	}
+	graph, findings := drawn.Graph()
+	if graph == nil {
+		return nil, r.mistakes("--print-graph", drawn.Script, findings)
+	}
+	return graph, nil
+}
+
+// ballastBytes is heap that is never touched, and so takes no memory. Without it the collector would run
+// after every few pieces, because little else stays alive.
+const ballastBytes = 16 << 20
+
+func (r *running) execute(ctx context.Context, graph *replay.Graph) error {
+	defer runtime.KeepAlive(make([]byte, ballastBytes))
+	total := 0
+	r.job.Failed = func(f replay.Failure) {
+		code := f.Code
+		if len(f.Causes) > 0 {
+			code = f.Causes[0].Code
+		}
+		r.failed[code], total = r.failed[code]+f.Rows, total+f.Rows
+		if r.printed++; r.printed <= r.shown {
+			r.printer.Record(f.In, f.Projection)
+		}
+	}
+	rowsOnTerminal := r.OutTerminal && slices.ContainsFunc(r.job.Outputs, func(o replay.Output) bool { return o.Path == datafile.Standard })
+	end := r.feeding(r.inputs, rowsOnTerminal)
+	err := r.job.Run(ctx, graph)
+	if end(); err != nil && !errors.Is(err, context.Canceled) && output.Because("", err).ExitCode() == 1 {
+		r.printer.Problem(output.Because("", err))
+		return exitUnusable // 1 promises that the other records are written
+	}
+	if err != nil || total == 0 {
+		return err
+	}
+	r.advise()
+	return &failure.RecordsFailed{Count: total}
+}
+
+// advise tells what helps against the failures that the short form and unsorted files bring.
+func (r *running) advise() {
+	if count := r.failed[failure.CodeLateRow]; count > 0 {
+		r.printer.Remark(fmt.Sprintf("%d row(s) were late: sort the input by time, or allow more lateness", count))
+	}
+	if r.short.Time != "" || r.short.Where != "" || len(r.short.Set) > 0 || r.short.Window > 0 {
+		if r.failed[failure.CodeUndeclaredField]+r.failed[failure.CodeFieldType] > 0 {
+			r.printer.Remark(fmt.Sprintf("the schema was inferred from the first %d records; --sample looks at more", r.job.Sample))
+		}
+	}
+}

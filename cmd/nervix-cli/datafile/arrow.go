@@ -1,0 +1,317 @@
+package datafile
+
+import (
+	"bytes"
+	"context"
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"os"
+	"strconv"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/arrow/memory"
+	"github.com/apache/arrow-go/v18/parquet"
+	"github.com/apache/arrow-go/v18/parquet/file"
+	"github.com/apache/arrow-go/v18/parquet/pqarrow"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+// arrowTable is a file of Arrow or Parquet.
+type arrowTable struct {
+	schema *arrow.Schema
+	// next returns the next batch, or io.EOF.
+	next func() (arrow.RecordBatch, error)
+}
+
+// guarded runs the readers of the Arrow module, which trust their input and panic when it is damaged.
+func (in *Input) guarded(read func() error) (err error) {
+	defer func() {
+		if recover() != nil {
+			err = unusable(in.Name, fmt.Sprintf("it is damaged, or no file of %s", in.Format))
+		}
+	}()
+	if err = read(); err != nil && err != io.EOF {
+		return in.failed(err)
+	}
+	return err
+}
+
+// bounded refuses the sizes that a damaged file names before the memory is asked for.
+type bounded struct{ memory.Allocator }
+
+func (b bounded) Allocate(size int) []byte { return b.Allocator.Allocate(withinBound(size)) }
+func (b bounded) Reallocate(size int, old []byte) []byte {
+	return b.Allocator.Reallocate(withinBound(size), old)
+}
+
+func withinBound(size int) int {
+	if size > math.MaxInt32 {
+		panic("a buffer is too large") // see guarded
+	}
+	return size
+}
+
+var allocator = bounded{memory.DefaultAllocator}
+
+func (in *Input) openArrow() error {
+	if in.batches != nil {
+		return nil
+	}
+	if binaryFormat(in.text) != in.Format && !bytes.HasPrefix(in.text, []byte("PAR1")) {
+		return unusable(in.Name, fmt.Sprintf("it does not begin like a file of %s", in.Format))
+	}
+	return in.guarded(func() error {
+		if in.Format == Arrow && bytes.HasPrefix(in.text, []byte(arrowStreamMagic)) {
+			stream, err := ipc.NewReader(in.rest(), ipc.WithAllocator(allocator))
+			if err == nil {
+				in.batches = &arrowTable{stream.Schema(), stream.Read}
+			}
+			return err
+		}
+		seekable, err := in.seekable()
+		if err != nil {
+			return err
+		}
+		if in.Format == Parquet {
+			return in.openParquet(seekable)
+		}
+		reader, err := ipc.NewFileReader(seekable, ipc.WithAllocator(allocator))
+		if err == nil {
+			in.batches = &arrowTable{reader.Schema(), reader.Read}
+		}
+		return err
+	})
+}
+
+func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
+	properties := parquet.NewReaderProperties(allocator)
+	properties.BufferedStreamEnabled = true // or each column of a row group is read as a whole
+	opened, err := file.NewParquetReader(from, file.WithReadProps(properties))
+	if err != nil {
+		return err
+	}
+	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{BatchSize: pieceRecords}, allocator)
+	if err != nil {
+		return err
+	}
+	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
+	if err == nil {
+		in.batches = &arrowTable{batches.Schema(), batches.Read}
+	}
+	return err
+}
+
+// positioned tells the progress of a file that is not read from its start to its end.
+type positioned struct {
+	*os.File
+	in *Input
+}
+
+func (p positioned) ReadAt(to []byte, at int64) (int, error) {
+	if !p.in.unpacked {
+		p.in.read.Add(int64(len(to)))
+	}
+	return p.File.ReadAt(to, at)
+}
+
+// seekable returns the file, or a temporary copy of what is piped or compressed: these formats are read from their end.
+func (in *Input) seekable() (positioned, error) {
+	if in.file != nil && in.pipe == nil && !in.unpacked {
+		return positioned{in.file, in}, nil
+	}
+	copied, err := os.CreateTemp("", "nervix-run-")
+	if err != nil {
+		return positioned{}, err
+	}
+	in.closers, in.unpacked = append(in.closers, func() { _ = copied.Close() }), true
+	if err := os.Remove(copied.Name()); err != nil {
+		return positioned{}, err
+	}
+	_, err = io.Copy(copied, in.rest())
+	return positioned{copied, in}, err
+}
+
+func (f *Inference) sampleArrow(in *Input) error {
+	if err := in.openArrow(); err != nil {
+		return err
+	}
+	for _, field := range in.batches.schema.Fields() {
+		column := Column{Type: text, Verbatim: true}
+		if t, has := typeOf(field.Type); has {
+			column = Column{Type: t, Instants: t.Kind == datatype.KindDatetime}
+		}
+		f.add(field.Name, column, true)
+	}
+	return nil
+}
+
+var kinds = map[arrow.Type]datatype.Kind{
+	arrow.UINT8: datatype.KindU8, arrow.INT8: datatype.KindI8, arrow.UINT16: datatype.KindU16, arrow.INT16: datatype.KindI16,
+	arrow.UINT32: datatype.KindU32, arrow.INT32: datatype.KindI32, arrow.UINT64: datatype.KindU64, arrow.INT64: datatype.KindI64,
+	arrow.FLOAT16: datatype.KindF32, arrow.FLOAT32: datatype.KindF32, arrow.FLOAT64: datatype.KindF64, arrow.BOOL: datatype.KindBool,
+	arrow.DECIMAL32: datatype.KindF64, arrow.DECIMAL64: datatype.KindF64, arrow.DECIMAL128: datatype.KindF64, arrow.DECIMAL256: datatype.KindF64,
+	arrow.TIMESTAMP: datatype.KindDatetime, arrow.DATE32: datatype.KindDatetime, arrow.DATE64: datatype.KindDatetime,
+}
+
+// typeOf returns the type that holds the values of an Arrow type; false for structs, maps and lists of them.
+func typeOf(t arrow.DataType) (datatype.Type, bool) {
+	if kind, has := kinds[t.ID()]; has {
+		return datatype.Type{Kind: kind}, true
+	}
+	switch t := t.(type) {
+	case *arrow.DictionaryType:
+		return typeOf(t.ValueType)
+	case arrow.ListLikeType:
+		element, has := typeOf(t.Elem())
+		return datatype.Type{Kind: datatype.KindVec, Element: &element}, has
+	case arrow.NestedType:
+		return text, false
+	}
+	return text, true
+}
+
+// arrowObjects turns the rows into JSON objects. Their lines are their numbers.
+func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
+	if err := in.openArrow(); err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, field := range in.batches.schema.Fields() {
+		names = append(names, field.Name)
+	}
+	members, err := in.match(names, fields)
+	if err != nil {
+		return nil, err
+	}
+	var group records
+	var values []appender
+	row, rows := 0, 0
+	fill := func() error {
+		for row == rows {
+			batch, err := in.batches.next()
+			if batch == nil && err == nil || errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+				return io.EOF
+			} else if err != nil {
+				return err
+			}
+			row, rows, values = 0, int(batch.NumRows()), values[:0]
+			for _, m := range members {
+				values = append(values, nullable(batch.Column(m.column)))
+			}
+		}
+		for full := false; !full && row < rows; row, in.lines = row+1, in.lines+1 {
+			from := len(group.made)
+			for i, m := range members {
+				group.made = values[i](append(group.made, m.key...), row)
+			}
+			group.made = closeObject(group.made, from)
+			full = group.add(group.made[from:], connector.Start{Lines: in.lines})
+		}
+		return nil
+	}
+	return func() (Piece, error) {
+		group.reset()
+		err := in.guarded(fill)
+		return group.piece(false), err
+	}, nil
+}
+
+// appender appends the value of a row as JSON.
+type appender func(to []byte, row int) []byte
+
+func nullable(column arrow.Array) appender {
+	value := appenderOf(column)
+	if column.NullN() == 0 {
+		return value
+	}
+	return func(to []byte, row int) []byte {
+		if column.DataType().ID() == arrow.NULL || column.IsNull(row) {
+			return append(to, "null"...)
+		}
+		return value(to, row)
+	}
+}
+
+func appenderOf(column arrow.Array) appender {
+	switch c := column.(type) {
+	case *array.Int64:
+		return func(to []byte, row int) []byte { return strconv.AppendInt(to, c.Value(row), 10) }
+	case *array.Int32:
+		return func(to []byte, row int) []byte { return strconv.AppendInt(to, int64(c.Value(row)), 10) }
+	case *array.Float64:
+		return func(to []byte, row int) []byte { return appendFloat(to, c.Value(row), 64) }
+	case *array.Float32:
+		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row)), 32) }
+	case *array.Float16:
+		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row).Float32()), 32) }
+	case *array.Timestamp:
+		unit := c.DataType().(*arrow.TimestampType).Unit
+		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime(unit)) }
+	case *array.Date32:
+		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime()) }
+	case *array.Date64:
+		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime()) }
+	case interface{ Value(int) string }:
+		return func(to []byte, row int) []byte { return appendText(to, c.Value(row)) }
+	case interface{ Value(int) []byte }:
+		return func(to []byte, row int) []byte {
+			return append(base64.StdEncoding.AppendEncode(append(to, '"'), c.Value(row)), '"')
+		}
+	case *array.Dictionary:
+		value := nullable(c.Dictionary())
+		return func(to []byte, row int) []byte { return value(to, c.GetValueIndex(row)) }
+	case array.ListLike:
+		return listAppender(c)
+	}
+	if _, plain := kinds[column.DataType().ID()]; plain {
+		return func(to []byte, row int) []byte { return append(to, column.ValueStr(row)...) }
+	}
+	if _, nested := column.DataType().(arrow.NestedType); !nested {
+		return func(to []byte, row int) []byte { return appendText(to, column.ValueStr(row)) }
+	}
+	return func(to []byte, row int) []byte {
+		// What JSON cannot hold leaves no value, and the decoder refuses the row.
+		value, _ := json.Marshal(column.GetOneForMarshal(row))
+		return append(to, value...)
+	}
+}
+
+func listAppender(column array.ListLike) appender {
+	item := nullable(column.ListValues())
+	return func(to []byte, row int) []byte {
+		to = append(to, '[')
+		from, end := column.ValueOffsets(row)
+		for at := from; at < end; at++ {
+			if at > from {
+				to = append(to, ',')
+			}
+			to = item(to, int(at))
+		}
+		return append(to, ']')
+	}
+}
+
+// appendFloat writes NaN as null, which is what data frames mean by it. An infinity becomes text, which the decoder refuses.
+func appendFloat(to []byte, value float64, bits int) []byte {
+	switch {
+	case math.IsNaN(value):
+		return append(to, "null"...)
+	case math.IsInf(value, 0):
+		return append(to, `"infinite"`...)
+	}
+	return strconv.AppendFloat(to, value, 'g', -1, bits)
+}
+
+func appendTime(to []byte, at time.Time) []byte {
+	return append(at.UTC().AppendFormat(append(to, '"'), time.RFC3339Nano), '"')
+}

@@ -1,0 +1,193 @@
+package datafile
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/charset"
+)
+
+// delimited scans CSV as RFC 4180 has it, with any line end and with quotes inside of unquoted cells.
+// Package encoding/csv does not tell "" from no value, and cannot stop at the last whole row of a pipe.
+type delimited struct {
+	separator byte
+	// unquoted holds the cells of the row whose quotes were doubled.
+	unquoted []byte
+}
+
+func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
+	d.unquoted = d.unquoted[:0]
+	at, filled := len(text)-len(charset.TrimMark(text)), false
+	for {
+		var c cell
+		if at < len(text) && text[at] == '"' {
+			closed := false
+			if c, at, closed = d.quotedCell(text, at+1); !closed || at < len(text) && !d.ends(text[at]) {
+				if !closed && !ended {
+					return to[:0], 0, nil
+				}
+				// The next line is likelier a row than the rest of this one.
+				_, size := firstLine(text, ended)
+				return to[:0], size, &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell does not end with its quote"}
+			}
+		} else {
+			from := at
+			for at < len(text) && !d.ends(text[at]) {
+				at++
+			}
+			c.text = text[from:at]
+		}
+		c.text = unguarded(c.text)
+		to, filled = append(to, c), filled || c.quoted || len(bytes.TrimSpace(c.text)) > 0
+		switch {
+		case at < len(text) && text[at] == d.separator:
+			at++
+			continue
+		case !ended && (at == len(text) || at == len(text)-1 && text[at] == '\r'):
+			return to[:0], 0, nil
+		case bytes.HasPrefix(text[at:], []byte("\r\n")):
+			at++
+		}
+		if !filled {
+			to = to[:0]
+		}
+		return to, min(at+1, len(text)), nil
+	}
+}
+
+func (d *delimited) ends(b byte) bool { return b == d.separator || b == '\n' || b == '\r' }
+
+// quotedCell scans from behind an opening quote to behind the closing one.
+func (d *delimited) quotedCell(text []byte, at int) (c cell, end int, closed bool) {
+	begin, from := at, len(d.unquoted)
+	for {
+		size := bytes.IndexByte(text[at:], '"')
+		if size < 0 {
+			return c, len(text), false
+		}
+		end = at + size + 1
+		if end < len(text) && text[end] == '"' {
+			d.unquoted, at = append(d.unquoted, text[at:end]...), end+1
+			continue
+		}
+		if at == begin {
+			return cell{text[at : end-1], true}, end, true
+		}
+		d.unquoted = append(d.unquoted, text[at:end-1]...)
+		return cell{d.unquoted[from:], true}, end, true
+	}
+}
+
+// header is a row that may name the columns.
+type header struct {
+	separator byte
+	names     []string
+	size      int // of the text up to its end
+	// fit tells how well it does: by the wanted names that it has, the rows of its width behind it, and its width.
+	fit [3]int
+}
+
+// readHeader finds the separator and the row that names the columns, and returns the bytes up to its end. Titles and
+// the line sep=; of spreadsheets may stand before it.
+func readHeader(text []byte, ended bool, format Format, wanted []revision.WireField) (*textTable, int) {
+	best := bestHeader(text, ended, format, wanted)
+	for i, name := range best.names {
+		if name == "" || slices.Contains(best.names[:i], name) {
+			best.names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(name+"_column", "_"), i+1)
+		}
+	}
+	return &textTable{scanner: &delimited{separator: best.separator}, names: best.names, decimalComma: best.separator == ';'}, best.size
+}
+
+func bestHeader(text []byte, ended bool, format Format, wanted []revision.WireField) header {
+	separators, skipped := ",;\t|", 0
+	if line, size := firstLine(text, ended); len(line) == len("sep=;") && bytes.EqualFold(line[:4], []byte("sep=")) {
+		separators, skipped = string(line[4:]), size
+	} else if format == TSV {
+		separators = "\t"
+	}
+	best := header{separator: separators[0], size: skipped}
+	for _, separator := range []byte(separators) {
+		rows := firstRows(text, skipped, ended, separator)
+		for i, row := range rows[:min(len(rows), sniffedLines)] {
+			for _, field := range wanted {
+				if find(row.names, field.Name) >= 0 {
+					row.fit[0]++
+				}
+			}
+			// A spreadsheet fills a title up with empty cells.
+			if row.fit[2] = len(slices.DeleteFunc(slices.Clone(row.names), func(name string) bool { return name == "" })); row.fit[2] > 1 {
+				for _, later := range rows[i:] {
+					if width := len(row.names); len(later.names) >= width && strings.Join(later.names[width:], "") == "" {
+						row.fit[1]++
+					}
+				}
+			}
+			if slices.Compare(row.fit[:], best.fit[:]) > 0 {
+				best = row
+			}
+		}
+	}
+	return best
+}
+
+// firstRows returns the first rows from an index on, without empty ones.
+func firstRows(text []byte, at int, ended bool, separator byte) []header {
+	var rows []header
+	scanner := &delimited{separator: separator}
+	for len(rows) < 2*sniffedLines {
+		cells, size, err := scanner.scan(text[at:], ended, nil)
+		if at += size; size == 0 {
+			break
+		}
+		if err != nil || len(cells) == 0 {
+			continue
+		}
+		row := header{separator: separator, size: at}
+		for _, c := range cells {
+			row.names = append(row.names, strings.TrimSpace(string(c.text)))
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// looksLikeTable reports whether a text has a header of short names without numbers, and rows of its width.
+func looksLikeTable(text []byte) bool {
+	best := bestHeader(text, true, CSV, nil)
+	rows := firstRows(text, best.size, true, best.separator)
+	return best.fit[1] > 1 && 2*(best.fit[1]-1) >= min(len(rows), sniffedLines) && !slices.ContainsFunc(best.names, func(name string) bool {
+		return len(name) > 64 || name != "" && strings.ContainsAny(name[:1], "0123456789<[")
+	})
+}
+
+// A spreadsheet runs a cell that begins like a formula. An apostrophe in front keeps it text, and reading takes the
+// apostrophe away again.
+
+// isFormula reports whether a text needs the apostrophe. Signed numbers and telephone numbers do not.
+func isFormula[Text string | []byte](text Text) bool {
+	for len(text) > 0 && text[0] == '\'' {
+		text = text[1:]
+	}
+	if len(text) == 0 {
+		return false
+	}
+	switch text[0] {
+	case '=', '@', '\t', '\r':
+		return true
+	case '+', '-':
+		return strings.Trim(string(text), "+-0123456789., ()") != ""
+	}
+	return false
+}
+
+func unguarded(text []byte) []byte {
+	if len(text) > 0 && text[0] == '\'' && isFormula(text) {
+		return text[1:]
+	}
+	return text
+}

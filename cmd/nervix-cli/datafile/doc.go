@@ -1,0 +1,9 @@
+// Package datafile reads and writes the files of nervix-cli run: JSON, CSV, Arrow, Parquet, access logs and plain lines,
+// compressed or not.
+//
+// An Input is cut into pieces of payloads for an ingestor. Rows of tables become JSON objects first, so that one decoder
+// judges every type and names every mistake. An Inference finds the columns of files that come without a schema. An
+// Output takes batches, and appears under its name only when it is complete.
+//
+// The package knows no graph. Its memory does not grow with a file, except for the formats that are read as a whole.
+package datafile

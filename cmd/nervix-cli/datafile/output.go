@@ -1,0 +1,147 @@
+package datafile
+
+import (
+	"bufio"
+	"cmp"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+
+	"nervix/generated/failure"
+	"nervix/runtime/connector"
+)
+
+// Output is a file that is being written, or standard output.
+type Output struct {
+	Name   string
+	Format Format
+
+	// file is nil for standard output. A regular file is written under another name, and becomes final when it is complete.
+	file   *os.File
+	final  string
+	packer io.WriteCloser // nil without compression
+	to     *bufio.Writer
+	rows   rowWriter // nil for messages
+}
+
+// Create begins a file. Its name tells format and compression; without a format it holds JSON lines.
+func Create(path string, standard io.Writer, format Format) (*Output, error) {
+	named, packed := byName(path)
+	out := &Output{Name: path, Format: cmp.Or(format, named, JSON)}
+	if packed != nil && packed.write == nil {
+		return nil, unusable(path, packed.extension+" is only read; write .gz, .zst, .xz or .lz4")
+	}
+	to := standard
+	if path == Standard {
+		out.Name = "<standard output>"
+	} else if err := out.open(path); err != nil {
+		return nil, out.failed(err)
+	} else {
+		to = out.file
+	}
+	if packed != nil {
+		var err error
+		if out.packer, err = packed.write(to); err != nil {
+			out.Abandon()
+			return nil, out.failed(err)
+		}
+		to = out.packer
+	}
+	out.to = bufio.NewWriterSize(to, pieceBytes)
+	return out, nil
+}
+
+func (o *Output) open(path string) (err error) {
+	if target, err := filepath.EvalSymlinks(path); err == nil {
+		path = target
+	}
+	mode := fs.FileMode(0o666)
+	if info, err := os.Stat(path); err == nil {
+		// Opening it also shows that an existing file may be replaced.
+		if o.file, err = os.OpenFile(path, os.O_WRONLY, 0); err != nil || !info.Mode().IsRegular() {
+			return err
+		}
+		_ = o.file.Close() // nothing was written
+		mode = info.Mode().Perm()
+	}
+	partial := filepath.Join(filepath.Dir(path), fmt.Sprintf(".nervix-%d-%p.partial", os.Getpid(), o))
+	o.file, err = os.OpenFile(partial, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
+	o.final = path
+	return err
+}
+
+func (o *Output) failed(err error) error {
+	if err == nil {
+		return nil
+	}
+	if path, is := errors.AsType[*fs.PathError](err); is {
+		err = path.Err
+	}
+	return (&failure.WriteFailed{Path: o.Name}).WithCause(failure.Safe(err))
+}
+
+// Messages writes a line for each message of an emitter; in base64 unless they are text.
+func (o *Output) Messages(messages []connector.Message, textual bool) error {
+	for i := range messages {
+		line := o.to.AvailableBuffer()
+		if textual {
+			line = append(line, messages[i].Payload...)
+		} else {
+			line = base64.StdEncoding.AppendEncode(line, messages[i].Payload)
+		}
+		if len(line) == 0 || line[len(line)-1] != '\n' {
+			line = append(line, '\n')
+		}
+		if _, err := o.to.Write(line); err != nil {
+			return o.failed(err)
+		}
+	}
+	return nil
+}
+
+// Flush hands on the text that is written so far.
+func (o *Output) Flush() error { return o.failed(o.to.Flush()) }
+
+// Close completes the file and gives it its name. After a failure nothing of it is left.
+func (o *Output) Close() error {
+	var err error
+	if o.rows != nil {
+		err = o.rows.close()
+	}
+	if err = cmp.Or(err, o.to.Flush()); err == nil && o.packer != nil {
+		err = o.packer.Close()
+	}
+	if err == nil && o.file != nil {
+		if err = o.file.Close(); err == nil && o.final != "" {
+			err = os.Rename(o.file.Name(), o.final)
+		}
+	}
+	if err != nil {
+		o.remove()
+	}
+	o.file = nil
+	return o.failed(err)
+}
+
+// Abandon removes what was written of a file that is not closed. An earlier file of its name stays. A stream gets
+// what is written so far.
+func (o *Output) Abandon() {
+	if o.final == "" && o.to != nil {
+		_ = o.to.Flush() // the failure that led here is reported
+	}
+	o.remove()
+}
+
+func (o *Output) remove() {
+	if o.file == nil {
+		return
+	}
+	_ = o.file.Close()
+	if o.final != "" {
+		_ = os.Remove(o.file.Name())
+	}
+}

@@ -1,0 +1,285 @@
+package datafile
+
+import (
+	"bufio"
+	"io"
+	"strconv"
+	"strings"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/parquet"
+	"github.com/apache/arrow-go/v18/parquet/compress"
+	"github.com/apache/arrow-go/v18/parquet/pqarrow"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+	"nervix/runtime/charset"
+	"nervix/runtime/codec"
+	"nervix/runtime/codec/json"
+	"nervix/runtime/columnar"
+	"nervix/runtime/instant"
+)
+
+// Table is the shape of the rows of an output.
+type Table struct {
+	Schema *revision.Schema
+	// Fields are the external sides of the columns.
+	Fields []revision.WireField
+	// Formulas writes the texts of CSV as they are, even if a spreadsheet would run them.
+	Formulas bool
+	// Refused gets the failure of a row that the format cannot hold.
+	Refused func(error)
+}
+
+// Codec returns the JSON codec of the table.
+func (t *Table) Codec(strict bool) *revision.Codec {
+	return &revision.Codec{Wire: &revision.FieldWire{Format: revision.FieldFormatJson, Strict: strict, Fields: t.Fields}}
+}
+
+// rowWriter writes the batches of one format.
+type rowWriter interface {
+	write(columns []arrow.Array, rows int) error
+	close() error
+}
+
+// Begin prepares the output for rows.
+func (o *Output) Begin(table Table) (err error) {
+	switch o.Format {
+	case CSV:
+		o.rows, err = newCSVWriter(o.to, table, ',')
+	case TSV:
+		o.rows, err = newCSVWriter(o.to, table, '\t')
+	case Arrow, Parquet:
+		o.rows, err = newBatchWriter(o, table)
+	default:
+		writer := &jsonWriter{to: o.to, refused: table.Refused}
+		writer.encoder, err = json.NewEncoder(table.Codec(false), table.Schema)
+		o.rows = writer
+	}
+	return o.failed(err)
+}
+
+// Rows writes a batch.
+func (o *Output) Rows(columns []arrow.Array, rows int) error {
+	return o.failed(o.rows.write(columns, rows))
+}
+
+type jsonWriter struct {
+	to      *bufio.Writer
+	encoder *json.Encoder
+	refused func(error)
+}
+
+func (w *jsonWriter) write(columns []arrow.Array, rows int) (err error) {
+	text, ends, failed := w.encoder.Encode(columns, rows, nil)
+	for _, row := range failed {
+		w.refused(row.Err)
+	}
+	from := int32(0)
+	for _, end := range ends {
+		if end > from {
+			_, _ = w.to.Write(text[from:end]) // the writer keeps its error
+			from, err = end, w.to.WriteByte('\n')
+		}
+	}
+	return err
+}
+
+func (*jsonWriter) close() error { return nil }
+
+type csvWriter struct {
+	to        *bufio.Writer
+	separator byte
+	formulas  bool
+	views     []*codec.View
+	list      []byte
+}
+
+func newCSVWriter(to *bufio.Writer, table Table, separator byte) (*csvWriter, error) {
+	w := &csvWriter{to: to, separator: separator, formulas: table.Formulas}
+	var line []byte
+	for i, field := range table.Fields {
+		w.views = append(w.views, codec.NewView(&table.Schema.Fields[i].Type))
+		line = append(w.appendText(line, field.Name), separator)
+	}
+	return w, w.writeLine(line)
+}
+
+// writeLine writes cells that each have a separator behind them. A lone null is quoted, or it would be an empty line.
+func (w *csvWriter) writeLine(line []byte) error {
+	if line = line[:len(line)-1]; len(line) == 0 {
+		line = append(line, `""`...)
+	}
+	_, err := w.to.Write(append(line, '\n'))
+	return err
+}
+
+func (w *csvWriter) write(columns []arrow.Array, rows int) error {
+	for i, view := range w.views {
+		view.Read(columns[i])
+	}
+	for row := range rows {
+		line := w.to.AvailableBuffer()
+		for _, view := range w.views {
+			switch {
+			case view.Null(row):
+			case view.Kind == datatype.KindString:
+				line = w.appendText(line, view.Text(row))
+			case view.Items != nil:
+				w.list = appendValue(w.list[:0], view, row, true)
+				line = w.appendText(line, string(w.list))
+			default:
+				line = appendValue(line, view, row, false)
+			}
+			line = append(line, w.separator)
+		}
+		if err := w.writeLine(line); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// appendText quotes every separator that readers guess, whichever the file has.
+func (w *csvWriter) appendText(to []byte, text string) []byte {
+	if !w.formulas && isFormula(text) {
+		text = "'" + text
+	}
+	if strings.TrimSpace(text) != "" && !strings.ContainsAny(text, "\",;\t\r\n") && !strings.HasPrefix(text, charset.Mark) {
+		return append(to, text...)
+	}
+	return append(append(append(to, '"'), strings.ReplaceAll(text, `"`, `""`)...), '"')
+}
+
+// appendValue writes a value that is not null. Lists are JSON, and so are their items.
+func appendValue(to []byte, view *codec.View, row int, inList bool) []byte {
+	switch view.Kind {
+	case datatype.KindString:
+		return appendText(to, view.Text(row))
+	case datatype.KindBool:
+		return strconv.AppendBool(to, view.Bool(row))
+	case datatype.KindF64:
+		return columnar.AppendFloat(to, view.Double(row), 64)
+	case datatype.KindF32:
+		return columnar.AppendFloat(to, float64(view.Single(row)), 32)
+	case datatype.KindU64:
+		return strconv.AppendUint(to, view.Bits64(row), 10)
+	case datatype.KindDatetime:
+		if inList {
+			return append(instant.Append(append(to, '"'), int64(view.Bits64(row))), '"')
+		}
+		return instant.Append(to, int64(view.Bits64(row)))
+	case datatype.KindArray, datatype.KindVec:
+		to = append(to, '[')
+		from, end := view.Span(row)
+		for item := from; item < end; item++ {
+			if item > from {
+				to = append(to, ',')
+			}
+			to = appendValue(to, view.Items, item, true)
+		}
+		return append(to, ']')
+	}
+	magnitude, negative := view.Integer(row)
+	if negative {
+		to = append(to, '-')
+	}
+	return strconv.AppendUint(to, magnitude, 10)
+}
+
+func (*csvWriter) close() error { return nil }
+
+// A batch of a file, or a row group of Parquet, is written when it has either size.
+const (
+	batchRows  = 64 << 10
+	batchBytes = 8 << 20
+	// mostParts bounds the small batches that wait: each keeps the columns alive that it was cut from.
+	mostParts = 256
+)
+
+// batchWriter joins small batches, and writes them as Arrow or Parquet.
+type batchWriter struct {
+	schema *arrow.Schema
+	put    func(arrow.RecordBatch) error
+	end    func() error
+	// parts holds the waiting arrays of each column. The first joined ones are not joined again before they are written.
+	parts        [][]arrow.Array
+	joined, rows int
+	bytes        int64
+}
+
+func newBatchWriter(o *Output, table Table) (*batchWriter, error) {
+	fields := columnar.ArrowSchema(table.Schema).Fields()
+	for i := range fields {
+		fields[i].Name = table.Fields[i].Name
+	}
+	w := &batchWriter{schema: arrow.NewSchema(fields, nil), parts: make([][]arrow.Array, len(fields))}
+	to := struct{ io.Writer }{o.to}
+	switch {
+	case o.Format == Parquet:
+		properties := parquet.NewWriterProperties(parquet.WithCompression(compress.Codecs.Snappy))
+		writer, err := pqarrow.NewFileWriter(w.schema, to, properties, pqarrow.NewArrowWriterProperties(pqarrow.WithStoreSchema()))
+		w.put, w.end = writer.Write, writer.Close
+		return w, err
+	case o.file == nil || strings.Contains(strings.ToLower(o.Name), ".arrows"):
+		writer := ipc.NewWriter(to, ipc.WithSchema(w.schema))
+		w.put, w.end = writer.Write, writer.Close
+		return w, nil
+	}
+	writer, err := ipc.NewFileWriter(to, ipc.WithSchema(w.schema))
+	w.put, w.end = writer.Write, writer.Close
+	return w, err
+}
+
+func (w *batchWriter) write(columns []arrow.Array, rows int) error {
+	for i, column := range columns {
+		w.parts[i] = append(w.parts[i], column)
+	}
+	w.rows, w.bytes = w.rows+rows, w.bytes+columnar.Bytes(columns)
+	switch {
+	case w.rows >= batchRows || w.bytes >= batchBytes:
+		return w.flush()
+	case len(w.parts[0])-w.joined >= mostParts:
+		w.joined++
+		return w.join(w.joined - 1)
+	}
+	return nil
+}
+
+// join makes one array of those of each column from an index on.
+func (w *batchWriter) join(from int) error {
+	for i, parts := range w.parts {
+		whole, err := columnar.Concat(parts[from:])
+		if err != nil {
+			return err
+		}
+		clear(parts[from:])
+		w.parts[i] = append(parts[:from], whole)
+	}
+	return nil
+}
+
+func (w *batchWriter) flush() error {
+	if w.rows == 0 {
+		return nil
+	}
+	if err := w.join(0); err != nil {
+		return err
+	}
+	columns := make([]arrow.Array, len(w.parts))
+	for i := range columns {
+		columns[i], w.parts[i] = w.parts[i][0], nil
+	}
+	batch := array.NewRecordBatch(w.schema, columns, int64(w.rows))
+	w.joined, w.rows, w.bytes = 0, 0, 0
+	return w.put(batch)
+}
+
+func (w *batchWriter) close() error {
+	if err := w.flush(); err != nil {
+		return err
+	}
+	return w.end()
+}

@@ -1,0 +1,123 @@
+package replay
+
+import (
+	"errors"
+	"fmt"
+
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/codec"
+	"nervix/runtime/codec/format"
+	"nervix/runtime/connector"
+	"nervix/runtime/content"
+	"nervix/runtime/execution"
+)
+
+// Feed returns the feed of an entry. refused gets the records that cannot be read.
+func (e *Entry) Feed(cut datafile.Cutter, refused func(error)) execution.Feed {
+	topic, offset := "", int64(0)
+	if source, is := e.Plan.Source.(*revision.KafkaSource); is {
+		topic = source.Topic
+	}
+	return execution.Feed{Ingestor: e.Ingestor, Time: e.Time, Refused: refused, Next: func() (connector.Payloads, bool, error) {
+		piece, err := cut()
+		for _, refusal := range piece.Refused {
+			refused(refusal)
+		}
+		if topic != "" && err == nil {
+			piece.Payloads = piece.Single()
+			piece.Positions = make([]connector.Position, len(piece.Records))
+			for i := range piece.Positions {
+				piece.Positions[i] = connector.Position{Topic: topic, Offset: offset}
+				offset++
+			}
+		}
+		return piece.Payloads, piece.Idle, err
+	}}
+}
+
+// Fields returns the wire fields of a JSON codec that has a wire schema; nil for all others.
+func (e *Entry) Fields() []revision.WireField {
+	if wire, is := e.Codec.Wire.(*revision.FieldWire); is && wire.Format == revision.FieldFormatJson {
+		return wire.Fields
+	}
+	return nil
+}
+
+// DefaultSample is the number of records from which columns are inferred.
+const DefaultSample = 1000
+
+// Cut cuts a file into the records of a codec. It reports whether they are converted from a table.
+func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter, converted bool, _ error) {
+	if fields := e.Fields(); fields != nil {
+		if in.Format == datafile.Text && !in.Declared && !datafile.TakesLines(fields) {
+			return in.Values(true), false, nil // the decoder says what is wrong with each line
+		}
+		cut, err := in.Objects(fields)
+		return cut, in.Format != datafile.JSON, err
+	}
+	document, _ := e.Codec.Wire.(*revision.DocumentWire)
+	isJSON := document != nil && document.Format == revision.DocumentFormatJson
+	switch _, isSyslog := e.Codec.Wire.(*revision.SyslogWire); {
+	case isJSON && in.Format == datafile.JSON:
+		return in.Values(false), false, nil
+	case isJSON:
+		return inferred(in, sample)
+	case in.Format == datafile.Arrow || in.Format == datafile.Parquet:
+		reason := fmt.Sprintf("ingestor '%s' decodes %s; give a table to one of its relays", e.Ingestor, format.Name(e.Codec))
+		return nil, false, &failure.UnusableFile{Path: in.Name, Reason: reason}
+	case isSyslog:
+		return in.Messages(), false, nil
+	}
+	whole, err := in.Whole()
+	if err != nil {
+		return nil, false, err
+	}
+	records, err := p.sequence(e, whole)
+	return datafile.Records(records, nil), false, err
+}
+
+// inferred turns the rows of a table into objects with all of its columns, for a program that reads documents.
+func inferred(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
+	var inference datafile.Inference
+	if err := inference.Sample(in, sample); err != nil {
+		return nil, false, err
+	}
+	fields := make([]revision.WireField, len(inference.Columns))
+	for i := range fields {
+		fields[i] = inference.Columns[i].Wire()
+	}
+	cut, err := in.Objects(fields)
+	return cut, true, err
+}
+
+// sequence finds the records of a file whose records tell their ends. Any other file is one record, and so is
+// the rest behind a damaged one.
+func (p *Plan) sequence(e *Entry, whole []byte) (records [][]byte, err error) {
+	decoder, err := format.Decoder(e.Codec, e.Schema, content.Files{Library: p.Content})
+	if err != nil {
+		return nil, err
+	}
+	for sequencer, is := decoder.(codec.Sequencer); is && len(whole) > 0; {
+		size, err := sequencer.AppendFirst(whole)
+		if err != nil || size == 0 {
+			break
+		}
+		if records, whole = append(records, whole[:size]), whole[size:]; len(records)%1024 == 0 {
+			decoder.Finish()
+		}
+	}
+	if len(whole) > 0 {
+		records = append(records, whole)
+	}
+	return records, nil
+}
+
+// withoutColumn removes the column from the failure of a record that was converted: it counts in text that nobody sees.
+func withoutColumn(err error) error {
+	if located, is := errors.AsType[*failure.InPayload](err); is {
+		located.Column = 0
+	}
+	return err
+}

@@ -1,0 +1,132 @@
+package replay
+
+import (
+	"context"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"nervix/controlplane/check"
+	"nervix/controlplane/planner"
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/violation"
+	"nervix/controlplane/scheduler"
+	"nervix/generated/failure"
+	"nervix/generated/record"
+	"nervix/generated/revision"
+	"nervix/generated/statement"
+	"nervix/grammar"
+	"nervix/runtime/execution"
+)
+
+// Graph is the domain that a script leaves selected.
+type Graph struct {
+	models    *registry.Graph
+	resources registry.Resources
+	content   uploads
+	// created holds the statement and the place of each model, by its kind and name.
+	created map[string]check.Finding
+	// Starts tells that the script leaves the domain started.
+	Starts bool
+	// amend changes a revision in what NSPL cannot say; it may be nil.
+	amend func(*revision.ExecutionRevision)
+	// names are those under which the fields of relays are written, where they are others.
+	names map[string]revision.WireField
+}
+
+// Load judges a script, which lies in a folder. It returns a graph or mistakes.
+func Load(text, folder string, options check.Options) (*Graph, []check.Finding) {
+	checker := check.New(options)
+	if findings := checker.Script(text, func(int) {}); len(findings) > 0 {
+		return nil, findings
+	}
+	return Checked(checker, text, folder), nil
+}
+
+// Checked returns the graph of a checker that has found no mistake in a script.
+func Checked(checker *check.Checker, text, folder string) *Graph {
+	g := &Graph{models: checker.Graph(), resources: checker.Resources(), content: uploads{}, created: map[string]check.Finding{}}
+	count := 0
+	for piece := range grammar.Each(text) {
+		count++
+		switch s := piece.Statement.(type) {
+		case *statement.CreateModel:
+			place := failure.Projection{Place: failure.AtSpan(piece.Start, piece.End)}
+			g.created[violation.Owner(s.Model.ModelKey())] = check.Finding{Statement: count, Failure: place}
+		case *statement.UploadResource:
+			g.content[s.Name] = append(g.content[s.Name], locate(s.Directory, folder))
+		case *statement.StartDomain:
+			g.Starts = true
+		case *statement.StopDomain, *statement.UseDomain:
+			g.Starts = false
+		}
+	}
+	return g
+}
+
+// locate looks for a directory where the client would upload it from, and else beside the script.
+func locate(directory, folder string) string {
+	if _, err := os.Stat(directory); err == nil || filepath.IsAbs(directory) {
+		return directory
+	}
+	return filepath.Join(folder, directory)
+}
+
+// uploads are the directories of the versions of each resource. It implements content.Library.
+type uploads map[string][]string
+
+func (u uploads) Directory(_ string, version revision.ResourceVersion) (string, error) {
+	versions := u[version.Resource]
+	if version.Version == 0 || version.Version > uint64(len(versions)) {
+		return "", &failure.UsageError{Reason: "the script does not upload the resource '" + version.Resource + "'"}
+	}
+	directory := versions[version.Version-1]
+	if _, err := os.Stat(directory); err != nil {
+		return "", (&failure.ReadFailed{Path: directory}).WithCause(failure.Safe(errors.Unwrap(err)))
+	}
+	return directory, nil
+}
+
+// Refusals returns what keeps the graph from running on any input: parts without engine, or content that does not load.
+func (g *Graph) Refusals(ctx context.Context) (found []check.Finding) {
+	for _, refusal := range failure.Project(g.build(ctx)) {
+		finding := check.Finding{Failure: refusal}
+		for _, field := range refusal.Fields {
+			if at, known := g.created[field.Value]; known {
+				finding.Statement, finding.Node, finding.Failure.Place = at.Statement, field.Value, at.Failure.Place
+			}
+		}
+		found = append(found, finding)
+	}
+	return found
+}
+
+func (g *Graph) build(ctx context.Context) error {
+	planned, err := g.revise(g.models)
+	if err != nil {
+		return err
+	}
+	replay, err := execution.NewReplay(ctx, planned, execution.ReplayConfig{Content: g.content})
+	if err == nil {
+		replay.Close()
+	}
+	return err
+}
+
+// revise returns the revision that a server with one node would run.
+func (g *Graph) revise(models *registry.Graph) (*revision.ExecutionRevision, error) {
+	if missing := planner.Missing(models); len(missing) > 0 {
+		return nil, errors.Join(missing...)
+	}
+	here := []string{"local"}
+	schedule, err := scheduler.Place(nil, models,
+		scheduler.Lifecycle{Status: record.DomainStatusRunning, StartVersion: 1}, scheduler.Members{Live: here, Eligible: here})
+	if err != nil {
+		return nil, err
+	}
+	planned, err := planner.Plan(schedule, 1, nil)
+	if err == nil && g.amend != nil {
+		g.amend(planned)
+	}
+	return planned, err
+}

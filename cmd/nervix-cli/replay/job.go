@@ -1,0 +1,269 @@
+package replay
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/generated/datatype"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/batch"
+	"nervix/runtime/codec/format"
+	"nervix/runtime/columnar"
+	"nervix/runtime/connector"
+	"nervix/runtime/execution"
+	"nervix/runtime/report"
+)
+
+// Job is one run of a graph on files.
+type Job struct {
+	Inputs  []Input
+	Outputs []Output
+	// Standard is where the outputs without a file go.
+	Standard io.Writer
+	// Format is that of the outputs; empty goes by their names.
+	Format datafile.Format
+	// Time is that of Selection, and Start that of execution.ReplayConfig.
+	Time  string
+	Start int64
+	// Sample is the number of records from which the columns of a table are inferred.
+	Sample int
+	// LeakSensitive writes sensitive fields of relays. Formulas is that of datafile.Table.
+	LeakSensitive, Formulas bool
+	// Failed gets each record or row that no policy takes.
+	Failed func(Failure)
+	// Remark gets what people should know about the result.
+	Remark func(string)
+}
+
+// Input is an open file for an endpoint, an ingestor or a relay.
+type Input struct {
+	Name string
+	*datafile.Input
+	// Again opens the file once more, for a further ingestor of an endpoint.
+	Again func() (*datafile.Input, error)
+}
+
+// Output names a relay or an emitter, and its file.
+type Output struct{ Name, Path string }
+
+// Failure is that of a record or a row.
+type Failure struct {
+	// In names a file or a node.
+	In string
+	// Rows is the number of rows that it stands for.
+	Rows int
+	failure.Projection
+}
+
+// FailureOf describes what a node has reported.
+func FailureOf(event report.Event) Failure {
+	projection := failure.Projection{Code: failure.Code(event.Code), Class: failure.ClassRow, Message: event.Message, Place: failure.AtSpan(-1, -1)}
+	return Failure{In: report.Name(event.Node), Rows: max(1, event.Rows), Projection: projection}
+}
+
+// running is a job under way.
+type running struct {
+	*Job
+	plan    *Plan
+	config  execution.ReplayConfig
+	outputs []*datafile.Output
+	// unwritten counts the rows of the ends that no output names, by their labels.
+	unwritten map[string]*int
+}
+
+// Run runs a graph to the end of its inputs. Files appear only if it gets there.
+func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
+	r := &running{Job: j, unwritten: map[string]*int{}}
+	selection := Selection{Time: j.Time}
+	for _, in := range j.Inputs {
+		selection.Inputs = append(selection.Inputs, in.Name)
+	}
+	if r.plan, err = graph.Plan(selection); err != nil {
+		return err
+	}
+	r.config = execution.ReplayConfig{
+		Content: r.plan.Content, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
+		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
+	}
+	feeds, err := r.feeds()
+	if err != nil {
+		return err
+	}
+	defer func() {
+		for _, out := range r.outputs {
+			out.Abandon()
+		}
+	}()
+	if err := r.openOutputs(); err != nil {
+		return err
+	}
+	replay, err := execution.NewReplay(ctx, r.plan.Revision, r.config)
+	if err != nil {
+		return err
+	}
+	defer replay.Close()
+	if err := replay.Play(ctx, feeds); err != nil {
+		return err
+	}
+	left, err := replay.Finish(ctx)
+	if err != nil {
+		return err
+	}
+	for _, out := range r.outputs {
+		if err := out.Close(); err != nil {
+			return err
+		}
+	}
+	r.conclude(left, feeds)
+	return nil
+}
+
+func (r *running) feeds() (feeds []execution.Feed, err error) {
+	for _, input := range r.Inputs {
+		for i, entry := range r.plan.Entries(input.Name) {
+			in := input.Input
+			if i > 0 {
+				if in, err = input.Again(); err != nil {
+					return nil, err
+				}
+			}
+			cut, converted, err := r.plan.Cut(&entry, in, r.Sample)
+			if err != nil {
+				return nil, err
+			}
+			feeds = append(feeds, entry.Feed(r.flushing(cut), func(err error) {
+				if converted {
+					err = withoutColumn(err)
+				}
+				r.Failed(Failure{In: in.Name, Rows: 1, Projection: failure.Project(err)[0]})
+			}))
+		}
+	}
+	return feeds, nil
+}
+
+// flushing hands on what is written before each read, which may wait for long.
+func (r *running) flushing(cut datafile.Cutter) datafile.Cutter {
+	return func() (datafile.Piece, error) {
+		for _, out := range r.outputs {
+			if err := out.Flush(); err != nil {
+				return datafile.Piece{}, err
+			}
+		}
+		return cut()
+	}
+}
+
+func (r *running) openOutputs() error {
+	for _, output := range r.Outputs {
+		exit, err := r.plan.Exit(output.Name)
+		if err != nil {
+			return err
+		}
+		out, err := datafile.Create(output.Path, r.Standard, r.Format)
+		if err != nil {
+			return err
+		}
+		if r.outputs = append(r.outputs, out); exit.Table != nil {
+			err = r.writeRelay(exit, out)
+		} else {
+			err = r.writeEmitter(exit, out)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, end := range r.plan.Ends() {
+		count := new(int)
+		switch {
+		case end.Table != nil && r.config.Relays[end.Name] == nil:
+			r.config.Relays[end.Name] = func(b *batch.Batch) error { *count += b.Rows; return nil }
+		case end.Table == nil && r.config.Emitters[end.Name] == nil:
+			r.config.Emitters[end.Name] = func(messages []connector.Message) error { *count += len(messages); return nil }
+		}
+		r.unwritten[end.Label()] = count
+	}
+	return nil
+}
+
+func (r *running) writeRelay(exit Exit, out *datafile.Output) error {
+	table := *exit.Table
+	table.Formulas = r.Formulas
+	table.Refused = func(err error) { r.Failed(Failure{In: out.Name, Rows: 1, Projection: failure.Project(err)[0]}) }
+	take := func(b *batch.Batch) error { return out.Rows(b.Columns, b.Rows) }
+	if !r.LeakSensitive && slices.ContainsFunc(table.Schema.Fields, func(f revision.Field) bool { return f.Sensitive }) {
+		mask := columnar.NewMask(table.Schema)
+		table.Schema, table.Fields = &revision.Schema{Fields: slices.Clone(table.Schema.Fields)}, slices.Clone(table.Fields)
+		for i := range table.Fields {
+			if field := &table.Schema.Fields[i]; field.Sensitive {
+				field.Type = datatype.Type{Kind: datatype.KindString}
+				table.Fields[i] = datafile.WireOf(field.Name, &field.Type)
+			}
+		}
+		take = func(b *batch.Batch) error { return out.Rows(mask.Record(b.Columns, b.Rows).Columns(), b.Rows) }
+	}
+	r.config.Relays[exit.Name] = both(r.config.Relays[exit.Name], take)
+	return out.Begin(table)
+}
+
+func (r *running) writeEmitter(exit Exit, out *datafile.Output) error {
+	if out.Format != datafile.JSON {
+		return usage("emitter '%s' writes the records of its codec, and no %s; name its relay instead", exit.Name, out.Format)
+	}
+	textual := format.Textual(exit.Codec)
+	r.config.Emitters[exit.Name] = both(r.config.Emitters[exit.Name], func(messages []connector.Message) error { return out.Messages(messages, textual) })
+	return nil
+}
+
+// both calls two functions; the first may be nil.
+func both[T any](first, second func(T) error) func(T) error {
+	if first == nil {
+		return second
+	}
+	return func(value T) error {
+		if err := first(value); err != nil {
+			return err
+		}
+		return second(value)
+	}
+}
+
+// conclude tells of rows that are in no output.
+func (r *running) conclude(left []execution.Leftover, feeds []execution.Feed) {
+	for _, end := range r.plan.Ends() {
+		if count := *r.unwritten[end.Label()]; count > 0 {
+			r.Remark(fmt.Sprintf("%d row(s) reached %s, which no --out names", count, end.Label()))
+		}
+	}
+	for _, node := range left {
+		if node.Retained > 0 {
+			r.Remark(fmt.Sprintf("%s still holds %d row(s) in windows that are not full", report.Name(node.Node), node.Retained))
+		}
+		if node.Waiting > 0 {
+			r.Remark(fmt.Sprintf("%s still holds %d row(s) that wait for materialized state", report.Name(node.Node), node.Waiting))
+		}
+	}
+	if !slices.ContainsFunc(feeds, func(feed execution.Feed) bool { return feed.Time != nil }) && measuresTime(r.plan.Revision) {
+		r.Remark("all records arrived at the same instant, because no field tells their time; --time FIELD names one")
+	}
+}
+
+// measuresTime reports whether a graph has a node whose results depend on the time between records.
+func measuresTime(graph *revision.ExecutionRevision) bool {
+	for _, plan := range nodes[*revision.Processor](graph) {
+		switch operation := plan.Operation.(type) {
+		case *revision.Junction, *revision.Reingest:
+		case *revision.WindowProcessor:
+			if operation.Width.Duration > 0 {
+				return true
+			}
+		default:
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,374 @@
+package replay
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/controlplane/registry"
+	"nervix/generated/datatype"
+	"nervix/generated/driver"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/generated/statement"
+	"nervix/grammar"
+	"nervix/runtime/content"
+)
+
+// Plan is a graph that is ready to be fed.
+type Plan struct {
+	Revision *revision.ExecutionRevision
+	Content  content.Library
+	graph    *Graph
+	entries  map[string][]Entry
+	// declared is the revision without the ingestors that feed relays.
+	declared *revision.ExecutionRevision
+}
+
+// Entry is an ingestor that takes records.
+type Entry struct {
+	Ingestor string
+	Plan     *revision.Ingestor
+	Codec    *revision.Codec
+	Schema   *revision.Schema
+	// Time is the column that tells when a record arrives; nil without one.
+	Time *uint32
+}
+
+// Exit is a relay or an emitter whose rows can be taken.
+type Exit struct {
+	Name string
+	// Table is that of a relay, and Codec that of an emitter. The other one is nil.
+	Table *datafile.Table
+	Codec *revision.Codec
+	// errors tells that only error and timeout routes lead here.
+	errors bool
+}
+
+// Selection says what of a graph runs, and on what.
+type Selection struct {
+	// Inputs name endpoints, ingestors or relays. The empty name stands for the only way in.
+	Inputs []string
+	// Time names the field that tells when a record arrives. Empty takes that of TIMESTAMP AT.
+	Time string
+	// Node names the only node that runs; empty runs all.
+	Node string
+}
+
+func usage(format string, arguments ...any) error {
+	return &failure.UsageError{Reason: fmt.Sprintf(format, arguments...)}
+}
+
+// Plan prepares the graph for inputs.
+func (g *Graph) Plan(selection Selection) (*Plan, error) {
+	p := &Plan{Content: g.content, graph: g, entries: map[string][]Entry{}}
+	whole, err := g.revise(g.models)
+	if err != nil {
+		return nil, err
+	}
+	if p.declared, err = only(whole, selection.Node); err != nil {
+		return nil, err
+	}
+	ingestors, added := map[string][]string{}, ""
+	for _, input := range selection.Inputs {
+		if _, known := ingestors[input]; known {
+			continue
+		}
+		var relay *revision.Relay
+		if ingestors[input], relay, err = p.resolve(input); err != nil {
+			return nil, err
+		}
+		if relay != nil {
+			name := fmt.Sprintf("%s%d", addedPrefix, len(ingestors))
+			ingestors[input], added = []string{name}, added+feeder(name, whole, relay, selection.Time)
+		}
+	}
+	if p.Revision, err = p.extend(added, selection.Node); err != nil {
+		return nil, err
+	}
+	timed := selection.Time == ""
+	for input, names := range ingestors {
+		for _, name := range names {
+			entry := p.entry(name, selection.Time)
+			p.entries[input], timed = append(p.entries[input], entry), timed || timeColumn(entry.Schema, selection.Time) != nil
+		}
+	}
+	if !timed {
+		return nil, usage("no input has a DATETIME field '%s' that could tell the time", selection.Time)
+	}
+	return p, nil
+}
+
+// addedPrefix begins the names of the models that feed relays.
+const addedPrefix = "_file_"
+
+// only returns a revision whose only task is the named one, besides those that were added.
+func only(whole *revision.ExecutionRevision, name string) (*revision.ExecutionRevision, error) {
+	if name == "" {
+		return whole, nil
+	}
+	part, found := *whole, false
+	part.Nodes = slices.DeleteFunc(slices.Clone(whole.Nodes), func(n revision.Node) bool {
+		if n.Identity.Kind == revision.NodeKindRelay || n.Identity.Kind == revision.NodeKindLookup || strings.HasPrefix(n.Identity.Name, addedPrefix) {
+			return false
+		}
+		found = found || strings.EqualFold(n.Identity.Name, name)
+		return !strings.EqualFold(n.Identity.Name, name)
+	})
+	if !found {
+		return nil, usage("the graph has no ingestor, processor or emitter '%s'", name)
+	}
+	return &part, nil
+}
+
+// extend returns the revision of the graph with further statements.
+func (p *Plan) extend(text, node string) (*revision.ExecutionRevision, error) {
+	if text == "" {
+		return p.declared, nil
+	}
+	request, err := grammar.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	statements := make([]statement.Statement, len(request.Statements))
+	for i := range statements {
+		statements[i] = request.Statements[i].Statement
+	}
+	candidate, err := p.graph.models.Apply(statements, registry.Options{Resources: p.graph.resources})
+	if err != nil {
+		return nil, err
+	}
+	whole, err := p.graph.revise(candidate.Graph)
+	if err != nil {
+		return nil, err
+	}
+	return only(whole, node)
+}
+
+// Entries returns the ingestors of an input of the selection.
+func (p *Plan) Entries(input string) []Entry { return p.entries[input] }
+
+func (p *Plan) entry(name, time string) Entry {
+	for identity, plan := range nodes[*revision.Ingestor](p.Revision) {
+		if identity == name {
+			codec := &p.Revision.Codecs[plan.Codec]
+			entry := Entry{Ingestor: name, Plan: plan, Codec: codec, Schema: &p.Revision.Schemas[codec.Schema], Time: plan.TimestampColumn}
+			if column := timeColumn(entry.Schema, time); column != nil {
+				entry.Time = column
+			}
+			return entry
+		}
+	}
+	return Entry{} // resolve has found the name in this graph
+}
+
+func timeColumn(schema *revision.Schema, name string) *uint32 {
+	for i, field := range schema.Fields {
+		if strings.EqualFold(field.Name, name) && field.Type.Kind == datatype.KindDatetime {
+			return new(uint32(i))
+		}
+	}
+	return nil
+}
+
+// nodes lists the names and plans of the nodes of one kind.
+func nodes[T revision.Plan](of *revision.ExecutionRevision) func(func(string, T) bool) {
+	return func(yield func(string, T) bool) {
+		for i := range of.Nodes {
+			if plan, is := of.Nodes[i].Plan.(T); is && !yield(of.Nodes[i].Identity.Name, plan) {
+				return
+			}
+		}
+	}
+}
+
+// qualified splits a name such as relay:orders. It returns the name if the kind fits, and else one that nothing has.
+func qualified(name, kind string) string {
+	if prefix, rest, has := strings.Cut(strings.ToLower(name), ":"); has && prefix == kind {
+		return rest
+	}
+	return strings.ToLower(name)
+}
+
+// resolve returns the ingestors that a name stands for, or its relay.
+func (p *Plan) resolve(input string) ([]string, *revision.Relay, error) {
+	if input == "" {
+		ways := p.waysIn()
+		if len(ways) != 1 {
+			return nil, nil, usage("name where the input goes, as in --in NAME=FILE; the graph begins at %s", list(ways))
+		}
+		input = ways[0]
+	}
+	var ofEndpoint []string
+	for name, plan := range nodes[*revision.Ingestor](p.declared) {
+		if p.endpoint(plan) == qualified(input, "endpoint") {
+			ofEndpoint = append(ofEndpoint, name)
+		}
+	}
+	if len(ofEndpoint) > 0 {
+		return ofEndpoint, nil, nil
+	}
+	for name := range nodes[*revision.Ingestor](p.declared) {
+		if name == qualified(input, "ingestor") {
+			return []string{name}, nil, nil
+		}
+	}
+	if relay := p.relay(qualified(input, "relay")); relay != nil {
+		return nil, relay, nil
+	}
+	return nil, nil, usage("the graph has no endpoint, ingestor or relay '%s'; it begins at %s", input, list(p.waysIn()))
+}
+
+func (p *Plan) relay(name string) *revision.Relay {
+	for i := range p.declared.Relays {
+		if p.declared.Relays[i].Name == name {
+			return &p.declared.Relays[i]
+		}
+	}
+	return nil
+}
+
+// endpoint returns the name of the endpoint of an ingestor; empty for other sources.
+func (p *Plan) endpoint(plan *revision.Ingestor) string {
+	if index := driver.UseSource(plan.Source).Endpoint; index != nil {
+		return p.declared.Endpoints[*index].Name
+	}
+	return ""
+}
+
+// waysIn lists the endpoints and other ingestors, or else the relays that are read and that nothing fills.
+func (p *Plan) waysIn() (ways []string) {
+	for name, plan := range nodes[*revision.Ingestor](p.declared) {
+		way := "ingestor:" + name
+		if endpoint := p.endpoint(plan); endpoint != "" {
+			way = "endpoint:" + endpoint
+		}
+		if !slices.Contains(ways, way) {
+			ways = append(ways, way)
+		}
+	}
+	if len(ways) > 0 {
+		return ways
+	}
+	for i, use := range relayUses(p.declared) {
+		if !use.routed && !use.failed && (use.read || len(p.declared.Relays) == 1) {
+			ways = append(ways, "relay:"+p.declared.Relays[i].Name)
+		}
+	}
+	return ways
+}
+
+func list(names []string) string {
+	if len(names) == 0 {
+		return "nothing"
+	}
+	return strings.Join(names, ", ")
+}
+
+// relayUse tells whether a node reads a relay, and whether routes or error policies lead to it.
+type relayUse struct{ read, routed, failed bool }
+
+func relayUses(of *revision.ExecutionRevision) []relayUse {
+	uses := make([]relayUse, len(of.Relays))
+	fail := func(policy *revision.ErrorPolicy) {
+		if policy != nil && policy.Action == revision.ErrorActionSend {
+			uses[policy.Relay].failed = true
+		}
+	}
+	route := func(routes []revision.Route) {
+		for i := range routes {
+			uses[routes[i].Relay].routed = true
+			fail(&routes[i].OnError)
+		}
+	}
+	read := func(inputs []revision.Input, states []revision.StateDependency) {
+		for _, input := range inputs {
+			uses[input.Relay].read = true
+		}
+		for _, state := range states {
+			uses[state.Relay].read = true
+		}
+	}
+	for _, plan := range nodes[*revision.Ingestor](of) {
+		route(plan.Routes)
+		fail(plan.GeneralRoute)
+	}
+	for _, plan := range nodes[*revision.Emitter](of) {
+		read(plan.Inputs, plan.States)
+		fail(&plan.OnError)
+	}
+	for _, plan := range nodes[*revision.Processor](of) {
+		read(plan.Inputs, plan.States)
+		route(plan.Routes)
+		if correlator, is := plan.Operation.(*revision.Correlator); is {
+			for _, timeout := range []*uint32{correlator.LeftTimeout, correlator.RightTimeout} {
+				if timeout != nil {
+					uses[*timeout].failed = true
+				}
+			}
+		}
+	}
+	return uses
+}
+
+// Ends lists the emitters, and the relays that get rows and that no node reads.
+func (p *Plan) Ends() (ends []Exit) {
+	for i, use := range relayUses(p.Revision) {
+		if !use.read && (use.routed || use.failed) {
+			exit := p.relayExit(&p.Revision.Relays[i])
+			exit.errors = !use.routed
+			ends = append(ends, exit)
+		}
+	}
+	for name, plan := range nodes[*revision.Emitter](p.Revision) {
+		ends = append(ends, Exit{Name: name, Codec: &p.Revision.Codecs[plan.Codec]})
+	}
+	return ends
+}
+
+// Label names an exit so that Exit finds it.
+func (e *Exit) Label() string {
+	if e.Table == nil {
+		return "emitter:" + e.Name
+	}
+	return "relay:" + e.Name
+}
+
+// Exit finds a relay or an emitter. The empty name stands for the only end that is not one of errors.
+func (p *Plan) Exit(name string) (Exit, error) {
+	var labels []string
+	ends := slices.DeleteFunc(p.Ends(), func(end Exit) bool {
+		labels = append(labels, end.Label())
+		return end.errors
+	})
+	switch {
+	case name == "" && len(ends) == 1:
+		return ends[0], nil
+	case name == "":
+		return Exit{}, usage("name what is written, as in --out NAME=FILE; the graph ends at %s", list(labels))
+	}
+	for i := range p.Revision.Relays {
+		if p.Revision.Relays[i].Name == qualified(name, "relay") {
+			return p.relayExit(&p.Revision.Relays[i]), nil
+		}
+	}
+	for _, end := range ends {
+		if end.Table == nil && end.Name == qualified(name, "emitter") {
+			return end, nil
+		}
+	}
+	return Exit{}, usage("the graph has no relay or emitter '%s'; it ends at %s", name, list(labels))
+}
+
+func (p *Plan) relayExit(relay *revision.Relay) Exit {
+	table := &datafile.Table{Schema: &p.Revision.Schemas[relay.Schema]}
+	for _, field := range table.Schema.Fields {
+		wire, renamed := p.graph.names[field.Name]
+		if !renamed {
+			wire = datafile.WireOf(field.Name, &field.Type)
+		}
+		table.Fields = append(table.Fields, wire)
+	}
+	return Exit{Name: relay.Name, Table: table}
+}
