@@ -195,6 +195,7 @@ func expressStatement(t *rapid.T, s statement.Statement) bool {
 		return s.Lifetime.Nanoseconds > 0
 	case *statement.CreateModel:
 		s.Entity, s.Model = statement.EntityNone, express(s.Model)
+		s.OrReplace = s.OrReplace && !s.IfNotExists
 	case *statement.DropModel:
 		s.Entity = statement.EntityNone
 		expressKey(t, &s.Key, kinds())

@@ -86,6 +86,37 @@ func TestPowerCutsKeepEveryAcknowledgedCommand(t *testing.T) {
 	}
 }
 
+// Whatever write a power cut falls on, a domain is there or is gone with all that names it.
+func TestPowerCutsLeaveNothingOfADroppedDomain(t *testing.T) {
+	c := &cutter{fs: vfs.NewCrashableMem(), rng: rand.New(rand.NewPCG(1, 7)), limit: 20}
+	n := openNode(t, errorfs.Wrap(c.fs, c), nil)
+	defer n.stop()
+	n.must("0", "", `CREATE USER ann WITH PASSWORD 'p';`)
+	for !c.full() {
+		for _, text := range []string{`CREATE DOMAIN d;`, `GRANT READ ON DOMAIN d TO ann;`, `CREATE SCHEMA s (a I64);`, `CREATE RESOURCE r;`, `DROP DOMAIN d;`} {
+			c.mu.Lock()
+			c.on = text == `DROP DOMAIN d;`
+			c.mu.Unlock()
+			n.must("0", "d", text)
+		}
+	}
+	for i, cut := range c.cuts {
+		again := openNode(t, cut.fs, nil)
+		for _, e := range again.service.View().Unfinished() {
+			owner, err := again.service.start(e.Reference, true)
+			require.NoError(t, err)
+			<-owner.done
+		}
+		view := again.service.View()
+		require.Empty(t, view.Unfinished(), "cut %d", i)
+		ann, _ := view.User("ann")
+		granted := slices.ContainsFunc(ann.Grants, func(g statement.Grant) bool { return g.Domain == "d" })
+		require.Equal(t, len(view.Domains()) == 1, granted, "cut %d", i)
+		require.Len(t, view.Declared(), len(view.Domains()), "cut %d", i)
+		again.stop()
+	}
+}
+
 // work changes one domain, alone and in transactions, until there are enough cuts.
 func (n *node) work(c *cutter, worker int) {
 	session, domain := fmt.Sprint(worker), fmt.Sprintf("d%d", worker)

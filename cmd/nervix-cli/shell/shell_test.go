@@ -219,6 +219,7 @@ func FuzzHistory(f *testing.F) {
 var colors = regexp.MustCompile("\x1b\\[[0-9;]*m")
 
 func TestHighlight(t *testing.T) {
+	require.Equal(t, "/* ä USE */ \x1b[1;34mUSE\x1b[0m x -- it's 12", shell.Highlight([]rune("/* ä USE */ USE x -- it's 12")))
 	require.Equal(t, "\x1b[1;34mUSE\x1b[0m ä; x \x1b[32m'it;s'\x1b[0m \x1b[36m12\x1b[0m // USE", shell.Highlight([]rune("USE ä; x 'it;s' 12 // USE")))
 }
 
