@@ -16,6 +16,7 @@ import (
 	"nervix/gen/function"
 	"nervix/gen/kernel"
 	"nervix/gen/machine"
+	"nervix/gen/manual"
 	"nervix/gen/metric"
 	"nervix/gen/operation"
 	"nervix/gen/parser"
@@ -50,6 +51,7 @@ var families = []family{
 	{"client", client.Generate},
 	{"parser", parser.Generate},
 	{"reference", reference.Generate},
+	{"manual", manual.Generate},
 }
 
 func main() {

@@ -5,13 +5,16 @@ import (
 	"strings"
 )
 
+// PageHeader begins every generated page.
+const PageHeader = "<!-- Generated from spec/ by go generate. DO NOT EDIT. -->\n\n"
+
 // Page builds one Markdown reference page.
 type Page struct{ text strings.Builder }
 
 // NewPage starts a page with its title and an introduction.
 func NewPage(title, intro string) *Page {
 	page := &Page{}
-	fmt.Fprintf(&page.text, "<!-- Generated from spec/ by go generate. DO NOT EDIT. -->\n\n# %s\n", title)
+	fmt.Fprintf(&page.text, "%s# %s\n", PageHeader, title)
 	page.Text(intro)
 	return page
 }

@@ -38,7 +38,7 @@ func Generate(root string) error {
 		page.Heading(2, group.title)
 		var rows [][]string
 		for _, name := range group.pages {
-			title, intro, err := head(filepath.Join(directory, name))
+			title, intro, err := Head(filepath.Join(directory, name))
 			if err != nil {
 				return err
 			}
@@ -57,8 +57,8 @@ func Generate(root string) error {
 	return errors.Join(errors.Join(faults...), output.Add(index, page.Bytes()), output.Write())
 }
 
-// head returns the title of a page and the first sentence of its introduction.
-func head(path string) (title, intro string, err error) {
+// Head returns the title of a page and the first sentence of its introduction.
+func Head(path string) (title, intro string, err error) {
 	text, err := os.ReadFile(path)
 	if err != nil {
 		return "", "", err

@@ -73,3 +73,20 @@ func TestLinksLeadSomewhere(t *testing.T) {
 	}
 	require.Greater(t, links, 300)
 }
+
+// The README and the manual link only to files and headings that exist.
+func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
+	files, err := filepath.Glob("../../generated/manual/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, path := range append(files, "../../README.md", "../../tools/bench/README.md") {
+		for _, link := range linksOf(t, path) {
+			name, anchor, anchored := strings.Cut(link, "#")
+			target := filepath.Join(filepath.Dir(path), name)
+			require.FileExists(t, target, path)
+			if anchored {
+				require.Contains(t, anchorsOf(t, target), anchor, "%s links to %s", path, link)
+			}
+		}
+	}
+}

@@ -6,6 +6,8 @@
 // The files cluster*_test.go run several nodes through startCluster and package trio. -cluster-kills lengthens
 // their crash test. -timed-commands and -timed-failovers turn their measurements on.
 //
+// pages_test.go runs the blocks of the README and of the manual; spec/manual/development.md has their rules.
+//
 // A scenario is a testscript file (*.txtar) with these commands beside the built-in ones. All
 // waits are bounded and end with their condition; nothing sleeps. -v shows every step, and a
 // failed scenario shows the logs of its servers. -update rewrites expected files of cmp, -binaries
