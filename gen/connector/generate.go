@@ -105,7 +105,7 @@ func page(c *catalog) []byte {
 			rows = append(rows, []string{emit.Ticks(system.Type), emit.Ticks(setting.Name), yes(setting.Required), setting.Default, most, setting.Doc})
 		}
 		if system.Open {
-			rows = append(rows, []string{emit.Ticks(system.Type), "others", "no", "", "", "Passed on as they are."})
+			rows = append(rows, []string{emit.Ticks(system.Type), "others", "no", "", "", "Accepted, but without effect in this release, unless the name is an alias of a setting above."})
 		}
 	}
 	p.Table([]string{"Client", "Setting", "Required", "Default", "At most", "Meaning"}, rows)

@@ -33,9 +33,6 @@ func page(set *Set) []byte {
 			if f.Failure.Hint != "" {
 				doc += " Hint: " + emit.Period(f.Failure.Hint)
 			}
-			if len(f.Basis) > 0 {
-				doc += " (" + strings.Join(f.Basis, ", ") + ")"
-			}
 			rows = append(rows, []string{emit.Anchor(f.Code) + emit.Ticks(f.Code), emit.Link(f.Class, "#class-"+strings.ToLower(f.Class)), emit.Ticks(f.Failure.Message), doc})
 		}
 		page.Table([]string{"Code", "Class", "Message", "Meaning"}, rows)

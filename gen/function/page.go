@@ -48,7 +48,7 @@ func page(catalogue *catalogue) []byte {
 		for _, function := range group.functions {
 			rows = append(rows, row(function))
 		}
-		page.Table([]string{"Function", "Signatures", "Null", "Volatility", "Behaviour", "Clauses", "Status"}, rows)
+		page.Table([]string{"Function", "Signatures", "Null", "Volatility", "Behaviour", "Clauses"}, rows)
 	}
 	return page.Bytes()
 }
@@ -65,13 +65,12 @@ func row(function parsed) []string {
 	if function.MayError {
 		doc += " May fail per row."
 	}
-	status := "executed"
 	if !function.Supported {
-		status = "not supported yet"
+		doc += " This release does not run it."
 	}
 	return []string{
 		strings.Join(names, ", "), strings.Join(signatures, "<br>"), function.Null, function.Volatility, doc,
-		strings.Join(function.Contexts, ", "), status,
+		strings.Join(function.Contexts, ", "),
 	}
 }
 

@@ -187,7 +187,7 @@ func test(machine Machine) *jen.File {
 
 func describe(page *emit.Page, machine Machine) {
 	page.Heading(2, strings.ReplaceAll(machine.Name, "_", " "))
-	page.Text(machine.Doc + " " + basis(machine.Basis))
+	page.Text(machine.Doc)
 	var diagram strings.Builder
 	diagram.WriteString("stateDiagram-v2\n    [*] --> " + machine.Initial + "\n")
 	for _, transition := range machine.Transitions {
@@ -209,10 +209,10 @@ func describe(page *emit.Page, machine Machine) {
 	rows = nil
 	for _, transition := range machine.Transitions {
 		rows = append(rows, []string{
-			strings.Join(transition.From, ", "), emit.Ticks(transition.Event), transition.To, transition.Effect, strings.Join(transition.Basis, ", "),
+			strings.Join(transition.From, ", "), emit.Ticks(transition.Event), transition.To, transition.Effect,
 		})
 	}
-	page.Table([]string{"In state", "Event", "Next", "Effect", "Basis"}, rows)
+	page.Table([]string{"In state", "Event", "Next", "Effect"}, rows)
 	rows = nil
 	for _, event := range machine.Events {
 		rows = append(rows, []string{emit.Ticks(event.Name), event.Doc})

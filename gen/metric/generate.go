@@ -204,7 +204,8 @@ func construction(content *content, family Family) jen.Code {
 // page renders the reference page.
 func page(content *content) []byte {
 	page := emit.NewPage("Metrics", "Every node serves its metrics on `/metrics` of the observability listener, together with the collectors of the Go runtime "+
-		"(`go_*`) and of the process (`process_*`). No label ever holds a branch key or a payload value. A label that does not apply has the value `-`.")
+		"(`go_*`) and of the process (`process_*`). No label ever holds a branch key or a payload value. A label that does not apply has the value `-`. "+
+		"[Watching a server](../manual/operating.md) names those that are worth an alarm.")
 	for _, file := range content.files {
 		if len(file.Families) == 0 {
 			continue
@@ -221,10 +222,10 @@ func page(content *content) []byte {
 				kind = "histogram"
 			}
 			rows = append(rows, []string{
-				emit.Ticks(prefix + family.Name), kind, strings.Join(content.set(family.Labels).Labels, ", "), family.Doc, strings.Join(family.Basis, ", "),
+				emit.Ticks(prefix + family.Name), kind, strings.Join(content.set(family.Labels).Labels, ", "), family.Doc,
 			})
 		}
-		page.Table([]string{"Family", "Type", "Labels", "Meaning", "Basis"}, rows)
+		page.Table([]string{"Family", "Type", "Labels", "Meaning"}, rows)
 	}
 	page.Heading(2, "Labels")
 	var rows [][]string

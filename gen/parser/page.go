@@ -27,7 +27,7 @@ var preamble = regexp.MustCompile(`(?s)^.*?grammar \w+;\n(\s*options \{.*?\n\}\n
 // lexical describes what the lexer reads, form by form.
 var lexical = [][]string{
 	{"white space", "any Unicode white space; it only separates", ""},
-	{"comment", "`//` up to the end of the line; nothing else is a comment", "`// like this`"},
+	{"comment", "`//` or `--` up to the end of the line, or between `/*` and `*/`", "`// like this`"},
 	{"`<word>`", "`[A-Za-z_][A-Za-z0-9_]*`, without regard to case; names are kept in lower case", "`orders`, `Order_V1`"},
 	{"`<ident>`", "a `<word>` that is not reserved in expressions", "`amount`"},
 	{"`<number>`", "`(0|[1-9][0-9]*)(\\.[0-9]+)?`, without sign, exponent or separators", "`42`, `0.25`"},
@@ -42,7 +42,8 @@ func page(source string, w *words) ([]byte, error) {
 	page := emit.NewPage("The language", "NSPL declares the models of a domain and controls it. This page has every form of it. "+
 		"In the rules, upper-case words are keywords, `[ x ]` may be left out, `{ x }` may be repeated or left out, `|` separates "+
 		"alternatives, and words in angle brackets stand for the tokens below. See also: [models](models.md), "+
-		"[functions and clauses](functions.md), [sources and sinks](connectors.md), [failures](failures.md).")
+		"[functions and clauses](functions.md), [sources and sinks](connectors.md), [failures](failures.md). "+
+		"The [manual](../manual/index.md) has a whole example for each kind of node, and the defaults of its clauses.")
 	parts, err := readParts(source)
 	if err != nil {
 		return nil, err
@@ -161,7 +162,7 @@ func rules(page *emit.Page, section section, spelling, home map[string]string) {
 	}
 	if len(uses) > 0 {
 		slices.Sort(uses)
-		page.Text("Used from elsewhere: " + strings.Join(uses, ", ") + ".")
+		page.Text("Rules of other sections: " + strings.Join(uses, ", ") + ".")
 	}
 }
 

@@ -33,7 +33,8 @@ func Generate(root string) error {
 		return err
 	}
 	var listed []string
-	page := emit.NewPage("Reference", "Everything on these pages is generated from `spec/`, the single place of each fact.")
+	page := emit.NewPage("Reference", "Everything on these pages is generated from `spec/`, the single place of each fact. "+
+		"The [manual](../manual/index.md) has examples, and the defaults of clauses that are left out.")
 	for _, group := range groups {
 		page.Heading(2, group.title)
 		var rows [][]string

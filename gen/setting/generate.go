@@ -263,17 +263,17 @@ func page(binary Binary) []byte {
 			if setting.Shorthand != "" {
 				flag += ", " + emit.Ticks("-"+setting.Shorthand)
 			}
-			rows = append(rows, []string{flag, emit.Ticks(setting.Environment()), setting.Type, limits(setting), setting.Doc, strings.Join(setting.Basis, ", ")})
+			rows = append(rows, []string{flag, emit.Ticks(setting.Environment()), setting.Type, limits(setting), setting.Doc})
 		}
-		page.Table([]string{"Flag", "Environment", "Type", "Values", "Meaning", "Basis"}, rows)
+		page.Table([]string{"Flag", "Environment", "Type", "Values", "Meaning"}, rows)
 	}
 	if len(binary.Rules) > 0 {
 		page.Heading(2, "Rules between settings")
 		var rows [][]string
 		for _, rule := range binary.Rules {
-			rows = append(rows, []string{emit.Ticks("--" + rule.Less + rule.Loopback + strings.Join(rule.Exclusive, "`, `--")), emit.Period(rule.Doc), strings.Join(rule.Basis, ", ")})
+			rows = append(rows, []string{emit.Ticks("--" + rule.Less + rule.Loopback + strings.Join(rule.Exclusive, "`, `--")), emit.Period(rule.Doc)})
 		}
-		page.Table([]string{"Setting", "Rule", "Basis"}, rows)
+		page.Table([]string{"Setting", "Rule"}, rows)
 	}
 	return page.Bytes()
 }

@@ -19,15 +19,14 @@ const (
 	None Reading = iota
 	// Input: the original row.
 	Input
-	// Working: the constructed value of a field once it has one, before that the original value of a
-	// field that both rows declare alike.
+	// Working: the value that the route has set. Until then, the input's value, provided that both
+	// schemas declare the field alike.
 	Working
 	// Built: the row under construction; a field is readable once it has a value.
 	Built
 	// Finished: the finished row of the route.
 	Finished
-	// Generated: the constructed value of a field once it has one, otherwise the value that the node
-	// generated.
+	// Generated: the value that the route has set. Until then, the value that the node generated.
 	Generated
 	// Branch: the key of the concrete branch.
 	Branch

@@ -120,9 +120,8 @@ type Families struct {
 	// AckOutcomesTotal: outcomes of source records; a group of a source without acknowledgement
 	// counts once.
 	AckOutcomesTotal DomainOutcomeCounter
-	// RowsLostTotal: rows that were given up and that no source delivers again: those of DETACHED
-	// consumers, which count as done when their relay has them, and those of sources without
-	// acknowledgement.
+	// RowsLostTotal: rows that are gone for good. Only sources without acknowledgement and DETACHED
+	// consumers can lose rows.
 	RowsLostTotal LossCounter
 	// LateRowsTotal: rows older than the start of the window that counted them, and rows that missed
 	// one or all of their ALIGNED windows.
@@ -149,10 +148,11 @@ type Families struct {
 	IntakeRequestSeconds prometheus.Observer
 	// MemoryLimitBytes: memory that the process may use.
 	MemoryLimitBytes Watched
-	// MemoryHighWatermarkBytes: memory in use from which on every ingestor and generator pauses.
+	// MemoryHighWatermarkBytes: every ingestor and generator pauses when the memory in use reaches
+	// this.
 	MemoryHighWatermarkBytes Watched
-	// MemoryLowWatermarkBytes: memory in use from which on paused ingestors and generators resume;
-	// what client libraries hold for paused ingestors does not count.
+	// MemoryLowWatermarkBytes: paused ingestors and generators resume when the memory in use has
+	// fallen to this; what client libraries hold for paused ingestors does not count.
 	MemoryLowWatermarkBytes Watched
 	// MemoryUsedBytes: what is compared with the watermarks: the live heap or the reservations,
 	// whichever is larger.
@@ -237,7 +237,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ConnectionFailuresTotal:              TargetCounter{r.counters("nervix_connection_failures_total", "Times a connection to an external system was found unusable, retries included.", "domain", "target_kind", "target")},
 		AckPending:                           DomainWatched{r.watched("nervix_ack_pending", "Groups of source records that wait for an outcome.", "domain")},
 		AckOutcomesTotal:                     DomainOutcomeCounter{r.counters("nervix_ack_outcomes_total", "Outcomes of source records; a group of a source without acknowledgement counts once.", "domain", "outcome")},
-		RowsLostTotal:                        LossCounter{r.counters("nervix_rows_lost_total", "Rows that were given up and that no source delivers again: those of DETACHED consumers, which count as done when their relay has them, and those of sources without acknowledgement.", "loss")},
+		RowsLostTotal:                        LossCounter{r.counters("nervix_rows_lost_total", "Rows that are gone for good. Only sources without acknowledgement and DETACHED consumers can lose rows.", "loss")},
 		LateRowsTotal:                        TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows.", "domain", "target_kind", "target")},
 		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
 		StateSavesTotal:                      DomainOutcomeCounter{r.counters("nervix_state_saves_total", "Writes of node state to the store of the node, summaries aside.", "domain", "outcome")},
@@ -249,8 +249,8 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		IntakeInFlight:                       Watched{r.watched("nervix_intake_in_flight", "Requests of the HTTP endpoint listener being answered.")},
 		IntakeRequestSeconds:                 r.histogram("nervix_intake_request_seconds", "Time to answer a request of the HTTP endpoint listener, backpressure included.", []float64{0.0001, 0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0}),
 		MemoryLimitBytes:                     Watched{r.watched("nervix_memory_limit_bytes", "Memory that the process may use.")},
-		MemoryHighWatermarkBytes:             Watched{r.watched("nervix_memory_high_watermark_bytes", "Memory in use from which on every ingestor and generator pauses.")},
-		MemoryLowWatermarkBytes:              Watched{r.watched("nervix_memory_low_watermark_bytes", "Memory in use from which on paused ingestors and generators resume; what client libraries hold for paused ingestors does not count.")},
+		MemoryHighWatermarkBytes:             Watched{r.watched("nervix_memory_high_watermark_bytes", "Every ingestor and generator pauses when the memory in use reaches this.")},
+		MemoryLowWatermarkBytes:              Watched{r.watched("nervix_memory_low_watermark_bytes", "Paused ingestors and generators resume when the memory in use has fallen to this; what client libraries hold for paused ingestors does not count.")},
 		MemoryUsedBytes:                      Watched{r.watched("nervix_memory_used_bytes", "What is compared with the watermarks: the live heap or the reservations, whichever is larger.")},
 		MemoryReservedBytes:                  HoldingWatched{r.watched("nervix_memory_reserved_bytes", "Reservations: logical bytes of what is held, summed over the process.", "holding")},
 		MemoryPressure:                       Watched{r.watched("nervix_memory_pressure", "1 while memory pressure pauses an ingestor or generator.")},

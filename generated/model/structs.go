@@ -12,7 +12,7 @@ type Change struct {
 	Aspect string
 	// Level: What the change pauses in a running domain.
 	Level Level
-	// Purges: The node starts without its former state (CP-236).
+	// Purges: The node starts without its former state.
 	Purges bool
 }
 
@@ -1024,7 +1024,7 @@ type Reorderer struct {
 	Collect *Collect
 	// Filter: FILTER WHERE.
 	Filter Expression
-	// By: Ordering tuple; buffered rows leave before it changes (CP-237).
+	// By: Ordering tuple; buffered rows leave before it changes.
 	By []Expression
 	// MaxTime: How long a row may wait for earlier ones.
 	MaxTime Duration
@@ -1284,7 +1284,7 @@ type WASMProcessor struct {
 	Collect *Collect
 	// Filter: FILTER WHERE.
 	Filter Expression
-	// Resource: Holds the module (CP-247).
+	// Resource: Holds the module.
 	Resource ResourceBinding
 	// File: The module inside the resource.
 	File string

@@ -134,9 +134,9 @@ type Server struct {
 	// SessionFrameLimit: size of one frame of a session. Flag --session-frame-limit, environment
 	// NERVIX_SESSION_FRAME_LIMIT, default 8MiB, at least 64KiB, at most 64MiB.
 	SessionFrameLimit Bytes
-	// SessionIdleTimeout: silence after which a session without any frame, keep-alive included,
-	// counts as lost. Flag --session-idle-timeout, environment NERVIX_SESSION_IDLE_TIMEOUT, default
-	// 2m, at least 5s.
+	// SessionIdleTimeout: the server ends a session that has been silent for this long. An answer to
+	// a keep-alive breaks the silence. Flag --session-idle-timeout, environment
+	// NERVIX_SESSION_IDLE_TIMEOUT, default 2m, at least 5s.
 	SessionIdleTimeout time.Duration
 	// HTTPMaxBodySize: size of one record: a request body, or one line, document or array element of
 	// it; a larger one is refused. Flag --http-max-body-size, environment NERVIX_HTTP_MAX_BODY_SIZE,
@@ -207,13 +207,13 @@ type Server struct {
 	// unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system
 	// offers. Flag --memory-limit, environment NERVIX_MEMORY_LIMIT, default 0B.
 	MemoryLimit Bytes
-	// MemoryHighWatermark: memory in use from which on every ingestor and generator pauses. 0B takes
-	// four fifths of the limit. Flag --memory-high-watermark, environment
+	// MemoryHighWatermark: every ingestor and generator pauses when the memory in use reaches this.
+	// 0B takes four fifths of the limit. Flag --memory-high-watermark, environment
 	// NERVIX_MEMORY_HIGH_WATERMARK, default 0B.
 	MemoryHighWatermark Bytes
-	// MemoryLowWatermark: memory in use from which on paused ingestors resume. 0B takes seven eighths
-	// of the high watermark. Flag --memory-low-watermark, environment NERVIX_MEMORY_LOW_WATERMARK,
-	// default 0B.
+	// MemoryLowWatermark: paused ingestors resume when the memory in use has fallen to this. 0B takes
+	// seven eighths of the high watermark. Flag --memory-low-watermark, environment
+	// NERVIX_MEMORY_LOW_WATERMARK, default 0B.
 	MemoryLowWatermark Bytes
 	// BranchScanInterval: longest time between two scans for expired branches. Flag
 	// --branch-scan-interval, environment NERVIX_BRANCH_SCAN_INTERVAL, default 30s, at least 10ms, at
@@ -379,7 +379,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.IntVarP(&s.SessionNoticeQueue, "session-notice-queue", "", s.SessionNoticeQueue, "Notices that may wait for a slow client; further ones are discarded and counted. Environment: NERVIX_SESSION_NOTICE_QUEUE")
 	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards. Environment: NERVIX_SESSION_ROW_WINDOW")
 	flags.VarP(&s.SessionFrameLimit, "session-frame-limit", "", "Size of one frame of a session. Environment: NERVIX_SESSION_FRAME_LIMIT")
-	flags.DurationVarP(&s.SessionIdleTimeout, "session-idle-timeout", "", s.SessionIdleTimeout, "Silence after which a session without any frame, keep-alive included, counts as lost. Environment: NERVIX_SESSION_IDLE_TIMEOUT")
+	flags.DurationVarP(&s.SessionIdleTimeout, "session-idle-timeout", "", s.SessionIdleTimeout, "The server ends a session that has been silent for this long. An answer to a keep-alive breaks the silence. Environment: NERVIX_SESSION_IDLE_TIMEOUT")
 	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Size of one record: a request body, or one line, document or array element of it; a larger one is refused. Environment: NERVIX_HTTP_MAX_BODY_SIZE")
 	flags.VarP(&s.HTTPMaxStreamSize, "http-max-stream-size", "", "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken. Environment: NERVIX_HTTP_MAX_STREAM_SIZE")
 	flags.IntVarP(&s.HTTPMaxConnections, "http-max-connections", "", s.HTTPMaxConnections, "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy. Environment: NERVIX_HTTP_MAX_CONNECTIONS")
@@ -398,8 +398,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.IntVarP(&s.ResourceMaxUploads, "resource-max-uploads", "", s.ResourceMaxUploads, "Uploads the node takes at a time; further ones are refused as busy. Environment: NERVIX_RESOURCE_MAX_UPLOADS")
 	flags.StringArrayVarP(&s.ClientFiles, "client-files", "", s.ClientFiles, "Folder whose files the CONFIG of clients may name, beside mounted resources; may be repeated. Environment: NERVIX_CLIENT_FILES")
 	flags.VarP(&s.MemoryLimit, "memory-limit", "", "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers. Environment: NERVIX_MEMORY_LIMIT")
-	flags.VarP(&s.MemoryHighWatermark, "memory-high-watermark", "", "Memory in use from which on every ingestor and generator pauses. 0B takes four fifths of the limit. Environment: NERVIX_MEMORY_HIGH_WATERMARK")
-	flags.VarP(&s.MemoryLowWatermark, "memory-low-watermark", "", "Memory in use from which on paused ingestors resume. 0B takes seven eighths of the high watermark. Environment: NERVIX_MEMORY_LOW_WATERMARK")
+	flags.VarP(&s.MemoryHighWatermark, "memory-high-watermark", "", "Every ingestor and generator pauses when the memory in use reaches this. 0B takes four fifths of the limit. Environment: NERVIX_MEMORY_HIGH_WATERMARK")
+	flags.VarP(&s.MemoryLowWatermark, "memory-low-watermark", "", "Paused ingestors resume when the memory in use has fallen to this. 0B takes seven eighths of the high watermark. Environment: NERVIX_MEMORY_LOW_WATERMARK")
 	flags.DurationVarP(&s.BranchScanInterval, "branch-scan-interval", "", s.BranchScanInterval, "Longest time between two scans for expired branches. Environment: NERVIX_BRANCH_SCAN_INTERVAL")
 	flags.BoolVarP(&s.DeriveQuiesce, "derive-quiesce", "", s.DeriveQuiesce, "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints. Environment: NERVIX_DERIVE_QUIESCE")
 	flags.DurationVarP(&s.TransactionIdleTimeout, "transaction-idle-timeout", "", s.TransactionIdleTimeout, "Inactivity after which an OPEN transaction becomes EXPIRED. Environment: NERVIX_TRANSACTION_IDLE_TIMEOUT")

@@ -52,7 +52,7 @@ settings:
   - {flag: session-notice-queue, type: int, group: Sessions, default: "1024", minimum: "16", maximum: "65536", doc: "Notices that may wait for a slow client; further ones are discarded and counted."}
   - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards."}
   - {flag: session-frame-limit, type: bytes, group: Sessions, default: 8MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one frame of a session."}
-  - {flag: session-idle-timeout, type: duration, group: Sessions, default: 2m, minimum: 5s, doc: "Silence after which a session without any frame, keep-alive included, counts as lost."}
+  - {flag: session-idle-timeout, type: duration, group: Sessions, default: 2m, minimum: 5s, doc: "The server ends a session that has been silent for this long. An answer to a keep-alive breaks the silence."}
   - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Size of one record: a request body, or one line, document or array element of it; a larger one is refused."}
   - {flag: http-max-stream-size, type: bytes, group: HTTP intake, default: 4GiB, minimum: 1MiB, doc: "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken."}
   - {flag: http-max-connections, type: int, group: HTTP intake, default: "4096", minimum: "1", maximum: "1000000", doc: "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy."}
@@ -71,8 +71,8 @@ settings:
   - {flag: resource-max-uploads, type: int, group: Resources, default: "4", minimum: "1", maximum: "256", doc: "Uploads the node takes at a time; further ones are refused as busy."}
   - {flag: client-files, type: list, group: Resources, doc: "Folder whose files the CONFIG of clients may name, beside mounted resources; may be repeated."}
   - {flag: memory-limit, type: bytes, group: Memory, default: 0B, doc: "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers."}
-  - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on every ingestor and generator pauses. 0B takes four fifths of the limit."}
-  - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory in use from which on paused ingestors resume. 0B takes seven eighths of the high watermark."}
+  - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Every ingestor and generator pauses when the memory in use reaches this. 0B takes four fifths of the limit."}
+  - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Paused ingestors resume when the memory in use has fallen to this. 0B takes seven eighths of the high watermark."}
   - {flag: branch-scan-interval, type: duration, group: Branches, default: 30s, minimum: 10ms, maximum: 1h, doc: "Longest time between two scans for expired branches."}
   - {flag: derive-quiesce, type: bool, group: Language, default: "false", doc: "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints."}
   - {flag: transaction-idle-timeout, type: duration, group: Transactions, default: 30m, minimum: 1m, doc: "Inactivity after which an OPEN transaction becomes EXPIRED.", basis: [CP-183]}

@@ -12,6 +12,7 @@ clients:
     open: true
     settings:
       - {name: bootstrap.servers, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
+      - {name: auto.offset.reset, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
       - {name: ssl.ca.location, file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
       - {name: ssl.ca.pem, credential: true, doc: Certificates of trusted authorities as text.}
@@ -44,6 +45,12 @@ clients:
       - {name: message.max.bytes, most: 2147483647, doc: Bytes of one batch; no more than 100 MiB are used.}
       - {name: queue.buffering.max.kbytes, most: 2147483647, doc: KiB that a producer queues.}
       - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues; 0 stands for 1048576.}
+      - {name: client.id, doc: Name of the client at the brokers.}
+      - {name: isolation.level, doc: read_committed or read_uncommitted.}
+      - {name: partition.assignment.strategy, doc: "cooperative-sticky, range or roundrobin; several with commas between."}
+      - {name: acks, doc: "Replicas that confirm a record: all, 1 or 0. Without it, all."}
+      - {name: enable.idempotence, doc: "On unless it is false, or acks is not all."}
+      - {name: compression.type, doc: "none, gzip, snappy, lz4 or zstd."}
       - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
       - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
       - {name: schema.registry.url, url: true, doc: "Addresses of a Confluent schema registry, with commas between."}

@@ -4,10 +4,10 @@ group: contexts
 doc: Clauses, what their scopes read, and named sets of them.
 readings:
   - {name: Input, doc: The original row.}
-  - {name: Working, doc: "The constructed value of a field once it has one, before that the original value of a field that both rows declare alike."}
+  - {name: Working, doc: "The value that the route has set. Until then, the input's value, provided that both schemas declare the field alike."}
   - {name: Built, doc: "The row under construction; a field is readable once it has a value."}
   - {name: Finished, doc: The finished row of the route.}
-  - {name: Generated, doc: "The constructed value of a field once it has one, otherwise the value that the node generated."}
+  - {name: Generated, doc: "The value that the route has set. Until then, the value that the node generated."}
   - {name: Branch, doc: The key of the concrete branch.}
   - {name: State, doc: The materialized state of the declared relays.}
   - {name: Metadata, doc: "The metadata of the source, where it has some."}

@@ -7,8 +7,8 @@ families:
   - {name: intake_in_flight, type: watched, doc: "Requests of the HTTP endpoint listener being answered"}
   - {name: intake_request_seconds, type: histogram, buckets: [0.0001, 0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30], doc: "Time to answer a request of the HTTP endpoint listener, backpressure included"}
   - {name: memory_limit_bytes, type: watched, doc: "Memory that the process may use"}
-  - {name: memory_high_watermark_bytes, type: watched, doc: "Memory in use from which on every ingestor and generator pauses"}
-  - {name: memory_low_watermark_bytes, type: watched, doc: "Memory in use from which on paused ingestors and generators resume; what client libraries hold for paused ingestors does not count"}
+  - {name: memory_high_watermark_bytes, type: watched, doc: "Every ingestor and generator pauses when the memory in use reaches this"}
+  - {name: memory_low_watermark_bytes, type: watched, doc: "Paused ingestors and generators resume when the memory in use has fallen to this; what client libraries hold for paused ingestors does not count"}
   - {name: memory_used_bytes, type: watched, doc: "What is compared with the watermarks: the live heap or the reservations, whichever is larger"}
   - {name: memory_reserved_bytes, type: watched, label_set: Holding, doc: "Reservations: logical bytes of what is held, summed over the process"}
   - {name: memory_pressure, type: watched, doc: "1 while memory pressure pauses an ingestor or generator"}

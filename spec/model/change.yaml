@@ -15,7 +15,7 @@ structs:
       - {name: Path, type: string, doc: "The changed field, such as routes[0].flush; empty when the Models differ in kind."}
       - {name: Aspect, type: string, doc: What people call it.}
       - {name: Level, type: Level, doc: What the change pauses in a running domain.}
-      - {name: Purges, type: bool, doc: The node starts without its former state (CP-236).}
+      - {name: Purges, type: bool, doc: The node starts without its former state.}
   - name: Reference
     doc: One use of a Model by another.
     fields:

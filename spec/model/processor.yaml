@@ -42,7 +42,7 @@ structs:
       - {name: Inputs, type: "[]Input", min: 1, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: At least one.}
       - {name: Collect, type: "?Collect", quiesce: DYNAMIC, aspect: collection, doc: Input collection.}
       - {name: Filter, type: "?Expression", quiesce: DYNAMIC, aspect: filter, doc: FILTER WHERE.}
-      - {name: By, type: "[]Expression", min: 1, quiesce: ENTITY_PAUSE, aspect: ordering, doc: Ordering tuple; buffered rows leave before it changes (CP-237).}
+      - {name: By, type: "[]Expression", min: 1, quiesce: ENTITY_PAUSE, aspect: ordering, doc: Ordering tuple; buffered rows leave before it changes.}
       - {name: MaxTime, type: Duration, quiesce: DYNAMIC, aspect: MAX TIME, doc: How long a row may wait for earlier ones.}
       - {name: Branching, type: Branching, quiesce: ENTITY_PAUSE, aspect: branching, doc: Branch of all inputs and outputs.}
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
@@ -150,7 +150,7 @@ structs:
       - {name: Inputs, type: "[]Input", min: 1, quiesce: NESTED, aspect: inputs, otherwise: ENTITY_PAUSE, doc: At least one.}
       - {name: Collect, type: "?Collect", quiesce: DYNAMIC, aspect: collection, doc: Input collection.}
       - {name: Filter, type: "?Expression", quiesce: DYNAMIC, aspect: filter, doc: FILTER WHERE.}
-      - {name: Resource, type: ResourceBinding, quiesce: ENTITY_PAUSE, aspect: module, purges: true, doc: Holds the module (CP-247).}
+      - {name: Resource, type: ResourceBinding, quiesce: ENTITY_PAUSE, aspect: module, purges: true, doc: Holds the module.}
       - {name: File, type: string, quiesce: ENTITY_PAUSE, aspect: module, purges: true, doc: The module inside the resource.}
       - {name: MaxFuel, type: u64, bound: Compared, min: 1, quiesce: ENTITY_PAUSE, aspect: structure, doc: Instructions per call; at least 1.}
       - {name: MaxMemory, type: u64, bound: GuestMemory, min: 1, quiesce: ENTITY_PAUSE, aspect: structure, doc: Bytes of linear memory; at least 1.}

@@ -113,7 +113,7 @@ placementPolicy
     ;
 alterDomain : DOMAIN SET PLACEMENT placementPolicy ;
 startDomain : START startAt? ;
-// A word that is not NOW is read as an instant, and refused as any other text that is none.
+// An instant is RFC 3339 text, such as '2026-03-01T10:00:00Z'.
 startAt : AT ( NOW | instant ) timeRate? ;
 instant : QUOTED | instantWord ;
 timeRate : TIME RATE NUMERAL ;
@@ -290,8 +290,7 @@ createPlacement
     : PLACEMENT freshName FROM nodeMembers TO nodeTargets placementPolicy ( RANK count )?
     ;
 nodeMembers : nodeMember ( ',' nodeMember )* ;
-// Only what may follow tells this rule from the one above, and lets a comma be told from the next
-// operation.
+// The nodes after TO. In an ALTER, a comma may also begin the next operation.
 nodeTargets : nodeMember ( ',' nodeMember )* ;
 alterPlacement : PLACEMENT placementRef placementOperation ( ',' placementOperation )* ;
 placementOperation

@@ -20,7 +20,7 @@ lines of FILE:LINE:COLUMN with --output plain, as JSON documents with --output j
 
 A script is judged against nothing, or against the scripts of --catalogue, such as the
 saved output of SHOW CREATE. A script that selects no domain is judged in an implied one.
-What a statement with a mistake would have made counts as there, so that nothing is
+After a mistake, check goes on as if the statement had worked, so that nothing is
 reported twice. Resources have as many versions as the script uploads.
 
 A script without mistakes is also built, as run would build it. A part that this release

@@ -369,7 +369,7 @@ struct Change {
   level @2 :Level;
   # What the change pauses in a running domain.
   purges @3 :Bool;
-  # The node starts without its former state (CP-236).
+  # The node starts without its former state.
 }
 
 struct Reference {
@@ -1108,7 +1108,7 @@ struct Reorderer {
   filter @4 :Expression;
   # FILTER WHERE.
   by @5 :List(Expression);
-  # Ordering tuple; buffered rows leave before it changes (CP-237).
+  # Ordering tuple; buffered rows leave before it changes.
   maxTime @6 :Duration;
   # How long a row may wait for earlier ones.
   branching @7 :Branching;
@@ -1297,7 +1297,7 @@ struct WASMProcessor {
   filter @4 :Expression;
   # FILTER WHERE.
   resource @5 :ResourceBinding;
-  # Holds the module (CP-247).
+  # Holds the module.
   file @6 :Text;
   # The module inside the resource.
   maxFuel @7 :UInt64;
