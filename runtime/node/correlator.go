@@ -270,6 +270,9 @@ func (c *correlator) earliest() int64 {
 	return low
 }
 
+// pace is by record, because the pairs depend on how the rows of both sides take turns.
+func (c *correlator) pace() Pace { return ByRecord }
+
 func (c *correlator) deadline() (int64, bool) {
 	if c.resuming {
 		return clock.Add(c.looked, c.task.domainTime(shortestProbe)), true

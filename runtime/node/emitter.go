@@ -75,7 +75,7 @@ func (e *emitter) consume(ctx context.Context, input int, b *batch.Batch, state 
 	e.publishDue(ctx)
 }
 
-func (e *emitter) timeless() bool { return true }
+func (e *emitter) pace() Pace { return ByBatch }
 
 // add puts the records of a batch into the buffer.
 func (e *emitter) add(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {

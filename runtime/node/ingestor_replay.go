@@ -115,7 +115,9 @@ func (d *decoded) slice(from, to int) *decoded {
 	return part
 }
 
-func (n *ingestor) timeless() bool { return true }
+func (n *ingestor) pace() Pace { return ByBatch }
 
 // LogsRefusals reports whether the policy for records that do not decode is LOG.
-func (n *Ingestor) LogsRefusals() bool { return n.work.plan.GeneralError == revision.ErrorActionLog }
+func (n *Ingestor) LogsRefusals() bool {
+	return n.work.refusals == nil && n.work.plan.GeneralError == revision.ErrorActionLog
+}

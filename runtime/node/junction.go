@@ -25,7 +25,7 @@ func (sideRelays) VisitJunction(*revision.Junction) []uint32         { return ni
 
 func (j *junction) process(ctx context.Context, r *rows) { j.task.fanOut(ctx, r) }
 
-func (j *junction) timeless() bool { return true }
+func (j *junction) pace() Pace { return ByBatch }
 
 func (j *junction) sameAs(next transform) bool {
 	_, same := next.(*junction)

@@ -47,8 +47,8 @@ type hooks interface {
 	flush(ctx context.Context)
 	// overdue reports whether tick has left work that must be done before the next batch.
 	overdue() bool
-	// timeless reports whether the results are the same whenever the rows arrive, and however they are cut into batches.
-	timeless() bool
+	// pace returns the fastest one at which the results are those of records that arrive one by one.
+	pace() Pace
 	// urgentFrom returns the time before which a deadline may be met late, and false if it may always be. A replay
 	// stops its clock for urgent deadlines only.
 	urgentFrom(now int64) (int64, bool)
@@ -102,6 +102,6 @@ func (noHooks) overdue() bool               { return false }
 func (noHooks) retains() int                { return 0 }
 func (noHooks) earliest() int64             { return math.MaxInt64 }
 func (noHooks) owes() bool                  { return false }
-func (noHooks) timeless() bool              { return false }
+func (noHooks) pace() Pace                  { return ByInstant }
 
 func (noHooks) urgentFrom(int64) (int64, bool) { return math.MinInt64, true }

@@ -32,16 +32,21 @@ func PaceOf(tasks []*Task, from *Task) Pace {
 	if evicts || readers && from.reachesState(tasks, map[*relay.Relay]bool{}) {
 		return ByRecord
 	}
-	if Timeless(tasks) {
-		return ByBatch
+	return paceOfAll(tasks)
+}
+
+func paceOfAll(tasks []*Task) Pace {
+	pace := ByBatch
+	for _, t := range tasks {
+		if pace = max(pace, t.work.pace()); t.readsClock || t.states != nil {
+			pace = max(pace, ByInstant)
+		}
 	}
-	return ByInstant
+	return pace
 }
 
 // Timeless reports whether no result of a graph depends on when its rows arrive.
-func Timeless(tasks []*Task) bool {
-	return !slices.ContainsFunc(tasks, func(t *Task) bool { return t.readsClock || t.states != nil || !t.work.timeless() })
-}
+func Timeless(tasks []*Task) bool { return paceOfAll(tasks) == ByBatch }
 
 // reachesState reports whether rows of the task can come to a materialized relay.
 func (t *Task) reachesState(tasks []*Task, seen map[*relay.Relay]bool) bool {

@@ -103,12 +103,13 @@ func (w *windowProcessor) urgentFrom(now int64) (int64, bool) {
 	return max(due, clock.Add(now, clock.Sub(now, due)/8)), pending
 }
 
-// timeless holds for windows that are told by the rows alone, unless a branch can end while its window is open.
-func (w *windowProcessor) timeless() bool {
-	if w.plan.Alignment != nil {
-		return w.task.outlives(clock.Add(w.plan.Width.Duration, w.plan.Alignment.Lateness))
+// pace allows batches for windows that are told by the rows alone, unless a branch can end while its window is open.
+func (w *windowProcessor) pace() Pace {
+	aligned := w.plan.Alignment
+	if aligned != nil && w.task.outlives(clock.Add(w.plan.Width.Duration, aligned.Lateness)) || w.plan.Width.Duration == 0 && w.task.branches == nil {
+		return ByBatch
 	}
-	return w.plan.Width.Duration == 0 && w.task.branches == nil
+	return ByInstant
 }
 
 // overdue reports whether a barrier has shown windows to be over that are still open.

@@ -60,7 +60,7 @@ func Run(ctx context.Context, environment Environment) int {
 func explain(err error) *output.Problem {
 	var problem *output.Problem
 	var typed failure.Failure
-	if !errors.As(err, &problem) && !errors.As(err, &typed) {
+	if !errors.As(err, &problem) && !errors.As(err, &typed) && !errors.Is(err, context.Canceled) {
 		err = &failure.UsageError{Reason: err.Error()}
 	}
 	return output.Because("", err)

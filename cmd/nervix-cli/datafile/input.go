@@ -174,17 +174,13 @@ func (in *Input) fill(size int, patience time.Duration) error {
 		}
 		in.text = append(in.buffer[:0], in.text...)
 	}
-	before := len(in.text)
-	for in.idle = false; len(in.text) < size && !in.ended; {
-		if len(in.text) > before && in.pipe != nil && !in.pipe.ready(patience) {
-			in.idle = true
-			break
-		}
+	for in.idle = false; len(in.text) < size && !in.ended && !in.idle; {
 		n, err := in.reader.Read(in.text[len(in.text):size])
 		in.text, in.ended = in.text[:len(in.text)+n], errors.Is(err, io.EOF)
 		if err != nil && !in.ended {
 			return in.failed(err)
 		}
+		in.idle = in.pipe != nil && n > 0 && !in.pipe.ready(patience)
 	}
 	return nil
 }

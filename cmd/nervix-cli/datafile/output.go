@@ -3,9 +3,9 @@ package datafile
 import (
 	"bufio"
 	"cmp"
+	"crypto/rand"
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -68,7 +68,7 @@ func (o *Output) open(path string) (err error) {
 		_ = o.file.Close() // nothing was written
 		mode = info.Mode().Perm()
 	}
-	partial := filepath.Join(filepath.Dir(path), fmt.Sprintf(".nervix-%d-%p.partial", os.Getpid(), o))
+	partial := filepath.Join(filepath.Dir(path), ".nervix-"+rand.Text()+".partial")
 	o.file, err = os.OpenFile(partial, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	o.final = path
 	return err

@@ -41,7 +41,7 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 	if in.table != nil {
 		return in.table, nil
 	}
-	if bytes.IndexByte(in.text[:min(len(in.text), 1024)], 0) >= 0 {
+	if first, _ := firstLine(in.text, true); bytes.IndexByte(first, 0) >= 0 {
 		return nil, unusable(in.Name, "it is binary, or UTF-16 without a byte order mark; save it as UTF-8 text")
 	}
 	switch in.Format {

@@ -241,7 +241,7 @@ func (r *running) conclude(left []execution.Leftover, feeds []execution.Feed) {
 	}
 	for _, node := range left {
 		if node.Retained > 0 {
-			r.Remark(fmt.Sprintf("%s still holds %d row(s) in windows that are not full", report.Name(node.Node), node.Retained))
+			r.Remark(fmt.Sprintf("%s still holds %d row(s) for windows that more rows would fill", report.Name(node.Node), node.Retained))
 		}
 		if node.Waiting > 0 {
 			r.Remark(fmt.Sprintf("%s still holds %d row(s) that wait for materialized state", report.Name(node.Node), node.Waiting))

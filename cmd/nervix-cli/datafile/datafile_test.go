@@ -1,0 +1,248 @@
+package datafile
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/iotest"
+	"unicode/utf16"
+
+	"github.com/stretchr/testify/require"
+	"go.uber.org/goleak"
+	"pgregory.net/rapid"
+
+	"nervix/generated/datatype"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/codec/json"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+func tableOf(columns ...Column) Table {
+	table := Table{Schema: &revision.Schema{}}
+	for _, column := range columns {
+		table.Schema.Fields = append(table.Schema.Fields, revision.Field{Name: column.Name, Type: column.Type, Nullable: true})
+		table.Fields = append(table.Fields, column.Wire())
+	}
+	return table
+}
+
+// copyRows decodes an input by a table and writes its rows. It returns the failures of records.
+func copyRows(in *Input, table Table, out *Output) (failures []string, err error) {
+	cut, err := in.Objects(table.Fields)
+	if err != nil {
+		return nil, err
+	}
+	decoder, err := json.NewDecoder(table.Codec(true), table.Schema)
+	if err = errors.Join(err, out.Begin(table)); err != nil {
+		return nil, err
+	}
+	for {
+		piece, err := cut()
+		if errors.Is(err, io.EOF) {
+			return failures, out.Close()
+		} else if err != nil {
+			return nil, err
+		}
+		for _, refusal := range piece.Refused {
+			failures = append(failures, refusal.Error())
+		}
+		payloads := piece.Single()
+		for i, record := range payloads.Records {
+			if err := decoder.Append(record); err != nil {
+				failures = append(failures, fmt.Sprintf("line %d: %s", payloads.Piece.Starts[i].Lines+1, errors.Unwrap(err)))
+			}
+		}
+		if columns, rows := decoder.Finish(); rows > 0 {
+			if err := out.Rows(columns, rows); err != nil {
+				return nil, err
+			}
+		}
+	}
+}
+
+// asJSON reads a stream with the schema that is inferred from it.
+func asJSON(ctx context.Context, from io.Reader, format Format) (string, []string, error) {
+	in, err := Open(ctx, Standard, from, format)
+	if err != nil {
+		return "", nil, err
+	}
+	defer in.Close()
+	var inference Inference
+	if err := inference.Sample(in, 100); err != nil || len(inference.Columns) == 0 {
+		return "", nil, err
+	}
+	var written strings.Builder
+	out, _ := Create(Standard, &written, JSON)
+	failures, err := copyRows(in, tableOf(inference.Columns...), out)
+	return written.String(), failures, err
+}
+
+func wide(text string) string {
+	bytes := []byte{0xff, 0xfe}
+	for _, unit := range utf16.Encode([]rune(text)) {
+		bytes = append(bytes, byte(unit), byte(unit>>8))
+	}
+	return string(bytes)
+}
+
+func TestFilesAsPeopleSaveThemGiveTheSameRows(t *testing.T) {
+	const want = `{"id":1,"name":"Zoë, \"Z\"","price":1.5,"ok":true}` + "\n" + `{"id":2,"price":-20.0,"ok":false}` + "\n"
+	const csv = "id,name,price,ok\n1,\"Zoë, \"\"Z\"\"\",1.5,true\n2,,-20,false\n"
+	for name, text := range map[string]string{
+		"lines":              want,
+		"lines with CRLF":    "\ufeff\r\n" + strings.ReplaceAll(want, "\n", "\r\n\r\n"),
+		"lines in UTF-16":    wide(want),
+		"an array":           "[" + strings.Replace(want, "\n", ",", 1) + "]",
+		"documents":          strings.ReplaceAll(want, `,"`, ",\n  \""),
+		"CSV":                csv,
+		"no last line end":   strings.TrimSpace(csv),
+		"CRLF and a mark":    "\ufeff" + strings.ReplaceAll(csv, "\n", "\r\n"),
+		"carriage returns":   strings.ReplaceAll(csv, "\n", "\r"),
+		"UTF-16":             wide(csv),
+		"a title":            "Export of today\n\n" + csv + "\n,,,\n",
+		"a filled title":     "Export,,,\n" + csv,
+		"a German export":    "sep=;\nid;name;price;ok\n1;\"Zoë, \"\"Z\"\"\";1,5;TRUE\n2;;-20;False\n",
+		"tabs":               "id\tname\tprice\tok\n1\tZoë, \"Z\"\t1.5\ttrue\n2\t\t-20\tfalse\n",
+		"blanks and padding": "id, name, price, ok\n 1,\"Zoë, \"\"Z\"\"\", 1.50 , true,\n2,,-2e1,false,\n",
+	} {
+		for _, from := range []io.Reader{strings.NewReader(text), iotest.OneByteReader(strings.NewReader(text))} {
+			got, failures, err := asJSON(t.Context(), from, "")
+			require.NoError(t, err, name)
+			require.Empty(t, failures, name)
+			require.Equal(t, want, got, name)
+		}
+	}
+}
+
+func TestInferenceKeepsValuesAsTheyWere(t *testing.T) {
+	for text, want := range map[string]string{
+		`{"a":{"b":[1,null]},"m":1,"l":[],"u":18446744073709551615,"h":1e999}|{"a":null,"m":"x","l":["y"],"u":0}`: `{"a":{"b":[1,null]},"m":1,"l":[],"u":18446744073709551615,"h":1e999}|{"m":"x","l":["y"],"u":0}`,
+		`{"n":1,"s":-1}|{"n":0.5,"s":18446744073709551615}`:                                                       `{"n":1.0,"s":-1}|{"n":0.5,"s":18446744073709551615}`,
+		`zip,phone,mixed,a,a,|007,+49,1,"",x,y|123,1,x,,x,y`:                                                      `{"zip":"007","phone":"+49","mixed":"1","a":"","a_column_5":"x","column_6":"y"}|{"zip":"123","phone":"1","mixed":"x","a_column_5":"x","column_6":"y"}`,
+		`first line||second, line`:                                                                                `{"line":"first line"}|{"line":"second, line"}`,
+		`::1 - ann b [10/Oct/2000:13:55:36 -0700] "GET /a b HTTP/1.0" 503 -|w.test:443 10.0.0.1 - - [10/Oct/2000:13:55:37 +0000] "\x16" 400 7 "-" "a \"b\"" 0.5`: `{"host":"::1","client":"::1","user":"ann b","time":"2000-10-10T20:55:36+00:00","method":"GET","path":"/a b","protocol":"HTTP/1.0","status":503}|` +
+			`{"host":"w.test","client":"10.0.0.1","time":"2000-10-10T13:55:37+00:00","path":"\\x16","status":400,"bytes":7,"agent":"a \"b\""}`,
+	} {
+		got, failures, err := asJSON(t.Context(), strings.NewReader(strings.ReplaceAll(text, "|", "\n")), "")
+		require.NoError(t, err)
+		require.Empty(t, failures)
+		require.Equal(t, strings.ReplaceAll(want, "|", "\n")+"\n", got)
+	}
+}
+
+func TestDamagedRowsAreNamedAndCostNoNeighbour(t *testing.T) {
+	got, failures, err := asJSON(t.Context(), strings.NewReader("a,b\n1,\"x\ny\"\n2\n3,\"open\n4,\xff\n5,z\n"), CSV)
+	require.NoError(t, err)
+	require.Equal(t, "{\"a\":1,\"b\":\"x\\ny\"}\n{\"a\":5,\"b\":\"z\"}\n", got)
+	require.Equal(t, []string{
+		"line 4: malformed CSV: the row has 1 cells and the header 2", "line 5: malformed CSV: a quoted cell does not end with its quote",
+		"line 6: malformed JSON: field 'b': a string is not UTF-8",
+	}, failures)
+}
+
+var everyKind = tableOf(
+	Column{Name: "Some text", Type: text}, Column{Name: "i", Type: integer}, Column{Name: "u", Type: unsigned}, Column{Name: "f", Type: float},
+	Column{Name: "small", Type: datatype.Type{Kind: datatype.KindI8}}, Column{Name: "b", Type: boolean}, Column{Name: "at", Type: datetime},
+	Column{Name: "list", Type: datatype.Type{Kind: datatype.KindVec, Element: &text}},
+)
+
+func convert(t require.TestingT, from, to string) {
+	in, err := Open(context.Background(), from, nil, "")
+	require.NoError(t, err)
+	defer in.Close()
+	out, err := Create(to, nil, "")
+	require.NoError(t, err)
+	failures, err := copyRows(in, everyKind, out)
+	require.NoError(t, err)
+	require.Empty(t, failures)
+}
+
+func TestEveryFormatGivesBackWhatWasWritten(t *testing.T) {
+	folder := t.TempDir()
+	at := func(name string) string { return filepath.Join(folder, name) }
+	texts := rapid.OneOf(rapid.String(), rapid.StringOf(rapid.SampledFrom([]rune("'=+-@\",;\r\n\t a1\ufeff"))))
+	rapid.Check(t, func(t *rapid.T) {
+		var lines []byte
+		for range rapid.IntRange(0, 5).Draw(t, "rows") {
+			lines = fmt.Appendf(lines, `{"i":%d,"u":%d,"f":%g,"small":%d,"b":%t`, rapid.Int64().Draw(t, "i"), rapid.Uint64().Draw(t, "u"),
+				rapid.Float64().Draw(t, "f"), rapid.Int8().Draw(t, "small"), rapid.Bool().Draw(t, "b"))
+			if rapid.Bool().Draw(t, "all") {
+				value := appendText(nil, texts.Draw(t, "text"))
+				lines = fmt.Appendf(lines, `,"Some text":%[1]s,"list":[%[1]s,""],"at":"1969-12-31T23:59:59.000000001Z"`, value)
+			}
+			lines = append(lines, "}\n"...)
+		}
+		require.NoError(t, os.WriteFile(at("in.jsonl"), lines, 0o600))
+		name := "rows" + rapid.SampledFrom([]string{".jsonl", ".csv", ".TSV", ".arrow", ".arrows", ".parquet"}).Draw(t, "format") +
+			rapid.SampledFrom([]string{"", "", "", ".gz", ".zst", ".xz", ".lz4"}).Draw(t, "compression")
+		convert(t, at("in.jsonl"), at("want.jsonl"))
+		convert(t, at("in.jsonl"), at(name))
+		convert(t, at(name), at("got.jsonl"))
+		want, _ := os.ReadFile(at("want.jsonl"))
+		got, _ := os.ReadFile(at("got.jsonl"))
+		require.Equal(t, string(want), string(got))
+	})
+}
+
+func TestCutShortFilesAreRefused(t *testing.T) {
+	folder := t.TempDir()
+	source := filepath.Join(folder, "in.jsonl")
+	require.NoError(t, os.WriteFile(source, bytes.Repeat([]byte(`{"i":1,"Some text":"abc"}`+"\n"), 1000), 0o600))
+	for _, name := range []string{"a.jsonl.gz", "a.csv.zst", "a.jsonl.xz", "a.parquet", "a.arrow", "a.arrows"} {
+		convert(t, source, filepath.Join(folder, name))
+		whole, err := os.ReadFile(filepath.Join(folder, name))
+		require.NoError(t, err)
+		_, _, err = asJSON(t.Context(), bytes.NewReader(whole[:len(whole)*2/3]), "")
+		require.ErrorIs(t, err, failure.ClassConfiguration, name)
+	}
+}
+
+func TestSpreadsheetsGetNoFormula(t *testing.T) {
+	for value, want := range map[string]string{"=1+1": "'=1+1", "@a": "'@a", "-2+cmd": "'-2+cmd", "'=1": "''=1", "-12.5": "-12.5", "+49 (30) 1": "+49 (30) 1", "it's": "it's"} {
+		require.Equal(t, want, string((&csvWriter{}).appendText(nil, value)))
+		require.Equal(t, value, string((&csvWriter{formulas: true}).appendText(nil, value)))
+	}
+}
+
+func TestAnAbandonedOutputLeavesTheEarlierFile(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "out.csv")
+	require.NoError(t, os.WriteFile(path, []byte("earlier"), 0o600))
+	out, err := Create(path, nil, "")
+	require.NoError(t, err)
+	require.NoError(t, errors.Join(out.Begin(everyKind), out.Flush()))
+	out.Abandon()
+	left, _ := os.ReadDir(filepath.Dir(path))
+	text, _ := os.ReadFile(path)
+	require.Len(t, left, 1)
+	require.Equal(t, "earlier", string(text))
+}
+
+type endless struct{}
+
+func (endless) Read(to []byte) (int, error) { return copy(to, bytes.Repeat([]byte("x"), len(to))), nil }
+
+func TestAnEndlessRecordIsRefused(t *testing.T) {
+	_, _, err := asJSON(t.Context(), endless{}, Text)
+	require.ErrorContains(t, err, "has more than 64 MiB")
+}
+
+func FuzzText(f *testing.F) {
+	for _, seed := range []string{"a,b\n1,\"2\"\"\n", "[{\"a\":1},\n{\"a\":[]}", `h - - [1] "GET / HTTP/1" 200 1 "a\"`, "sep=;\n;\r"} {
+		f.Add(seed)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		for _, format := range []Format{JSON, CSV, Access, Text} {
+			if _, _, err := asJSON(t.Context(), strings.NewReader(text), format); err != nil {
+				require.ErrorIs(t, err, failure.ClassConfiguration)
+			}
+		}
+	})
+}
