@@ -79,6 +79,7 @@ BASE ?=
 BENCHFLAGS ?=
 bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
 	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
+	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
 	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
 
 BENCHTIME ?= 0.2s

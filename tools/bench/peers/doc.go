@@ -29,6 +29,12 @@
 //   - Everything listens on loopback. What was started is ended by its process id, also when the
 //     benchmark ends early.
 //
+// # Between files
+//
+// The rows f1 and f2 (files.go) compare nervix-cli run with DuckDB, Miller and jq on one file of a million records.
+// Each is a whole process, and the first result of each is checked record by record. The command fails when a
+// result is wrong or run takes 150 MB. make bench installs the three from conda-forge if it finds micromamba.
+//
 // # Against a commit
 //
 // With -base no peer runs. The commit is built below the folder of the programs, and each row runs in
