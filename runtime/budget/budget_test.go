@@ -238,3 +238,16 @@ func BenchmarkAccount(b *testing.B) {
 		account.Add(-100)
 	}
 }
+
+func TestAnIntakeIsPausedWithoutWaitingForTheWatcher(t *testing.T) {
+	b, intake := testing1000(new(atomic.Int64)), &source{}
+	defer b.Enlist(intake)()
+	relays := b.Open(metric.HoldingRelays, "d", "o")
+	b.Open(metric.HoldingClients, "d", "o").Add(100)
+	relays.Add(999)
+	b.Heed()
+	require.False(t, intake.paused.Load(), "what client libraries hold must not undo a resume")
+	relays.Add(1)
+	b.Heed()
+	require.True(t, intake.paused.Load())
+}

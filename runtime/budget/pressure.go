@@ -76,6 +76,19 @@ func (b *Budget) Run(ctx context.Context) {
 	}
 }
 
+// Heed begins pressure at once when the accounts are at the high watermark. An intake calls it before it takes
+// records. Run would notice too, but on a busy machine intakes can take many megabytes before it gets a processor.
+func (b *Budget) Heed() {
+	if b == nil || b.reserved.Load() < b.config.High {
+		return
+	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if used := b.reserved.Load() - b.lying(); used >= b.config.High {
+		b.pauseAll(used)
+	}
+}
+
 // used is what counts against the watermarks.
 func (b *Budget) used(fresh bool) int64 { return max(b.reserved.Load(), b.config.Heap(fresh)) }
 

@@ -80,6 +80,7 @@ func (n *ingestor) enter() *connector.Held {
 	if held := n.holds.current.Load(); held != nil {
 		return held
 	}
+	n.task.env.Budget.Heed()
 	n.entering.Add(1)
 	held := n.holds.current.Load()
 	if held != nil {
