@@ -124,6 +124,7 @@ func branchColumns(schema *revision.Schema, keys batch.Keys, count int) []arrow.
 	for i, field := range schema.Fields {
 		builder := array.NewBuilder(memory.DefaultAllocator, columnar.ArrowType(field.Type))
 		distinct := max(len(keys.Table), 1)
+		builder.Reserve(distinct)
 		for ordinal := range distinct {
 			var value any
 			if len(keys.Table) > 0 {

@@ -32,6 +32,7 @@ type windowProcessor struct {
 	keySchema *revision.Schema
 	windowStates
 	found   []*window // those of the batch in process, in the order of its key table
+	spare   sparePanes
 	probe   probe
 	resumed *upstream // whose sources were told how far they had come
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
@@ -368,8 +369,8 @@ func tableOf(list []*branch.Key) batch.Keys {
 	if list[0] == nil {
 		return batch.Keys{}
 	}
-	ordinals := map[*branch.Key]uint32{}
-	keys := batch.Keys{Row: make([]uint32, len(list))}
+	ordinals := make(map[*branch.Key]uint32, len(list))
+	keys := batch.Keys{Row: make([]uint32, len(list)), Table: make([]*branch.Key, 0, len(list))}
 	for i, key := range list {
 		ordinal, known := ordinals[key]
 		if !known {

@@ -53,7 +53,7 @@ func (w *windowProcessor) arriveAligned(state *window, at, mark int64, values ar
 		state.start = first
 		w.due.arm(state, clock.Add(first, w.grid.width))
 	}
-	w.retain(state, state.paneOf(first, last, len(values)), at, values, row)
+	w.retain(state, state.paneOf(first, last, len(values), &w.spare), at, values, row)
 	if at > w.latest && at <= now {
 		w.latest, w.arrived = at, w.running.total
 		if w.due.expired(clock.Sub(at, w.plan.Alignment.Lateness)) != nil {
@@ -64,7 +64,7 @@ func (w *windowProcessor) arriveAligned(state *window, at, mark int64, values ar
 }
 
 // paneOf returns the pane of the rows that count in the windows with starts from first to last.
-func (w *window) paneOf(first, last int64, arguments int) *pane {
+func (w *window) paneOf(first, last int64, arguments int, spare *sparePanes) *pane {
 	if n := len(w.panes); n > 0 && w.panes[n-1].last == last && w.panes[n-1].first == first {
 		return w.panes[n-1]
 	}
@@ -72,9 +72,39 @@ func (w *window) paneOf(first, last int64, arguments int) *pane {
 		return cmp.Or(cmp.Compare(p.last, last), cmp.Compare(p.first, first))
 	})
 	if !found {
-		w.panes = slices.Insert(w.panes, at, &pane{first: first, last: last, values: make([]series, arguments)})
+		w.panes = slices.Insert(w.panes, at, spare.take(arguments))
+		w.panes[at].first, w.panes[at].last = first, last
 	}
 	return w.panes[at]
+}
+
+// sparePanes are emptied panes. With many branches and few rows in each window, making panes costs as much as filling them.
+type sparePanes struct{ list []*pane }
+
+const (
+	// mostSparePanes bounds the spare panes, and spareRows the room of each.
+	mostSparePanes, spareRows = 4096, 32
+	// fewPanes is the length up to which a list of panes keeps its storage when the first one leaves.
+	fewPanes = 8
+)
+
+func (s *sparePanes) take(arguments int) (p *pane) {
+	last := len(s.list) - 1
+	if last < 0 {
+		return &pane{values: make([]series, arguments)}
+	}
+	p, s.list = s.list[last], s.list[:last]
+	return p
+}
+
+// keep empties a pane for the next window, and reports whether it was wanted.
+func (s *sparePanes) keep(p *pane) bool {
+	if len(s.list) == mostSparePanes || cap(p.times) > spareRows {
+		return false
+	}
+	p.leave(p.rows())
+	p.bytes, p.saved, s.list = 0, 0, append(s.list, p)
+	return true
 }
 
 // closeAligned emits the earliest window of a branch, and forgets the rows for which it was the last one.
@@ -86,8 +116,14 @@ func (w *windowProcessor) closeAligned(state *window, now int64) {
 		p := state.panes[0]
 		w.depart(state, p, p.rows(), end)
 		w.rows, w.bytes = w.rows-p.rows(), w.bytes-p.bytes
-		*p, state.panes[0] = pane{}, nil
-		state.panes = state.panes[1:]
+		if state.panes[0] = nil; len(state.panes) <= fewPanes {
+			state.panes = shift(state.panes, 1)
+		} else {
+			state.panes = state.panes[1:]
+		}
+		if w.saved.kept || !w.spare.keep(p) { // a capture may still list the pane
+			*p = pane{}
+		}
 	}
 	if len(state.panes) == 0 {
 		state.rewritten = true

@@ -308,7 +308,7 @@ func (r *restoredWindows) addRows(from nodestate.Table) {
 	for row, at := range from.Integers(savedTime) {
 		w := r.window(incarnations.Value(row))
 		if r.plan.Alignment != nil {
-			w.paneOf(from.Integers(firsts)[row], aligned.last(at), len(values)).append(at, values, row)
+			w.paneOf(from.Integers(firsts)[row], aligned.last(at), len(values), new(sparePanes)).append(at, values, row)
 			continue
 		}
 		if w.append(at, values, row); w.rows() == 1 {
