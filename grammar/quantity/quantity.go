@@ -212,3 +212,17 @@ func Float(text string) (float64, error) {
 	}
 	return value, nil
 }
+
+// IsCalendar reports whether a duration has months or years. Duration reads them as their mean lengths.
+func IsCalendar(text string) bool {
+	for text != "" {
+		number, word, rest := split(text)
+		if timeUnits[word].nanoseconds > 7*day {
+			return true
+		}
+		if text = rest; number+word == "" {
+			break
+		}
+	}
+	return false
+}

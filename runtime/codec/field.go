@@ -14,8 +14,8 @@ type Field struct {
 	Name     string
 	Kind     datatype.Kind
 	Optional bool
-	// Verbatim tells that a STRING holds any JSON value as its text.
-	Verbatim bool
+	// Verbatim tells that a STRING holds any JSON value as its text. With Others, it holds the members that no field names.
+	Verbatim, Others bool
 	// Items describes the elements of a collection; nil for scalars.
 	Items *Field
 	// Epoch is the unit of a DATETIME that is a number on the wire; 0 for text. Whole tells that it has no fraction.
@@ -58,13 +58,14 @@ func Fields(of *revision.Codec, wire *revision.FieldWire, schema *revision.Schem
 		external, inner := &wire.Fields[i], &schema.Fields[i]
 		epoch, whole := Epoch(of, i), external.Type == revision.WireTypeInteger
 		counted := epoch != 0 && inner.Type.Kind == datatype.KindDatetime && (whole || external.Type == revision.WireTypeNumber)
-		// No codec of NSPL pairs these two. Schemas that are inferred from a file do, for what has no type.
-		verbatim := wire.Format == revision.FieldFormatJson && external.Type == revision.WireTypeObject && inner.Type.Kind == datatype.KindString
+		// No codec of NSPL pairs OBJECT or NULL with a STRING. Schemas that are inferred from a file do, for what has no type.
+		others := external.Type == revision.WireTypeNull
+		verbatim := wire.Format == revision.FieldFormatJson && (others || external.Type == revision.WireTypeObject) && inner.Type.Kind == datatype.KindString
 		if !counted && !verbatim && (epoch != 0 || !fits(external, inner.Type.Kind)) {
 			return nil, &failure.CodecMismatch{Codec: of.Name, Name: inner.Name}
 		}
 		fields[i] = NewField(external.Name, &inner.Type, external.Optional && inner.Nullable)
-		fields[i].Epoch, fields[i].Whole, fields[i].Verbatim = epoch, whole, verbatim
+		fields[i].Epoch, fields[i].Whole, fields[i].Verbatim, fields[i].Others = epoch, whole, verbatim, others
 	}
 	return fields, nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -50,8 +51,10 @@ func (r *applying) run(ctx context.Context, path string) error {
 	if err != nil {
 		return (&failure.ReadFailed{Path: path}).WithCause(failure.Safe(err))
 	}
+	text = apply.Unified(text)
 	file, err := apply.Read(text, strings.ToLower(r.settings.Domain))
 	if err == nil {
+		file.Beside(filepath.Dir(path))
 		r.settings.Domain = "" // It may not exist yet.
 		ctx, stop := r.Interruptible(ctx)
 		defer stop()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -63,6 +64,8 @@ type running struct {
 	shown, printed int
 	failed         map[failure.Code]int
 	inputs         []*datafile.Input
+	// sampled counts the records from which a schema was inferred.
+	sampled int
 }
 
 // shortFlags describe the graph of the short form.
@@ -75,7 +78,12 @@ func (a *application) replayCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, arguments []string) error {
 			ctx, stop := a.Interruptible(c.Context())
 			defer stop()
-			return r.run(ctx, arguments, c.Flags().Changed)
+			err := r.run(ctx, arguments, c.Flags().Changed)
+			if errors.Is(err, context.Canceled) {
+				a.printer.Remark("interrupted; no file was written")
+				return ended(output.ExitInterrupted)
+			}
+			return err
 		},
 	}
 	flags := command.Flags()
@@ -136,7 +144,7 @@ func (r *running) run(ctx context.Context, arguments []string, given func(flag s
 	}
 	if graph == nil {
 		var err error
-		if graph, err = r.draw(); graph == nil {
+		if graph, err = r.draw(given("sample")); graph == nil {
 			return err
 		}
 	}
@@ -182,8 +190,8 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 		to         *time.Duration
 	}{{"window", r.window, &r.short.Window}, {"step", r.step, &r.short.Step}, {"lateness", r.lateness, &r.short.Lateness}} {
 		parsed, err := quantity.Duration(span.text)
-		if *span.to = time.Duration(parsed.Nanoseconds); given(span.flag) && (err != nil || *span.to == 0 && span.flag != "lateness" || *span.to > mostSpan) {
-			return misuse("--%s takes a duration of at most 50 years, such as 30s, 5m or 1h", span.flag)
+		if *span.to = time.Duration(parsed.Nanoseconds); given(span.flag) && (err != nil || quantity.IsCalendar(span.text) || *span.to == 0 && span.flag != "lateness" || *span.to > mostSpan) {
+			return misuse("--%s takes a duration such as 30s, 5m or 7d, of at most 50 years; months and years have no fixed length", span.flag)
 		}
 	}
 	switch {
@@ -301,22 +309,22 @@ func sameFile(a, b string) bool {
 }
 
 // draw returns the graph of the short form; nil when there is nothing to run.
-func (r *running) draw() (*replay.Graph, error) {
-	var inference datafile.Inference
+func (r *running) draw(patient bool) (*replay.Graph, error) {
+	r.short.Time, r.job.Time = r.job.Time, ""
+	inference := datafile.Inference{Paths: r.short.Paths(), Patient: patient}
 	for _, in := range r.inputs {
 		if err := inference.Sample(in, r.job.Sample); err != nil {
 			return nil, err
 		}
 	}
+	r.short.Passing, r.sampled = r.commonFormat(), inference.Sampled
 	if len(inference.Columns) == 0 {
-		r.printer.Remark("the input has no field, so nothing was written")
-		return nil, nil
+		return nil, r.job.Empty()
 	}
-	r.short.Time, r.job.Time = r.job.Time, ""
 	drawn, err := r.short.Draw(inference.Columns)
 	if mistake, is := errors.AsType[*replay.Mistake](err); is {
 		problem := output.Because(mistake.Text, mistake.Err)
-		problem.Where = mistake.Flag + "; --print-schema shows the fields"
+		problem.Where = mistake.Flag + "; --print-schema shows the fields of the first records"
 		r.printer.Problem(problem)
 		err = exitUnusable
 	}
@@ -328,11 +336,38 @@ func (r *running) draw() (*replay.Graph, error) {
 	case r.printGraph:
 		return nil, r.printer.Text(drawn.Script)
 	}
-	graph, findings := drawn.Graph()
+	lean, err := r.short.Lean(inference.Columns, drawn)
+	if err != nil {
+		return nil, err
+	}
+	for _, remark := range drawn.Remarks {
+		r.printer.Remark(remark)
+	}
+	graph, findings := lean.Graph()
 	if graph == nil {
-		return nil, r.mistakes("--print-graph", drawn.Script, findings)
+		return nil, r.mistakes("the graph of the flags", lean.Script, findings)
 	}
 	return graph, nil
+}
+
+// commonFormat returns JSON or CSV if all files are of that kind.
+func (r *running) commonFormat() datafile.Format {
+	all := map[datafile.Format]bool{}
+	for _, in := range r.inputs {
+		all[in.Format] = all[in.Format] || !in.Empty()
+	}
+	for _, out := range r.job.Outputs {
+		all[datafile.FormatOf(out.Path, r.job.Format)] = true
+	}
+	maps.DeleteFunc(all, func(_ datafile.Format, used bool) bool { return !used })
+	if len(all) == 1 && all[datafile.JSON] {
+		return datafile.JSON
+	}
+	delete(all, datafile.CSV)
+	if delete(all, datafile.TSV); len(all) == 0 {
+		return datafile.CSV
+	}
+	return ""
 }
 
 // ballastBytes is heap that is never touched, and so takes no memory. Without it the collector would run
@@ -341,6 +376,8 @@ const ballastBytes = 16 << 20
 
 func (r *running) execute(ctx context.Context, graph *replay.Graph) error {
 	defer runtime.KeepAlive(make([]byte, ballastBytes))
+	// A replay is one goroutine. On more processors the collector spins, and costs a fifth more CPU time.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	total := 0
 	r.job.Failed = func(f replay.Failure) {
 		code := f.Code
@@ -371,9 +408,7 @@ func (r *running) advise() {
 	if count := r.failed[failure.CodeLateRow]; count > 0 {
 		r.printer.Remark(fmt.Sprintf("%d row(s) were late: sort the input by time, or allow more lateness", count))
 	}
-	if r.short.Time != "" || r.short.Where != "" || len(r.short.Set) > 0 || r.short.Window > 0 {
-		if r.failed[failure.CodeUndeclaredField]+r.failed[failure.CodeFieldType] > 0 {
-			r.printer.Remark(fmt.Sprintf("the schema was inferred from the first %d records; --sample looks at more", r.job.Sample))
-		}
+	if r.sampled > 0 && r.failed[failure.CodeUndeclaredField]+r.failed[failure.CodeFieldType] > 0 {
+		r.printer.Remark(fmt.Sprintf("the schema was inferred from the first %d record(s); --sample N looks at more", r.sampled))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"strings"
@@ -62,10 +63,24 @@ func TestShortFormOfAJunction(t *testing.T) {
 	require.Contains(t, out, "user_agent STRING OPTIONAL NAMED 'User-Agent'")
 	_, errs := d.ends(2, in, "run", "--where", "amout > 1")
 	require.Contains(t, errs, "did you mean 'amount'?")
-	out, errs = d.ends(1, `{"a":1}`+"\n\n"+`{"a":1,"b":2}`+"\n"+`{"a":3}`, "run", "--sample", "1", "--where", "a > 0")
-	require.Equal(t, "{\"a\":1}\n{\"a\":3}\n", out)
-	require.Contains(t, errs, "<standard input>, line 3, column 8: error[undeclared_field]")
-	require.Contains(t, errs, "--sample looks at more")
+	const later = `{"a":1,"b":2}` + "\n\n" + `{"c":[1],"a":2,"b":"x","d":{}}` + "\n" + `{"a":0.5}`
+	out, errs = d.ends(1, later, "run", "--sample", "1", "--where", "a > 0")
+	require.Equal(t, `{"a":1,"b":2}`+"\n"+`{"a":2,"b":"x","c":[1],"d":{}}`+"\n", out)
+	require.Contains(t, errs, "<standard input>, line 4, column 6: error[field_type]")
+	require.Contains(t, errs, "from the first 1 record(s)")
+	_, errs = d.ends(1, later, "run", "--sample", "1", "--out-format", "csv")
+	require.Contains(t, errs, "line 3, column 2: error[undeclared_field]")
+	_, errs = d.ends(0, later, "run", "--where", "b = 'x'")
+	require.Contains(t, errs, "the values of 'b' have no single type")
+	d.gives(`{"Name":"x","name":"y","newField":"x"}`, `{"Name":"x","name":"y"}`, "--set", "newField = Name")
+	d.gives("n,zip 1,10000 2,01234", "n,zip\n1,10000\n2,01234\n", "--sample", "1", "--where", "n > 0", "--out-format", "csv")
+	_, errs = d.ends(1, "n,zip\n1,10000\n2,01234\n", "run", "--sample", "1")
+	require.Contains(t, errs, "line 3: error[field_type]: field 'zip'")
+	_, errs = d.ends(2, `{"status":"500"}`, "run", "--where", "status >= 500")
+	require.Contains(t, errs, "convert the text with AS I64")
+	_, errs = d.ends(2, `{"a":1}`, "run", "--set", "month = time_floor(now(), '1M')")
+	require.Contains(t, errs, "months and years")
+	d.gives(`{"all":2,"from":1,"null":3,"":4}`, `{"all":1,"from":1,"null":3,"":4}`, "--set", "all_ = all_ + 1")
 }
 
 func request(host string, second, status int) string {
@@ -75,18 +90,50 @@ func request(host string, second, status int) string {
 
 func TestErrorsPerMinuteAndHost(t *testing.T) {
 	d := newDesk(t, map[string]string{
-		"new.log": request("a", 3600, 500),
-		"old.log": request("a", 0, 500) + request("a", 61, 503) + request("a", 59, 502) + request("b", 62, 404) + request("b", 130, 500),
+		"rotated.log": "",
+		"new.log":     request("a", 3600, 500),
+		"old.log":     request("a", 0, 500) + request("a", 61, 503) + request("a", 59, 502) + request("b", 62, 404) + request("b", 130, 500),
 	})
 	const want = `{"window_start":"2026-01-01T10:00:00+00:00","host":"a","count":2} {"window_start":"2026-01-01T10:01:00+00:00","host":"a","count":1}
 		{"window_start":"2026-01-01T10:02:00+00:00","host":"b","count":1} {"window_start":"2026-01-01T11:00:00+00:00","host":"a","count":1}`
-	flags := []string{"new.log", "old.log", "--where", "status >= 500", "--window", "1m", "--by", "host"}
+	flags := []string{"rotated.log", "new.log", "old.log", "--where", "status >= 500", "--window", "1m", "--by", "host"}
 	d.gives(want, "", flags...)
 	graph, _ := d.ends(0, "", append([]string{"run", "--print-graph"}, flags...)...)
 	require.NoError(t, os.WriteFile("errors.nspl", []byte(graph), 0o600))
 	d.gives(want, "", "errors.nspl", "old.log", "new.log")
 	_, errs := d.ends(1, "", append([]string{"run", "--lateness", "0s"}, flags...)...)
 	require.Contains(t, errs, "1 row(s) were late")
+}
+
+func TestTheTimesOfUsualLoggers(t *testing.T) {
+	d := newDesk(t, nil)
+	const want = `{"window_start":"2026-03-01T10:00:00+00:00","count":1}`
+	for _, in := range []string{
+		`{"time_local":"01\/Mar\/2026:11:00:05 +0100"}`, `{"at":"2026-03-01 10:00:00,123"}`, `{"at":"2026-03-01T10:00:00"}`, `{"time":1772359200123}`,
+		`{"ts":1772359200.123}`, `{"t":1772359200123456}`, `{"timestamp":1772359200123456789}`, "t,x\n20260301100059,1\n", "2026-03-01 10:00:07 install\n",
+	} {
+		d.gives(want, in, "--window", "1m")
+	}
+	d.gives(want, `{"at":{"Micros":"1772359200123456"}}`, "--window", "1m", "--time", "at.micros")
+	out, errs := d.ends(0, "birth,time\n1980-01-01,2026-03-01 10:00:00\n", "run", "--window", "1m")
+	require.Equal(t, want+"\n", out)
+	require.Contains(t, errs, "the windows go by 'time'")
+}
+
+func TestNestedFieldsAndNulls(t *testing.T) {
+	d := newDesk(t, nil)
+	const first = `{"ts":60,"request":{"host":"a","size":{"in":2}},"http.status":500}`
+	const in = first + "\n" + `{"ts":61,"request":{"host":"a"},"http.status":503}` + "\n" + `{"ts":62,"http.status":200}`
+	d.gives(first, in, "--where", "request.size.in > 1 AND 'request.host' != request.host")
+	d.gives(`{"window_start":"1970-01-01T00:01:00+00:00","request.host":"a","n":2,"sized":1,"bytes":2}`, in, "--where", "http.status >= 500",
+		"--window", "1m", "--time", "ts", "--by", "request.host", "--set", "n = count(*), sized = count(request.size.in), bytes = sum(request.size.in)")
+}
+
+func TestAnEmptyInputGivesAnEmptyOutput(t *testing.T) {
+	d := newDesk(t, map[string]string{"out.csv": "earlier"})
+	d.gives("", "\n", "--where", "a > 1", "--out", "out.csv")
+	d.gives("", "", "out.csv", "--where", "a > 1")
+	d.gives("a,b", "a,b\n", "--out-format", "csv")
 }
 
 func TestAWrongClockMakesNobodyLate(t *testing.T) {
@@ -249,5 +296,27 @@ FAIL sub/totals_test.yaml: failures
 		require.NoError(t, os.WriteFile("x_test.yaml", []byte(text+"\ngraph: sub/totals.nspl"), 0o600))
 		out, _ = d.ends(2, "", "test", "x_test.yaml")
 		require.Contains(t, out, reason)
+	}
+}
+
+// BenchmarkRun is for profiles of the rows f1 and f2 of make bench.
+func BenchmarkRun(b *testing.B) {
+	const records = 500_000
+	var text []byte
+	for i := range records {
+		text = fmt.Appendf(text, `{"id":%d,"value":"%s%c","tenant":"t%d","amount":%.2f,"ts":"%s"}`+"\n", i, strings.Repeat("abcdefghij", 10),
+			'w'+i%2, rand.IntN(1000), rand.Float64()*1e4, time.UnixMilli(int64(i)).AddDate(56, 0, 0).UTC().Format("2006-01-02T15:04:05.000Z"))
+	}
+	path := filepath.Join(b.TempDir(), "in.jsonl")
+	require.NoError(b, os.WriteFile(path, text, 0o600))
+	for name, flags := range map[string][]string{
+		"f1": {"--where", "contains(value, 'x')", "--set", "value = upper(value)"},
+		"f2": {"--window", "1s", "--lateness", "0s", "--by", "tenant", "--set", "n = count(*), total = sum(amount), top = max(amount)"},
+	} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				require.Zero(b, Run(b.Context(), offline(append([]string{"run", path}, flags...), nil, io.Discard, os.Stderr)))
+			}
+		})
 	}
 }

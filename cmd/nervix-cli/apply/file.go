@@ -3,7 +3,9 @@ package apply
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/bounds"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -53,6 +55,23 @@ func Read(text, selected string) (*File, error) {
 		return nil, &failure.NoSelectedDomain{}
 	}
 	return f, nil
+}
+
+// Beside lets the uploads of the file be found from its folder too.
+func (f *File) Beside(folder string) {
+	for _, directories := range f.uploads {
+		for i := range directories {
+			directories[i] = script.Locate(directories[i], folder)
+		}
+	}
+}
+
+// Unified returns a text that was saved with CRLF as it is saved with LF, so that its strings of several lines stay the same.
+func Unified(text string) string {
+	if first, _, _ := strings.Cut(text, "\n"); !strings.HasSuffix(first, "\r") {
+		return text
+	}
+	return strings.ReplaceAll(text, "\r\n", "\n")
 }
 
 // committed returns the statements without the marks of transactions, and without those that are reverted.

@@ -54,6 +54,9 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 	if len(status) != 3 || len(sent) == 0 {
 		return to, size, errNoRequest
 	}
+	if string(sent) == "-" {
+		sent = []byte("0") // that is what Apache means by it
+	}
 	var referrer, agent []byte
 	if rest, is := bytes.CutPrefix(rest, []byte(`"`)); is {
 		referrer, rest = a.quoted(rest)
@@ -78,7 +81,7 @@ func parties(text []byte) (host, client, user []byte) {
 		if name, port, has := bytes.Cut(host, []byte(":")); has && bytes.IndexByte(port, ':') < 0 {
 			host = name
 		}
-		return host, second, user
+		return bytes.TrimSuffix(host, []byte(",")), second, user
 	}
 	return host, host, rest
 }

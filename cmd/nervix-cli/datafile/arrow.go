@@ -9,7 +9,9 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"math/big"
 	"os"
+	"slices"
 	"strconv"
 	"time"
 
@@ -20,10 +22,12 @@ import (
 	"github.com/apache/arrow-go/v18/parquet"
 	"github.com/apache/arrow-go/v18/parquet/file"
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
+	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/instant"
 )
 
 // arrowTable is a file of Arrow or Parquet.
@@ -37,7 +41,7 @@ type arrowTable struct {
 func (in *Input) guarded(read func() error) (err error) {
 	defer func() {
 		if recover() != nil {
-			err = unusable(in.Name, fmt.Sprintf("it is damaged, or no file of %s", in.Format))
+			err = unusable(in.Name, fmt.Sprintf("it is damaged, or uses a part of %s that cannot be read here", in.Format))
 		}
 	}()
 	if err = read(); err != nil && err != io.EOF {
@@ -141,18 +145,68 @@ func (in *Input) seekable() (positioned, error) {
 	return positioned{copied, in}, err
 }
 
+// sampleArrow takes the types from the schema. The first batch shows which columns have values that do not fit theirs.
 func (f *Inference) sampleArrow(in *Input) error {
 	if err := in.openArrow(); err != nil {
 		return err
 	}
-	for _, field := range in.batches.schema.Fields() {
-		column := Column{Type: text, Verbatim: true}
-		if t, has := typeOf(field.Type); has {
-			column = Column{Type: t, Instants: t.Kind == datatype.KindDatetime}
+	return in.guarded(func() error {
+		next := in.batches.next
+		first, err := next()
+		if err != nil && !errors.Is(err, io.EOF) {
+			return err
 		}
-		f.add(field.Name, column, true)
+		in.batches.next = func() (arrow.RecordBatch, error) {
+			in.batches.next = next
+			return first, err
+		}
+		for i, field := range in.batches.schema.Fields() {
+			t, fits := typeOf(field.Type)
+			var values [][]byte
+			if first != nil {
+				value := nullable(first.Column(i))
+				for row := range min(int(first.NumRows()), pieceRecords) {
+					values = append(values, value(nil, row))
+				}
+			}
+			column := Column{Type: text, Verbatim: t.Kind != datatype.KindDatetime}
+			if fits && !slices.ContainsFunc(values, func(value []byte) bool { return string(value) != "null" && !holds(field.Type, &t, value) }) {
+				column = Column{Type: t, Instants: t.Kind == datatype.KindDatetime}
+			}
+			if at := slices.IndexFunc(values, func(value []byte) bool { return string(value) != "null" }); at >= 0 && fits {
+				seen := jsonColumn(values[at])
+				column.Largest, column.Instants, column.Respelled = seen.Largest, seen.Instants, seen.Respelled
+			}
+			f.add(field.Name, column, true)
+			for _, value := range values {
+				f.lift(field.Name, value)
+			}
+		}
+		return nil
+	})
+}
+
+// decimalDigits are the most that every F64 gives back.
+const decimalDigits = 15
+
+// holds reports whether a type holds a value of an Arrow type as it is.
+func holds(from arrow.DataType, t *datatype.Type, value jsontext.Value) bool {
+	switch list, _ := from.(arrow.ListLikeType); {
+	case len(value) == 0 || value.Kind() == 'n':
+		return false
+	case arrow.IsDecimal(from.ID()) && t.Kind == datatype.KindI64:
+		return numberColumn(value).Type.Kind == t.Kind
+	case arrow.IsDecimal(from.ID()):
+		return significant(value) <= decimalDigits
+	case t.Kind == datatype.KindDatetime:
+		_, is := instant.Parse(value[1 : len(value)-1])
+		return is
+	case list != nil:
+		var items []json.RawMessage
+		return json.Unmarshal(value, &items) == nil &&
+			!slices.ContainsFunc(items, func(item json.RawMessage) bool { return !holds(list.Elem(), t.Element, jsontext.Value(item)) })
 	}
-	return nil
+	return t.Kind == datatype.KindString || value.Kind() != '"'
 }
 
 var kinds = map[arrow.Type]datatype.Kind{
@@ -165,10 +219,15 @@ var kinds = map[arrow.Type]datatype.Kind{
 
 // typeOf returns the type that holds the values of an Arrow type; false for structs, maps and lists of them.
 func typeOf(t arrow.DataType) (datatype.Type, bool) {
+	if decimal, is := t.(arrow.DecimalType); is && decimal.GetScale() == 0 {
+		return integer, true
+	}
 	if kind, has := kinds[t.ID()]; has {
 		return datatype.Type{Kind: kind}, true
 	}
 	switch t := t.(type) {
+	case arrow.ExtensionType:
+		return text, true
 	case *arrow.DictionaryType:
 		return typeOf(t.ValueType)
 	case arrow.ListLikeType:
@@ -254,6 +313,8 @@ func appenderOf(column arrow.Array) appender {
 		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row)), 32) }
 	case *array.Float16:
 		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row).Float32()), 32) }
+	case array.ExtensionArray:
+		return func(to []byte, row int) []byte { return appendText(to, c.ValueStr(row)) }
 	case *array.Timestamp:
 		unit := c.DataType().(*arrow.TimestampType).Unit
 		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime(unit)) }
@@ -273,10 +334,16 @@ func appenderOf(column arrow.Array) appender {
 	case array.ListLike:
 		return listAppender(c)
 	}
+	if decimal, is := column.DataType().(arrow.DecimalType); is && decimal.ID() == arrow.DECIMAL128 {
+		// ValueStr goes through a float.
+		return func(to []byte, row int) []byte {
+			return appendScaled(to, column.(*array.Decimal128).Value(row).BigInt(), int(decimal.GetScale()))
+		}
+	}
 	if _, plain := kinds[column.DataType().ID()]; plain {
 		return func(to []byte, row int) []byte { return append(to, column.ValueStr(row)...) }
 	}
-	if _, nested := column.DataType().(arrow.NestedType); !nested {
+	if _, has := typeOf(column.DataType()); has {
 		return func(to []byte, row int) []byte { return appendText(to, column.ValueStr(row)) }
 	}
 	return func(to []byte, row int) []byte {
@@ -301,15 +368,23 @@ func listAppender(column array.ListLike) appender {
 	}
 }
 
-// appendFloat writes NaN as null, which is what data frames mean by it. An infinity becomes text, which the decoder refuses.
+// appendFloat writes NaN as null, which is what data frames mean by it. An infinity becomes text.
 func appendFloat(to []byte, value float64, bits int) []byte {
 	switch {
 	case math.IsNaN(value):
 		return append(to, "null"...)
 	case math.IsInf(value, 0):
-		return append(to, `"infinite"`...)
+		return append(strconv.AppendFloat(append(to, '"'), value, 'g', -1, bits), '"')
 	}
 	return strconv.AppendFloat(to, value, 'g', -1, bits)
+}
+
+// appendScaled writes a number whose last digits lie behind the point.
+func appendScaled(to []byte, value *big.Int, digits int) []byte {
+	if digits < 0 {
+		return strconv.AppendInt(append(value.Append(to, 10), 'e'), int64(-digits), 10)
+	}
+	return append(to, new(big.Rat).SetFrac(value, new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(digits)), nil)).FloatString(digits)...)
 }
 
 func appendTime(to []byte, at time.Time) []byte {

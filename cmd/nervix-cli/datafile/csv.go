@@ -3,6 +3,7 @@ package datafile
 import (
 	"bytes"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -87,22 +88,48 @@ type header struct {
 	separator byte
 	names     []string
 	size      int // of the text up to its end
+	titles    int // rows before it
 	// fit tells how well it does: by the wanted names that it has, the rows of its width behind it, and its width.
 	fit [3]int
 }
 
-// readHeader finds the separator and the row that names the columns, and returns the bytes up to its end. Titles and
-// the line sep=; of spreadsheets may stand before it.
-func readHeader(text []byte, ended bool, format Format, wanted []revision.WireField) (*textTable, int) {
-	best := bestHeader(text, ended, format, wanted)
-	for i, name := range best.names {
-		if name == "" || slices.Contains(best.names[:i], name) {
-			best.names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(name+"_column", "_"), i+1)
+var (
+	commaNumber   = regexp.MustCompile(`(?m)(?:^|;) *"?-?[\d.]+,\d+"? *(?:;|\r|$)`)
+	noName        = regexp.MustCompile(`^[0-9<[]|\d\d:\d\d|: `)
+	groupedNumber = regexp.MustCompile(`^[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?(?:[eE][-+]?\d+)?$`)
+)
+
+// table returns the table of a header. The text at hand tells whether its numbers have decimal commas.
+func (h *header) table(text []byte) *textTable {
+	taken, written := map[string]bool{"": true}, slices.Clone(h.names)
+	for i, name := range h.names {
+		if taken[name] {
+			h.names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(name+"_column", "_"), i+1)
 		}
+		taken[h.names[i]] = true
 	}
-	return &textTable{scanner: &delimited{separator: best.separator}, names: best.names, decimalComma: best.separator == ';'}, best.size
+	return &textTable{scanner: &delimited{separator: h.separator}, names: h.names, header: written, decimalComma: h.separator == ';' && commaNumber.Match(text)}
 }
 
+// noNumber stands for a cell that the decoder must refuse.
+var noNumber = []byte("?")
+
+// isCode reports whether digits would not come back the same from a number, as 007, +49 and 12E5 do not.
+func isCode(text []byte) bool {
+	digits := bytes.TrimPrefix(text, []byte("-"))
+	whole, rest := leadingDigits(digits)
+	return text[0] == '+' || len(whole) > 1 && (whole[0] == '0' || len(rest) > 1 && rest[0]|0x20 == 'e' && rest[1]-'0' <= 9)
+}
+
+// withDecimalPoint rewrites 1.234,5 as 1234.5. What is no such number becomes none of any kind.
+func withDecimalPoint(text []byte) []byte {
+	if !groupedNumber.Match(text) {
+		return noNumber
+	}
+	return bytes.Replace(bytes.ReplaceAll(text, []byte("."), nil), []byte(","), []byte("."), 1)
+}
+
+// bestHeader finds the separator and the row that names the columns. Titles and the line sep=; of spreadsheets may stand before it.
 func bestHeader(text []byte, ended bool, format Format, wanted []revision.WireField) header {
 	separators, skipped := ",;\t|", 0
 	if line, size := firstLine(text, ended); len(line) == len("sep=;") && bytes.EqualFold(line[:4], []byte("sep=")) {
@@ -119,13 +146,11 @@ func bestHeader(text []byte, ended bool, format Format, wanted []revision.WireFi
 					row.fit[0]++
 				}
 			}
-			// A spreadsheet fills a title up with empty cells.
-			if row.fit[2] = len(slices.DeleteFunc(slices.Clone(row.names), func(name string) bool { return name == "" })); row.fit[2] > 1 {
-				for _, later := range rows[i:] {
-					if width := len(row.names); len(later.names) >= width && strings.Join(later.names[width:], "") == "" {
-						row.fit[1]++
-					}
-				}
+			if row.titles = i; row.fit[0] == 0 && !mayBeHeader(rows, i) {
+				continue
+			}
+			if row.fit[2] = len(row.filled()); row.fit[2] > 1 {
+				row.fit[1] = row.alike(rows[i:])
 			}
 			if slices.Compare(row.fit[:], best.fit[:]) > 0 {
 				best = row
@@ -133,6 +158,33 @@ func bestHeader(text []byte, ended bool, format Format, wanted []revision.WireFi
 		}
 	}
 	return best
+}
+
+// mayBeHeader reports whether the rows before one can be titles. A spreadsheet fills a title up with empty cells.
+// A row of several cells is one only if no other has its width, and the header has no number.
+func mayBeHeader(rows []header, index int) bool {
+	return !slices.ContainsFunc(rows[:index], func(title header) bool {
+		return len(title.filled()) > 1 && (title.alike(rows) > 1 || slices.ContainsFunc(rows[index].names, isNumber))
+	})
+}
+
+// alike counts the rows of the same width.
+func (h *header) alike(rows []header) (count int) {
+	for _, row := range rows {
+		if width := len(h.names); len(row.names) >= width && strings.Join(row.names[width:], "") == "" {
+			count++
+		}
+	}
+	return count
+}
+
+func (h *header) filled() []string {
+	return slices.DeleteFunc(slices.Clone(h.names), func(name string) bool { return name == "" })
+}
+
+func isNumber(text string) bool {
+	_, is := appendNumber(nil, []byte(text))
+	return is
 }
 
 // firstRows returns the first rows from an index on, without empty ones.
@@ -160,8 +212,9 @@ func firstRows(text []byte, at int, ended bool, separator byte) []header {
 func looksLikeTable(text []byte) bool {
 	best := bestHeader(text, true, CSV, nil)
 	rows := firstRows(text, best.size, true, best.separator)
-	return best.fit[1] > 1 && 2*(best.fit[1]-1) >= min(len(rows), sniffedLines) && !slices.ContainsFunc(best.names, func(name string) bool {
-		return len(name) > 64 || name != "" && strings.ContainsAny(name[:1], "0123456789<[")
+	alone := len(rows) == 0 && best.titles == 0 && best.fit[2] > 1 && !bytes.Contains(bytes.TrimSpace(text), space)
+	return (best.fit[1] > 1 || alone) && 2*(best.fit[1]-1) >= min(len(rows), sniffedLines) && !slices.ContainsFunc(best.names, func(name string) bool {
+		return len(name) > 64 || noName.MatchString(name)
 	})
 }
 
@@ -180,7 +233,7 @@ func isFormula[Text string | []byte](text Text) bool {
 	case '=', '@', '\t', '\r':
 		return true
 	case '+', '-':
-		return strings.Trim(string(text), "+-0123456789., ()") != ""
+		return strings.Trim(string(text), "+-0123456789., ()") != "" && !isNumber(string(text))
 	}
 	return false
 }

@@ -13,6 +13,10 @@ import (
 	"testing/iotest"
 	"unicode/utf16"
 
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/extensions"
+	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 	"pgregory.net/rapid"
@@ -97,21 +101,22 @@ func TestFilesAsPeopleSaveThemGiveTheSameRows(t *testing.T) {
 	const want = `{"id":1,"name":"Zoë, \"Z\"","price":1.5,"ok":true}` + "\n" + `{"id":2,"price":-20.0,"ok":false}` + "\n"
 	const csv = "id,name,price,ok\n1,\"Zoë, \"\"Z\"\"\",1.5,true\n2,,-20,false\n"
 	for name, text := range map[string]string{
-		"lines":              want,
-		"lines with CRLF":    "\ufeff\r\n" + strings.ReplaceAll(want, "\n", "\r\n\r\n"),
-		"lines in UTF-16":    wide(want),
-		"an array":           "[" + strings.Replace(want, "\n", ",", 1) + "]",
-		"documents":          strings.ReplaceAll(want, `,"`, ",\n  \""),
-		"CSV":                csv,
-		"no last line end":   strings.TrimSpace(csv),
-		"CRLF and a mark":    "\ufeff" + strings.ReplaceAll(csv, "\n", "\r\n"),
-		"carriage returns":   strings.ReplaceAll(csv, "\n", "\r"),
-		"UTF-16":             wide(csv),
-		"a title":            "Export of today\n\n" + csv + "\n,,,\n",
-		"a filled title":     "Export,,,\n" + csv,
-		"a German export":    "sep=;\nid;name;price;ok\n1;\"Zoë, \"\"Z\"\"\";1,5;TRUE\n2;;-20;False\n",
-		"tabs":               "id\tname\tprice\tok\n1\tZoë, \"Z\"\t1.5\ttrue\n2\t\t-20\tfalse\n",
-		"blanks and padding": "id, name, price, ok\n 1,\"Zoë, \"\"Z\"\"\", 1.50 , true,\n2,,-2e1,false,\n",
+		"lines":                want,
+		"lines with CRLF":      "\ufeff\r\n" + strings.ReplaceAll(want, "\n", "\r\n\r\n"),
+		"lines in UTF-16":      wide(want),
+		"an array":             "[" + strings.Replace(want, "\n", ",", 1) + "]",
+		"documents":            strings.ReplaceAll(want, `,"`, ",\n  \""),
+		"CSV":                  csv,
+		"no last line end":     strings.TrimSpace(csv),
+		"CRLF and a mark":      "\ufeff" + strings.ReplaceAll(csv, "\n", "\r\n"),
+		"carriage returns":     strings.ReplaceAll(csv, "\n", "\r"),
+		"UTF-16":               wide(csv),
+		"a title":              "Export of today\n\n" + csv + "\n,,,\n",
+		"a title with a comma": "Export, today\n" + csv,
+		"a filled title":       "Export,,,\n" + csv,
+		"a German export":      "sep=;\nid;name;price;ok\n1;\"Zoë, \"\"Z\"\"\";1,5;TRUE\n2;;-20;False\n",
+		"tabs":                 "id\tname\tprice\tok\n1\tZoë, \"Z\"\t1.5\ttrue\n2\t\t-20\tfalse\n",
+		"blanks and padding":   "id, name, price, ok\n 1,\"Zoë, \"\"Z\"\"\", 1.50 , true,\n2,,-2e1,false,\n",
 	} {
 		for _, from := range []io.Reader{strings.NewReader(text), iotest.OneByteReader(strings.NewReader(text))} {
 			got, failures, err := asJSON(t.Context(), from, "")
@@ -127,8 +132,14 @@ func TestInferenceKeepsValuesAsTheyWere(t *testing.T) {
 		`{"a":{"b":[1,null]},"m":1,"l":[],"u":18446744073709551615,"h":1e999}|{"a":null,"m":"x","l":["y"],"u":0}`: `{"a":{"b":[1,null]},"m":1,"l":[],"u":18446744073709551615,"h":1e999}|{"m":"x","l":["y"],"u":0}`,
 		`{"n":1,"s":-1}|{"n":0.5,"s":18446744073709551615}`:                                                       `{"n":1.0,"s":-1}|{"n":0.5,"s":18446744073709551615}`,
 		`zip,phone,mixed,a,a,|007,+49,1,"",x,y|123,1,x,,x,y`:                                                      `{"zip":"007","phone":"+49","mixed":"1","a":"","a_column_5":"x","column_6":"y"}|{"zip":"123","phone":"1","mixed":"x","a_column_5":"x","column_6":"y"}`,
-		`first line||second, line`:                                                                                `{"line":"first line"}|{"line":"second, line"}`,
-		`::1 - ann b [10/Oct/2000:13:55:36 -0700] "GET /a b HTTP/1.0" 503 -|w.test:443 10.0.0.1 - - [10/Oct/2000:13:55:37 +0000] "\x16" 400 7 "-" "a \"b\"" 0.5`: `{"host":"::1","client":"::1","user":"ann b","time":"2000-10-10T20:55:36+00:00","method":"GET","path":"/a b","protocol":"HTTP/1.0","status":503}|` +
+		`{"id":9007199254740993,"d":0.12345678901234567891}|{"id":1.5}`:                                           `{"id":9007199254740993,"d":0.12345678901234567891}|{"id":1.5}`,
+		`n;price;version|1.200;1.234,5;1.5|7;2;1.10`:                                                              `{"n":1200,"price":1234.5,"version":"1.5"}|{"n":7,"price":2.0,"version":"1.10"}`,
+		`n;price|1.200;2`:                          `{"n":1.2,"price":2}`,
+		`[2026-03-01 10:00:00,5] failed|  at main`: `{"line":"[2026-03-01 10:00:00,5] failed","time":"2026-03-01T10:00:00.500+00:00"}|{"line":"  at main","time":"2026-03-01T10:00:00.500+00:00"}`,
+		`a,b|1,12E5|a,b|2,x`:                       `{"a":1,"b":"12E5"}|{"a":2,"b":"x"}`,
+		`Dec 25 10:00:00 h sshd: hello, world|Dec 25 10:00:01 h: a, b`: `{"line":"Dec 25 10:00:00 h sshd: hello, world"}|{"line":"Dec 25 10:00:01 h: a, b"}`,
+		`first line||second, line`:                                     `{"line":"first line"}|{"line":"second, line"}`,
+		`::1 - ann b [10/Oct/2000:13:55:36 -0700] "GET /a b HTTP/1.0" 503 -|w.test:443 10.0.0.1 - - [10/Oct/2000:13:55:37 +0000] "\x16" 400 7 "-" "a \"b\"" 0.5`: `{"host":"::1","client":"::1","user":"ann b","time":"2000-10-10T20:55:36+00:00","method":"GET","path":"/a b","protocol":"HTTP/1.0","status":503,"bytes":0}|` +
 			`{"host":"w.test","client":"10.0.0.1","time":"2000-10-10T13:55:37+00:00","path":"\\x16","status":400,"bytes":7,"agent":"a \"b\""}`,
 	} {
 		got, failures, err := asJSON(t.Context(), strings.NewReader(strings.ReplaceAll(text, "|", "\n")), "")
@@ -146,6 +157,39 @@ func TestDamagedRowsAreNamedAndCostNoNeighbour(t *testing.T) {
 		"line 4: malformed CSV: the row has 1 cells and the header 2", "line 5: malformed CSV: a quoted cell does not end with its quote",
 		"line 6: malformed JSON: field 'b': a string is not UTF-8",
 	}, failures)
+}
+
+func TestRecordsAreNotTakenForTheHeader(t *testing.T) {
+	got, failures, err := asJSON(t.Context(), strings.NewReader("a,b\n1,2,3\n4,5,6\n7,8,9\n"), CSV)
+	require.NoError(t, err)
+	require.Empty(t, got)
+	require.Len(t, failures, 3)
+	got, failures, err = asJSON(t.Context(), strings.NewReader("name,city\nal,NY\nbo,LA, CA\ncy,SF, CA\ndi,X,Y\n"), CSV)
+	require.NoError(t, err)
+	require.Equal(t, `{"name":"al","city":"NY"}`+"\n", got)
+	require.Len(t, failures, 3)
+}
+
+func TestArrowValuesWithoutATypePassUnchanged(t *testing.T) {
+	schema := arrow.NewSchema([]arrow.Field{
+		{Name: "list", Type: arrow.ListOf(arrow.PrimitiveTypes.Int64)},
+		{Name: "until", Type: arrow.FixedWidthTypes.Date32},
+		{Name: "id", Type: extensions.NewUUIDType()},
+		{Name: "n", Type: &arrow.Decimal128Type{Precision: 38}},
+		{Name: "money", Type: &arrow.Decimal128Type{Precision: 20, Scale: 2}},
+		{Name: "price", Type: &arrow.Decimal128Type{Precision: 20, Scale: 2}},
+	}, nil)
+	batch, _, err := array.RecordFromJSON(allocator, schema, strings.NewReader(`[{"list":[1,null],"until":"9999-12-31","id":"c332f15a-0000-4000-8000-000000000000","n":"9007199254740993","money":"-123456789012345678.91","price":"0.10"}]`))
+	require.NoError(t, err)
+	var stream bytes.Buffer
+	writer := ipc.NewWriter(&stream, ipc.WithSchema(schema))
+	require.NoError(t, errors.Join(writer.Write(batch), writer.Close()))
+	id, _ := typeOf(extensions.NewUUIDType())
+	require.Equal(t, text, id)
+	got, failures, err := asJSON(t.Context(), &stream, "")
+	require.NoError(t, err)
+	require.Empty(t, failures)
+	require.Equal(t, `{"list":[1,null],"until":"9999-12-31T00:00:00Z","id":"c332f15a-0000-4000-8000-000000000000","n":9007199254740993,"money":-123456789012345678.91,"price":0.1}`+"\n", got)
 }
 
 var everyKind = tableOf(

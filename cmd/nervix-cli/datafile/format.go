@@ -41,7 +41,7 @@ var (
 // Standard is the name of standard input and output.
 const Standard = "-"
 
-var extensions = map[string]Format{
+var byExtension = map[string]Format{
 	".json": JSON, ".jsonl": JSON, ".ndjson": JSON, ".csv": CSV, ".tsv": TSV,
 	".arrow": Arrow, ".arrows": Arrow, ".feather": Arrow, ".ipc": Arrow, ".parquet": Parquet, ".pq": Parquet,
 }
@@ -87,10 +87,10 @@ func byName(path string) (Format, *compression) {
 	path = strings.ToLower(path)
 	for i := range compressions {
 		if rest, is := strings.CutSuffix(path, compressions[i].extension); is {
-			return extensions[filepath.Ext(rest)], &compressions[i]
+			return byExtension[filepath.Ext(rest)], &compressions[i]
 		}
 	}
-	return extensions[filepath.Ext(path)], nil
+	return byExtension[filepath.Ext(path)], nil
 }
 
 // compressionOf returns the compression that a file begins with; nil for none.
@@ -139,6 +139,9 @@ func textFormat(text []byte) Format {
 		if count++; count == sniffedLines {
 			break
 		}
+	}
+	if count == 0 {
+		return JSON
 	}
 	if looksLikeTable(text) {
 		return CSV

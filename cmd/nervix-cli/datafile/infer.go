@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"strconv"
+	"strings"
 
 	"github.com/go-json-experiment/json/jsontext"
 
@@ -32,14 +33,17 @@ type Column struct {
 	Type datatype.Type
 	// Verbatim tells that the values have no type of NSPL, or several. They are kept in a STRING as JSON text.
 	Verbatim bool
-	// Instants tells that the first value can be read as a DATETIME.
-	Instants bool
+	// Instants tells that the first value can be read as a DATETIME. Respelled tells that a value of JSON is not RFC 3339.
+	Instants, Respelled bool
+	// Lifted tells that the name is a path into nested objects.
+	Lifted bool
 	// Largest is the largest magnitude of a number.
 	Largest float64
 
 	// open tells that there was no value yet. With a VEC, no element.
-	open     bool
-	negative bool
+	open bool
+	// negative and long tell of a number below zero, and of an integer that a float would round.
+	negative, long bool
 }
 
 // Wire returns the external side of a column.
@@ -71,8 +75,15 @@ func WireOf(name string, t *datatype.Type) revision.WireField {
 
 // Inference collects the columns of inputs, in the order in which they first appear.
 type Inference struct {
+	// Paths lead into nested objects, as request.host does. Those at which records have values become columns.
+	Paths []string
+	// Patient waits for the whole sample while a pipe is silent.
+	Patient bool
 	Columns []Column
+	// Sampled counts the records of text that were looked at.
+	Sampled int
 	index   map[string]int
+	finder  finder
 }
 
 // Sample looks at the first records of an input. They are still read afterwards.
@@ -93,8 +104,8 @@ func (f *Inference) Sample(in *Input, records int) error {
 }
 
 // sampleMore reads on for a sample, and reports whether there was more.
-func (in *Input) sampleMore(found int) (bool, error) {
-	if in.ended || found > 0 && (in.idle || len(in.text) > MaximumRecord) {
+func (f *Inference) sampleMore(in *Input, found int) (bool, error) {
+	if in.ended || found > 0 && (in.idle && !f.Patient || len(in.text) > MaximumRecord) {
 		return false, nil
 	}
 	return true, in.more(firstPatience)
@@ -106,7 +117,7 @@ func (f *Inference) sampleJSON(in *Input, records int) error {
 	for found < records && len(f.Columns) <= MaximumColumns {
 		record, _ := split.Next(in.text, in.ended)
 		if record == nil {
-			more, err := in.sampleMore(found)
+			more, err := f.sampleMore(in, found)
 			if err != nil {
 				return err
 			}
@@ -115,14 +126,14 @@ func (f *Inference) sampleJSON(in *Input, records int) error {
 			}
 			break
 		}
-		if found++; record[0] == '{' && jsontext.Value(record).IsValid() {
+		if found, f.Sampled = found+1, f.Sampled+1; record[0] == '{' && jsontext.Value(record).IsValid(lenient...) {
 			objects++
-			decoder.Reset(bytes.NewBuffer(record))
+			decoder.Reset(bytes.NewBuffer(record), lenient...)
 			f.object(decoder)
 		}
 	}
 	if found > 0 && objects == 0 {
-		return unusable(in.Name, "none of its first records is a JSON object in UTF-8; --in-format names another format")
+		return unusable(in.Name, "none of its first records is a valid JSON object; --in-format names another format")
 	}
 	return nil
 }
@@ -135,6 +146,20 @@ func (f *Inference) object(decoder *jsontext.Decoder) {
 		name := token.String()
 		value, _ := decoder.ReadValue()
 		f.add(name, jsonColumn(value), true)
+		f.lift(name, value)
+	}
+}
+
+// lift looks at the values that the paths lead to through a member.
+func (f *Inference) lift(name string, value []byte) {
+	for _, path := range f.Paths {
+		if first, rest, _ := strings.Cut(path, "."); first == Identifier(name) {
+			if nested := f.finder.path(value, rest); nested != nil {
+				column := jsonColumn(nested)
+				column.Lifted = true
+				f.add(path, column, true)
+			}
+		}
 	}
 }
 
@@ -147,11 +172,14 @@ func jsonColumn(value jsontext.Value) Column {
 	case '0':
 		return numberColumn(value)
 	case '"':
-		_, is := instant.Parse(value[1 : len(value)-1])
-		return Column{Type: text, Instants: is}
+		if _, is := instant.Parse(value[1 : len(value)-1]); is {
+			return Column{Type: text, Instants: true}
+		}
+		_, is := ParseInstant(bytes.ReplaceAll(value[1:len(value)-1], []byte(`\/`), []byte("/")))
+		return Column{Type: text, Instants: is, Respelled: true}
 	case '[':
 		items := Column{Type: text, open: true}
-		decoder := jsontext.NewDecoder(bytes.NewBuffer(value))
+		decoder := jsontext.NewDecoder(bytes.NewBuffer(value), lenient...)
 		for _, _ = decoder.ReadToken(); decoder.PeekKind() != ']'; {
 			item, _ := decoder.ReadValue()
 			if kind := item.Kind(); kind == 'n' || kind == '[' || kind == '{' {
@@ -167,21 +195,31 @@ func jsonColumn(value jsontext.Value) Column {
 	return Column{Type: text, Verbatim: true}
 }
 
+// floatDigits are the most that a float is written with.
+const floatDigits = 17
+
 // numberColumn judges a number of JSON. One that no type holds is kept as it is written.
 func numberColumn(number []byte) Column {
 	value, err := strconv.ParseFloat(string(number), 64)
 	column := Column{Type: float, Largest: math.Abs(value), negative: value < 0}
-	if err == nil && bytes.ContainsAny(number, ".eE") {
+	if err == nil && bytes.ContainsAny(number, ".eE") && significant(number) <= floatDigits {
 		return column
 	}
+	column.long = column.Largest >= 1<<53
 	if _, err := strconv.ParseInt(string(number), 10, 64); err == nil {
 		column.Type = integer
 	} else if _, err := strconv.ParseUint(string(number), 10, 64); err == nil {
 		column.Type = unsigned
 	} else {
-		return Column{Type: text, Verbatim: true}
+		column.Type, column.Verbatim = text, true
 	}
 	return column
+}
+
+// significant counts the digits of a number, without the zeros at both ends.
+func significant(number []byte) int {
+	mantissa, _, _ := bytes.Cut(bytes.ToLower(number), []byte("e"))
+	return len(bytes.Trim(bytes.ReplaceAll(mantissa, []byte("."), nil), "-0"))
 }
 
 func (f *Inference) sampleTable(in *Input, records int) error {
@@ -189,6 +227,7 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 	if err != nil {
 		return err
 	}
+	table.inferred = table.known == nil
 	for i, name := range table.names {
 		if table.known != nil {
 			f.add(name, table.known[i], false)
@@ -200,12 +239,12 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 	for at, found := 0, 0; table.known == nil && found < records; {
 		var size int
 		if cells, size, err = table.row(in.text[at:], in.ended, cells); size == 0 {
-			if more, err := in.sampleMore(found); !more || err != nil {
+			if more, err := f.sampleMore(in, found); !more || err != nil {
 				return err
 			}
 		}
 		if at += size; err == nil && len(cells) > 0 {
-			found++
+			found, f.Sampled = found+1, f.Sampled+1
 			for i, c := range cells {
 				f.add(table.names[i], table.cellColumn(bytes.TrimSpace(c.text)), false)
 			}
@@ -214,7 +253,7 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 	return nil
 }
 
-// cellColumn judges a cell. Digits that would not come back the same, such as 007 or +49, are text.
+// cellColumn judges a cell.
 func (t *textTable) cellColumn(value []byte) Column {
 	if len(value) == 0 {
 		return Column{Type: text, open: true}
@@ -222,9 +261,12 @@ func (t *textTable) cellColumn(value []byte) Column {
 	if _, is := parseTruth(value); is && len(value) > 1 {
 		return Column{Type: boolean}
 	}
-	number, is := appendNumber(nil, value, t.decimalComma)
-	digits := bytes.TrimPrefix(value, []byte("-"))
-	if is && digits[0] != '+' && (digits[0] != '0' || len(digits) == 1 || digits[1]-'0' > 9) {
+	plain := value
+	if t.decimalComma {
+		plain = withDecimalPoint(value)
+	}
+	number, is := appendNumber(nil, plain)
+	if is && !isCode(value) {
 		column := numberColumn(number)
 		column.Verbatim = false
 		return column
@@ -258,7 +300,8 @@ func (c *Column) merge(seen Column, typed bool) {
 		*c = seen
 		return
 	}
-	c.Largest, c.negative = max(c.Largest, seen.Largest), c.negative || seen.negative
+	c.Largest, c.negative, c.long = max(c.Largest, seen.Largest), c.negative || seen.negative, c.long || seen.long
+	c.Respelled = c.Respelled || seen.Respelled
 	if wider, fits := c.widened(c.Type, seen.Type); fits && !seen.Verbatim {
 		c.Type = wider
 	} else {
@@ -275,7 +318,7 @@ func (c *Column) widened(a, b datatype.Type) (datatype.Type, bool) {
 		element, fits := c.widened(*a.Element, *b.Element)
 		return datatype.Type{Kind: datatype.KindVec, Element: &element}, fits
 	case numeric && max(a.Kind, b.Kind) >= datatype.KindF32:
-		return float, true
+		return float, !c.long
 	case numeric && a.Kind != datatype.KindU64 && b.Kind != datatype.KindU64:
 		return integer, true
 	}

@@ -38,6 +38,8 @@ type Input struct {
 	Format Format
 	// Declared tells that the format is not guessed from the content.
 	Declared bool
+	// Titles counts the rows before the header of a table, once that is read.
+	Titles int
 	// Size is that of a regular file, and 0 for anything else.
 	Size int64
 
@@ -79,6 +81,10 @@ func Open(ctx context.Context, path string, standard io.Reader, format Format) (
 		return nil, err
 	}
 	named, _ := byName(path)
+	if in.Empty() {
+		in.Format = JSON // it has no record, whatever its name says
+		return in, nil
+	}
 	if in.Format = cmp.Or(format, binaryFormat(in.text), named); in.Format == Arrow || in.Format == Parquet {
 		return in, nil
 	}

@@ -10,6 +10,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
@@ -28,12 +30,24 @@ type Output struct {
 	rows   rowWriter // nil for messages
 }
 
+// unwritten are extensions that people try, and under which JSON lines would mislead.
+var unwritten = []string{".xlsx", ".xls", ".ods", ".orc", ".avro", ".zip", ".db", ".sqlite", ".duckdb"}
+
+// FormatOf returns the format in which a file is written; format overrules its name.
+func FormatOf(path string, format Format) Format {
+	named, _ := byName(path)
+	return cmp.Or(format, named, JSON)
+}
+
 // Create begins a file. Its name tells format and compression; without a format it holds JSON lines.
 func Create(path string, standard io.Writer, format Format) (*Output, error) {
-	named, packed := byName(path)
-	out := &Output{Name: path, Format: cmp.Or(format, named, JSON)}
+	_, packed := byName(path)
+	out := &Output{Name: path, Format: FormatOf(path, format)}
 	if packed != nil && packed.write == nil {
 		return nil, unusable(path, packed.extension+" is only read; write .gz, .zst, .xz or .lz4")
+	}
+	if extension := strings.ToLower(filepath.Ext(path)); format == "" && slices.Contains(unwritten, extension) {
+		return nil, unusable(path, extension+" is not written; spreadsheets and databases read .csv or .parquet")
 	}
 	to := standard
 	if path == Standard {

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -30,9 +31,13 @@ type scanner interface {
 type textTable struct {
 	scanner
 	names []string
+	// header holds the cells of the header. It comes again where files were joined.
+	header []string
+	// inferred tells that the types are guesses, so that 007 is not taken for 7.
+	inferred bool
 	// known are the columns of a format that fixes them.
 	known []Column
-	// decimalComma tells that numbers may have one.
+	// decimalComma tells that numbers have one, so that a point can only group thousands.
 	decimalComma bool
 }
 
@@ -48,11 +53,15 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 	case Access:
 		in.table = fixedTable(new(accessLog), accessColumns)
 	case Text:
-		in.table = fixedTable(plainLines{}, []Column{{Name: lineColumn, Type: text}})
+		lines, columns := new(plainLines), []Column{{Name: lineColumn, Type: text}}
+		if lines.dated = leadingInstant(bytes.TrimSpace(in.text)) != nil; lines.dated {
+			columns = append(columns, Column{Name: "time", Type: datetime, Instants: true})
+		}
+		in.table = fixedTable(lines, columns)
 	default:
-		var size int
-		in.table, size = readHeader(in.text, in.ended || in.idle, in.Format, wanted)
-		in.text, in.lines = in.text[size:], countLines(in.text[:size])
+		header := bestHeader(in.text, in.ended || in.idle, in.Format, wanted)
+		in.table, in.Titles = header.table(in.text), header.titles
+		in.text, in.lines = in.text[header.size:], countLines(in.text[:header.size])
 	}
 	return in.table, nil
 }
@@ -78,6 +87,9 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	cells, size, err := t.scan(text, ended, to[:0])
 	for len(cells) > len(t.names) && len(cells[len(cells)-1].text) == 0 {
 		cells = cells[:len(cells)-1]
+	}
+	if len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.text)) == name }) {
+		return cells[:0], size, err
 	}
 	if err == nil && len(cells) > 0 && len(cells) != len(t.names) {
 		err = &failure.MalformedPayload{Format: "CSV", Reason: fmt.Sprintf("the row has %d cells and the header %d", len(cells), len(t.names))}
@@ -139,10 +151,17 @@ func (t *textTable) appendObject(to []byte, members []member, cells []cell) []by
 			if c.text = bytes.TrimSpace(c.text); len(c.text) == 0 {
 				continue
 			}
+			switch {
+			case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
+			case t.inferred && isCode(c.text):
+				c.text = noNumber
+			case t.decimalComma:
+				c.text = withDecimalPoint(c.text)
+			}
 		} else if len(c.text) == 0 && !c.quoted && m.field.Optional {
 			continue
 		}
-		to = AppendCell(append(to, m.key...), m.field, c.text, t.decimalComma)
+		to = AppendCell(append(to, m.key...), m.field, c.text)
 	}
 	return closeObject(to, from)
 }
@@ -192,10 +211,10 @@ func find(names []string, name string) int {
 
 // Identifier returns a name in lower case, with one underscore for each run of characters that NSPL has not in names.
 func Identifier(name string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool {
-		return r != '_' && (r < 'a' || r > 'z') && (r < '0' || r > '9')
-	}), "_")
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !inIdentifier(r) }), "_")
 }
+
+func inIdentifier(r rune) bool { return r == '_' || r >= 'a' && r <= 'z' || r >= '0' && r <= '9' }
 
 const lineColumn = "line"
 
@@ -204,15 +223,35 @@ func TakesLines(fields []revision.WireField) bool {
 	return slices.ContainsFunc(fields, func(field revision.WireField) bool { return field.Name == lineColumn })
 }
 
-// plainLines is the table whose rows are the lines of a text.
-type plainLines struct{}
+// plainLines is the table whose rows are the lines of a text. If the text begins with an instant, each line also has
+// a time: its own, or that of the line before, as those of a stack trace do.
+type plainLines struct {
+	dated bool
+	time  []byte
+}
 
-func (plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
+func (p *plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
 	line, size := firstLine(text, ended)
 	if len(bytes.TrimSpace(line)) == 0 {
 		return to, size, nil
 	}
-	return append(to, cell{text: line}), size, nil
+	if to = append(to, cell{text: line}); !p.dated {
+		return to, size, nil
+	}
+	if own := leadingInstant(line); own != nil {
+		p.time = append(p.time[:0], own...)
+	}
+	return append(to, cell{text: p.time}), size, nil
+}
+
+var datedLine = regexp.MustCompile(`^\[?(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[-+]\d\d:?\d\d\b)?)`)
+
+// leadingInstant returns the instant that a line begins with; nil without one.
+func leadingInstant(line []byte) []byte {
+	if parts := datedLine.FindSubmatch(line[:min(len(line), longestInstant)]); parts != nil {
+		return parts[1]
+	}
+	return nil
 }
 
 // firstLine returns the first line without its end, and its size with it; 0 when it may go on.

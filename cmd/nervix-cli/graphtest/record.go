@@ -82,7 +82,7 @@ func appendScalar(to []byte, node *yaml.Node, field *revision.WireField) []byte 
 	case node.Tag == "!!bool":
 		as.Type = revision.WireTypeBoolean
 	}
-	return datafile.AppendCell(to, &as, []byte(node.Value), false)
+	return datafile.AppendCell(to, &as, []byte(node.Value))
 }
 
 // members lists those of a mapping, with what << merges into it.

@@ -50,7 +50,11 @@ type Step struct {
 	Out   yaml.Node `yaml:"out"`
 }
 
-var testFile = regexp.MustCompile(`(?i)_test\.ya?ml$`)
+var (
+	testFile = regexp.MustCompile(`(?i)_test\.ya?ml$`)
+	// script is a name that people expect to be run. It is refused rather than passed over.
+	script = regexp.MustCompile(`(?i)_test\.nspl$`)
+)
 
 // Find lists the test files at a path: the file itself, those beside a graph, or all below a folder.
 func Find(path string) (found []string, err error) {
@@ -62,12 +66,12 @@ func Find(path string) (found []string, err error) {
 			if err == nil && entry.IsDir() && filepath.Clean(at) != filepath.Clean(path) && (entry.Name()[0] == '.' || entry.Name() == "node_modules") {
 				return filepath.SkipDir
 			}
-			if err == nil && !entry.IsDir() && testFile.MatchString(at) {
+			if err == nil && !entry.IsDir() && (testFile.MatchString(at) || script.MatchString(at)) {
 				found = append(found, at)
 			}
 			return err
 		})
-	case strings.EqualFold(filepath.Ext(path), ".nspl"):
+	case strings.EqualFold(filepath.Ext(path), ".nspl") && !script.MatchString(path):
 		for _, ending := range []string{"_test.yaml", "_test.yml"} {
 			if beside := path[:len(path)-len(".nspl")] + ending; exists(beside) {
 				found = append(found, beside)
@@ -95,6 +99,9 @@ func Read(path string) (*Suite, error) {
 	}
 	defer file.Close()
 	s := &Suite{Path: path}
+	if script.MatchString(path) {
+		return nil, s.invalid(0, "tests are written in YAML; nervix-cli test --help shows one")
+	}
 	if info, err := file.Stat(); err == nil && info.Size() > maximumFile {
 		return nil, s.invalid(0, "the file has more than %d MiB; name a file of records in its place under in", maximumFile>>20)
 	}

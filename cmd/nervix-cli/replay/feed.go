@@ -3,6 +3,7 @@ package replay
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/generated/failure"
@@ -51,10 +52,15 @@ const DefaultSample = 1000
 // Cut cuts a file into the records of a codec. It reports whether they are converted from a table.
 func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter, converted bool, _ error) {
 	if fields := e.Fields(); fields != nil {
-		if in.Format == datafile.Text && !in.Declared && !datafile.TakesLines(fields) {
+		if in.Format == datafile.Text && !in.Declared && p.graph.amend == nil && !datafile.TakesLines(fields) {
 			return in.Values(true), false, nil // the decoder says what is wrong with each line
 		}
-		cut, err := in.Objects(fields)
+		reshaping := &p.graph.reshaping
+		lifted := func(f revision.WireField) bool { return slices.Contains(reshaping.Lifted, f.Name) }
+		cut, err := in.Objects(slices.DeleteFunc(slices.Clone(fields), lifted))
+		if reshaping.Needed() {
+			cut = reshaping.Apply(cut)
+		}
 		return cut, in.Format != datafile.JSON, err
 	}
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)
@@ -63,7 +69,7 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 	case isJSON && in.Format == datafile.JSON:
 		return in.Values(false), false, nil
 	case isJSON:
-		return inferred(in, sample)
+		return allColumns(in, sample)
 	case in.Format == datafile.Arrow || in.Format == datafile.Parquet:
 		reason := fmt.Sprintf("ingestor '%s' decodes %s; give a table to one of its relays", e.Ingestor, format.Name(e.Codec))
 		return nil, false, &failure.UnusableFile{Path: in.Name, Reason: reason}
@@ -78,8 +84,8 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 	return datafile.Records(records, nil), false, err
 }
 
-// inferred turns the rows of a table into objects with all of its columns, for a program that reads documents.
-func inferred(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
+// allColumns turns the rows of a table into objects with all of its columns, for a program that reads documents.
+func allColumns(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
 	var inference datafile.Inference
 	if err := inference.Sample(in, sample); err != nil {
 		return nil, false, err
@@ -114,10 +120,13 @@ func (p *Plan) sequence(e *Entry, whole []byte) (records [][]byte, err error) {
 	return records, nil
 }
 
-// withoutColumn removes the column from the failure of a record that was converted: it counts in text that nobody sees.
-func withoutColumn(err error) error {
+// ofTable rewrites the failure of a record that was converted, because nobody sees its JSON.
+func ofTable(err error, format datafile.Format) error {
 	if located, is := errors.AsType[*failure.InPayload](err); is {
 		located.Column = 0
+	}
+	if malformed, is := errors.AsType[*failure.MalformedPayload](err); is && malformed.Format == "JSON" {
+		malformed.Format = string(format)
 	}
 	return err
 }

@@ -4,8 +4,9 @@ import (
 	"context"
 	"errors"
 	"os"
-	"path/filepath"
 
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
@@ -29,7 +30,8 @@ type Graph struct {
 	// Starts tells that the script leaves the domain started.
 	Starts bool
 	// amend changes a revision in what NSPL cannot say; it may be nil.
-	amend func(*revision.ExecutionRevision)
+	amend     func(*revision.ExecutionRevision)
+	reshaping datafile.Reshaping
 	// names are those under which the fields of relays are written, where they are others.
 	names map[string]revision.WireField
 }
@@ -54,7 +56,7 @@ func Checked(checker *check.Checker, text, folder string) *Graph {
 			place := failure.Projection{Place: failure.AtSpan(piece.Start, piece.End)}
 			g.created[violation.Owner(s.Model.ModelKey())] = check.Finding{Statement: count, Failure: place}
 		case *statement.UploadResource:
-			g.content[s.Name] = append(g.content[s.Name], locate(s.Directory, folder))
+			g.content[s.Name] = append(g.content[s.Name], script.Locate(s.Directory, folder))
 		case *statement.StartDomain:
 			g.Starts = true
 		case *statement.StopDomain, *statement.UseDomain:
@@ -62,14 +64,6 @@ func Checked(checker *check.Checker, text, folder string) *Graph {
 		}
 	}
 	return g
-}
-
-// locate looks for a directory where the client would upload it from, and else beside the script.
-func locate(directory, folder string) string {
-	if _, err := os.Stat(directory); err == nil || filepath.IsAbs(directory) {
-		return directory
-	}
-	return filepath.Join(folder, directory)
 }
 
 // uploads are the directories of the versions of each resource. It implements content.Library.

@@ -122,6 +122,20 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	return nil
 }
 
+// Empty ends a job whose inputs have no record: its outputs become empty too.
+func (j *Job) Empty() error {
+	for _, output := range j.Outputs {
+		out, err := datafile.Create(output.Path, j.Standard, j.Format)
+		if err == nil {
+			err = out.Close()
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (r *running) feeds() (feeds []execution.Feed, err error) {
 	for _, input := range r.Inputs {
 		for i, entry := range r.plan.Entries(input.Name) {
@@ -135,9 +149,12 @@ func (r *running) feeds() (feeds []execution.Feed, err error) {
 			if err != nil {
 				return nil, err
 			}
+			if in.Titles > 0 {
+				r.Remark(fmt.Sprintf("%s: %d row(s) before the header were taken for a title", in.Name, in.Titles))
+			}
 			feeds = append(feeds, entry.Feed(r.flushing(cut), func(err error) {
 				if converted {
-					err = withoutColumn(err)
+					err = ofTable(err, in.Format)
 				}
 				r.Failed(Failure{In: in.Name, Rows: 1, Projection: failure.Project(err)[0]})
 			}))

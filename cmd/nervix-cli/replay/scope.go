@@ -1,10 +1,13 @@
 package replay
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 
+	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/registry/typing"
 	"nervix/controlplane/registry/violation"
 	clauses "nervix/generated/clause"
@@ -23,6 +26,8 @@ type scope struct {
 	input, key, output []revision.Field
 	// assigned are the names that have got a value, and assignments the texts.
 	assigned, assignments []string
+	// spelled are the assigned names as they were typed.
+	spelled []string
 }
 
 func newScope(input, key []revision.Field) *scope { return &scope{input: input, key: key} }
@@ -96,7 +101,28 @@ func (s *scope) check(flag, text string, clause *clauses.Clause, check checker) 
 	if typed == nil {
 		return "", typing.Facts{}, usage("%s calls what only a graph can declare", flag)
 	}
+	if clause == clauses.WindowSet {
+		model.WalkExpression("", expression, skipNulls)
+		typed = cmp.Or(check(&report, s.environment(clause), "", expression), typed)
+	}
 	return grammar.RenderExpr(expression), typed.Facts(), nil
+}
+
+// nullSkipping are the aggregates that leave nulls out, as in SQL. Inferred fields are all optional, and in a
+// graph COUNT would count a null and SUM would fail its row.
+var nullSkipping = map[string]string{"count": "sum(CASE WHEN is_null(%s) THEN 0 ELSE 1 END)", "sum": "sum(coalesce(%s, 0))"}
+
+func skipNulls(_ string, e model.Expression) bool {
+	call, is := e.(*model.Call)
+	if !is || nullSkipping[call.Function] == "" || len(call.Arguments) != 1 {
+		return true
+	}
+	if _, constant := call.Arguments[0].(*model.BoolLiteral); !constant {
+		if skipping, _, err := grammar.ParseExpr(fmt.Sprintf(nullSkipping[call.Function], grammar.RenderExpr(call.Arguments[0]))); err == nil {
+			*call = *skipping.(*model.Call)
+		}
+	}
+	return false
 }
 
 func (s *scope) predicate(text string) (string, error) {
@@ -122,12 +148,23 @@ func (s *scope) assignAll(lists []string) error {
 			if err := s.assign(strings.ToLower(name[1]), value); err != nil {
 				return err
 			}
+			s.spelled = append(s.spelled, name[1])
 			if text = rest; text == "" {
 				break
 			}
 		}
 	}
 	return nil
+}
+
+// spell lets new fields be written with the capitals that they were typed with.
+func (s *scope) spell(names map[string]revision.WireField) {
+	for _, field := range s.output {
+		at := slices.Index(s.assigned, field.Name)
+		if _, named := names[field.Name]; !named && at >= 0 {
+			names[field.Name] = datafile.WireOf(s.spelled[at], &field.Type)
+		}
+	}
 }
 
 // cutValue cuts a text behind its first expression. A comma in quotes or brackets leaves a part that does not parse.
@@ -141,10 +178,13 @@ func cutValue(text string) (value, rest string) {
 }
 
 func (s *scope) assign(name, value string) error {
+	if !isField(name) {
+		return usage("--set cannot name a field '%s', which is a word of NSPL", name)
+	}
 	clause := clauses.RouteSet
 	if s.key != nil {
 		if clause = clauses.WindowSet; everyRow.MatchString(value) {
-			value = "count(" + s.input[0].Name + ")" // COUNT counts rows, whatever their values
+			value = "count(true)"
 		}
 	}
 	qualified, facts, err := s.check("--set", value, clause, typing.Check)

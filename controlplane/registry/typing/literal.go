@@ -197,6 +197,9 @@ func (v *visitor) operands(rule binaryRule, left, right Expression) (_, _ Expres
 	if refused == nil {
 		return fittedLeft, fittedRight, true
 	}
+	if _, flexible := literals(right); flexible && IsNumeric(r) && l.Kind == datatype.KindString {
+		refused.Advice = "convert the text with AS " + TypeText(r) + ", or write the number in quotes to compare texts"
+	}
 	if advice := timeAdvice(rule, l, r); advice != "" {
 		refused.Advice = advice
 	}

@@ -50,6 +50,9 @@ func spanRule(text string) (string, string) {
 	if err != nil || span.Nanoseconds == 0 {
 		return "", "a span above zero in quotes, such as '30s', '15m' or '1d'"
 	}
+	if quantity.IsCalendar(text) {
+		return "", "a span of a fixed length, which months and years do not have; format_time with '%Y-%m' names a month"
+	}
 	return strconv.FormatInt(span.Nanoseconds, 10) + "ns", ""
 }
 

@@ -27,6 +27,8 @@ type Decoder struct {
 	// start stands for the brace that opens a record, members for the fields.
 	start   member
 	members []member
+	// others is the member that takes undeclared ones; nil without it.
+	others  *member
 	serial  uint64
 	scratch []byte
 
@@ -64,7 +66,9 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	}
 	d := &Decoder{fields: fields, index: make(map[string]int, len(fields)), strict: wire.Strict, columns: columns}
 	for i := range fields {
-		d.index[fields[i].Name] = i
+		if !fields[i].Others {
+			d.index[fields[i].Name] = i
+		}
 	}
 	d.begin()
 	return d, nil
@@ -84,6 +88,10 @@ func (d *Decoder) begin() {
 	for i := range d.members {
 		m := &d.members[i]
 		m.key, m.field, m.column = keys[i], &d.fields[i], d.columns.Column(i)
+		if m.field.Others {
+			d.others, d.strict = m, false
+			continue
+		}
 		last.after, last = m, m
 	}
 }
@@ -195,7 +203,7 @@ func (d *Decoder) record(at, row int) (int, bool) {
 		return at + 1, d.fillMissing(found, row)
 	}
 	for {
-		next, ok := last.after, true
+		next, ok, began := last.after, true, at
 		if next != nil && next.key.opens(text[at:]) {
 			at += len(next.key.text)
 		} else if next, at, ok = d.key(at); !ok {
@@ -205,7 +213,7 @@ func (d *Decoder) record(at, row int) (int, bool) {
 			return at, d.fail(at, "the value is missing")
 		}
 		if next == nil {
-			at, ok = d.skipValue(at, 1)
+			at, ok = d.undeclared(began, at, row)
 		} else {
 			if next.seen == d.serial {
 				d.err = &failure.DuplicateKey{Name: next.field.Name}
@@ -235,6 +243,19 @@ func (d *Decoder) record(at, row int) (int, bool) {
 			return at, d.fail(at, missingComma)
 		}
 	}
+}
+
+// undeclared scans the value of a member that began at an index and that no field names.
+func (d *Decoder) undeclared(began, at, row int) (int, bool) {
+	end, ok := d.skipValue(at, 1)
+	if !ok || d.others == nil {
+		return end, ok
+	}
+	if d.others.seen == d.serial {
+		d.others.column.Text = append(d.others.column.Text, ',')
+	}
+	d.others.seen = d.serial
+	return end, d.keep(d.text[began:end], row, d.others.column)
 }
 
 const missingComma = "a comma or closing brace is missing"

@@ -70,7 +70,9 @@ func (e *Encoder) record(row int) {
 			to = append(to, ',')
 			used++
 		}
-		to = to[:used+key.put(to[used:cap(to)])]
+		if !field.Others {
+			to = to[:used+key.put(to[used:cap(to)])]
+		}
 		if field.Verbatim {
 			to = append(to, view.Text(row)...)
 			continue

@@ -55,16 +55,22 @@ func (d *Decoder) null(at, row int, field *codec.Field, column *codec.Column) (i
 	return at + len("null"), true
 }
 
-// verbatimValue keeps the text of any value, on one line.
+// verbatimValue keeps the text of any value.
 func (d *Decoder) verbatimValue(at, row int, column *codec.Column) (int, bool) {
 	end, ok := d.skipValue(at, 1)
-	if !ok {
-		return end, false
+	return end, ok && d.keep(d.text[at:end], row, column)
+}
+
+// keep appends valid JSON to the text of a row, without its line ends.
+func (d *Decoder) keep(text []byte, row int, column *codec.Column) bool {
+	if d.blank == blanks {
+		column.Text = append(column.Text, text...)
+	} else {
+		for line := range bytes.Lines(text) {
+			column.Text = append(column.Text, bytes.Trim(line, " \t\r\n")...)
+		}
 	}
-	for line := range bytes.Lines(d.text[at:end]) {
-		column.Text = append(column.Text, bytes.Trim(line, " \t\r\n")...)
-	}
-	return end, column.EndText(row) || d.full()
+	return column.EndText(row) || d.full()
 }
 
 // full reports that a column has no room for the record in this batch.
