@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -110,6 +111,28 @@ func TestClientLeavesANodeThatFindsNoLeader(t *testing.T) {
 			require.NoError(t, result.Err())
 		})
 	}
+}
+
+func TestWatchNeedsNoCallback(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		opened := make(chan *session.Subscription, 2)
+		c := dial(t, configure(sessiontest.StartInMemory(t, session.DefaultConfig(), &sessiontest.Handler{
+			OnExecute: func(_ context.Context, sink *session.Sink, _ session.Request) (wire.Result, error) {
+				subscription, err := sink.Subscribe(session.Opening{Name: "s", Domain: "d", Relay: "r"})
+				opened <- subscription
+				return wire.Result{}, err
+			},
+		})))
+		result, err := c.Execute(t.Context(), "subscribe")
+		require.NoError(t, err)
+		(<-opened).Close(wire.SubscriptionEndDomainStopped, "the tenure has ended", nil)
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		for _, err = range c.Watch(ctx, result.Subscriptions[0], nil) {
+		}
+		require.ErrorIs(t, err, context.DeadlineExceeded)
+		require.Len(t, opened, 1, "the subscription was created again")
+	})
 }
 
 // A new leader may need longer for a domain than a request waits for it.

@@ -17,9 +17,12 @@ import (
 const outage = 30 * time.Second
 
 // Watch iterates like Subscription.All, and creates the subscription again after a lost connection, a
-// restart of the server or a change of the leader. Rows that pass meanwhile are missed; resumed is told so. When no server takes
+// restart of the server or a change of the leader. Rows that pass meanwhile are missed; resumed is told so, unless it is nil. When no server takes
 // the subscription within 30 s, the last pair holds the error that interrupted it.
 func (c *Client) Watch(ctx context.Context, s *Subscription, resumed func(wire.Notice)) iter.Seq2[*Rows, error] {
+	if resumed == nil {
+		resumed = func(wire.Notice) {}
+	}
 	return func(yield func(*Rows, error) bool) {
 		for {
 			rows, err := s.Next(ctx)
