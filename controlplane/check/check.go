@@ -54,6 +54,8 @@ type Checker struct {
 	counted  int
 	implied  *entry
 	findings []Finding
+	// begun is the BEGIN of the open transaction, and unended that of the one in which the last script ended.
+	begun, unended *entry
 }
 
 // New makes the checker of a session with an empty server.
@@ -121,9 +123,20 @@ func (r *Checker) Script(text string, step func(read int)) []Finding {
 		}
 	}
 	r.settle()
-	r.transaction = false
+	if r.unended = nil; r.transaction {
+		r.unended = r.begun
+	}
+	r.transaction, r.begun = false, nil
 	slices.SortStableFunc(r.findings, func(a, b Finding) int { return a.Failure.Place.Start - b.Failure.Place.Start })
 	return r.findings[:min(len(r.findings), MaximumFindings)]
+}
+
+// Unended returns the place of the BEGIN whose transaction the last script has left open.
+func (r *Checker) Unended() (failure.Place, bool) {
+	if r.unended == nil {
+		return failure.Place{}, false
+	}
+	return failure.AtSpan(r.unended.start, r.unended.end), true
 }
 
 func (r *Checker) piece(piece grammar.Piece) {

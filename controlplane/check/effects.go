@@ -63,9 +63,9 @@ func (e effects) VisitUseDomain(s *statement.UseDomain) error {
 	return nil
 }
 
-func (e effects) VisitBegin(*statement.Begin) error { return e.begin() }
+func (e effects) VisitBegin(*statement.Begin) error { return e.begin(e.at) }
 
-func (e effects) VisitAttachTransaction(*statement.AttachTransaction) error { return e.begin() }
+func (e effects) VisitAttachTransaction(*statement.AttachTransaction) error { return e.begin(e.at) }
 
 func (e effects) VisitCommit(*statement.Commit) error { return e.end() }
 

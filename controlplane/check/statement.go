@@ -103,11 +103,11 @@ func (r *Checker) dropDomain(s *statement.DropDomain) error {
 	return nil
 }
 
-func (r *Checker) begin() error {
+func (r *Checker) begin(at *entry) error {
 	if r.transaction {
 		return &failure.TransactionActive{}
 	}
-	r.transaction = true
+	r.transaction, r.begun = true, at
 	return nil
 }
 

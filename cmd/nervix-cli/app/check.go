@@ -26,6 +26,7 @@ reported twice. Resources have as many versions as the script uploads.
 A script without mistakes is also built, as run would build it. A part that this release
 does not run is a mistake if the script has a START, and else a warning on standard error.
 So is content of a resource that does not load. With --run both are mistakes.
+A script that ends inside a transaction gets a warning.
 
 Exit codes: 0 all files are valid, 1 there are mistakes, 2 a file cannot be read or the
 command line is wrong.`
@@ -103,6 +104,12 @@ func (c *checking) file(r *check.Checker, file string, further func(text string)
 	bar := c.reading(file, len(text))
 	found := r.Script(text, bar.to)
 	bar.end()
+	if begin, unended := r.Unended(); unended && len(found) == 0 {
+		// It is no mistake, because a further file of the same session may end the transaction.
+		warning := failure.Project(&failure.InputEndsInTransaction{Input: "the script"})[0]
+		warning.Place = begin
+		c.printer.Warning(named(file), text, warning)
+	}
 	if len(found) == 0 && further != nil && !c.syntax && c.code != exitUnusable {
 		found = further(text)
 	}

@@ -238,6 +238,16 @@ func TestCheckFindsWhatRunRefuses(t *testing.T) {
 	require.Contains(t, out, "started.nspl:3:1: error[engine_missing]")
 }
 
+func TestCheckWarnsOfATransactionThatDoesNotEnd(t *testing.T) {
+	const open = "BEGIN;\nCOMMIT;\nBEGIN;\nCREATE SCHEMA s (a I64);\n"
+	d := newDesk(t, map[string]string{"open.nspl": open, "ended.nspl": open + "COMMIT;"})
+	out, errs := d.ends(0, "", "check", "open.nspl")
+	require.Empty(t, out)
+	require.Contains(t, errs, "open.nspl:3:1: warning[input_ends_in_transaction]")
+	_, errs = d.ends(0, "", "check", "ended.nspl")
+	require.Empty(t, errs)
+}
+
 const totals = `CREATE SCHEMA sale (at DATETIME, code STRING, amount F64);
 CREATE SCHEMA total (code STRING, amount F64, closed DATETIME);
 CREATE RELAY sales SCHEMA sale UNBRANCHED;
