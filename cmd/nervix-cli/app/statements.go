@@ -211,12 +211,7 @@ func (a *application) converse(ctx context.Context, terminal *shell.Terminal, ta
 		return (&failure.ReadFailed{Path: "standard input"}).WithCause(failure.Safe(err))
 	}
 	defer terminal.Close()
-	s := &shell.Shell{Editor: terminal, Conversation: talk, Printer: a.printer}
-	s.Interruptible = func(ctx context.Context) (context.Context, context.CancelFunc) {
-		ctx, stopSignals := a.Interruptible(ctx)
-		ctx, stopKeys := terminal.Interruptible(ctx)
-		return ctx, func() { stopKeys(); stopSignals() }
-	}
+	s := &shell.Shell{Editor: terminal, Conversation: talk, Printer: a.printer, Interruptible: terminal.Interruptible}
 	err := s.Run(ctx)
 	if signal, is := errors.AsType[shell.Signalled](err); is {
 		return ended(128 + int(signal))

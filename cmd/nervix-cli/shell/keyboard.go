@@ -4,7 +4,7 @@ import (
 	"io"
 	"os"
 	"sync"
-	"syscall"
+	"sync/atomic"
 	"time"
 
 	"github.com/muesli/cancelreader"
@@ -27,6 +27,8 @@ type keyboard struct {
 	mu            sync.Mutex
 	// interrupt ends the running statement; nil while there is none.
 	interrupt func()
+	// interrupts counts the presses of Ctrl-C among the keys that wait.
+	interrupts atomic.Int32
 }
 
 // openKeyboard starts reading. The function is called for Ctrl-Z, and nothing is read until it returns.
@@ -72,20 +74,37 @@ func (k *keyboard) interrupted() bool {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	if k.interrupt == nil {
+		k.interrupts.Add(1)
 		return false
 	}
 	// No prompt reads while a statement runs.
 	for len(k.keys) > 0 {
-		<-k.keys
+		k.taken(<-k.keys)
 	}
 	k.interrupt()
 	return true
 }
 
+// onInterrupt begins a statement, or ends it with nil. A Ctrl-C that came between two statements ends the second, or it
+// would wait behind all that was typed ahead.
 func (k *keyboard) onInterrupt(interrupt func()) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.interrupt = interrupt
+	for interrupt != nil && k.interrupts.Load() > 0 {
+		interrupt()
+		if _, _, err := k.next(nil); err != nil {
+			return
+		}
+	}
+}
+
+// taken notes that a key waits no more.
+func (k *keyboard) taken(typed key) key {
+	if typed.action == actionInterrupt {
+		k.interrupts.Add(-1)
+	}
+	return typed
 }
 
 // waiting is the number of keys that next gives at once.
@@ -119,17 +138,16 @@ func (k *keyboard) next(signals <-chan os.Signal) (typed key, ahead bool, err er
 	ahead, k.ahead = k.ahead > 0, max(k.ahead-1, 0)
 	if k.held != nil {
 		typed, k.held = *k.held, nil
-		return typed, ahead, nil
+		return k.taken(typed), ahead, nil
 	}
 	select {
 	case typed, open := <-k.keys:
 		if !open {
 			return key{}, false, io.EOF
 		}
-		return typed, ahead, nil
+		return k.taken(typed), ahead, nil
 	case received := <-signals:
-		number, _ := received.(syscall.Signal)
-		return key{}, false, Signalled(number)
+		return key{}, false, signalled(received)
 	}
 }
 

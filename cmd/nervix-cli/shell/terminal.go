@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/signal"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -23,6 +24,10 @@ type Terminal struct {
 	config   TerminalConfig
 	screen   *screen
 	keyboard *keyboard
+	// signals gets those that end the prompt. They are caught from Open to Close, or they would leave the terminal raw.
+	signals chan os.Signal
+	// ending is a signal that came while a statement ran.
+	ending os.Signal
 	// clipboard lasts from one text to the next.
 	clipboard string
 }
@@ -45,6 +50,11 @@ type Signalled syscall.Signal
 
 func (s Signalled) Error() string { return fmt.Sprint("ended by signal ", int(s)) }
 
+func signalled(received os.Signal) Signalled {
+	number, _ := received.(syscall.Signal)
+	return Signalled(number)
+}
+
 // NewTerminal leaves the terminal as it is until Open.
 func NewTerminal(config TerminalConfig) *Terminal {
 	config.Pause = cmp.Or(config.Pause, usualPause)
@@ -55,6 +65,13 @@ func NewTerminal(config TerminalConfig) *Terminal {
 func (t *Terminal) Open() (err error) {
 	t.screen.mu.Lock()
 	defer t.screen.mu.Unlock()
+	t.signals = make(chan os.Signal, 4)
+	signal.Notify(t.signals, append(endingSignals(), os.Interrupt)...)
+	defer func() {
+		if err != nil {
+			signal.Stop(t.signals)
+		}
+	}()
 	if err := t.screen.take(); err != nil {
 		return err
 	}
@@ -73,6 +90,15 @@ func (t *Terminal) Close() {
 	t.screen.mu.Lock()
 	defer t.screen.mu.Unlock()
 	t.screen.release()
+	signal.Stop(t.signals)
+}
+
+// endingSignals end the prompt, also while a statement runs. SIGINT then only ends the statement.
+func endingSignals() []os.Signal {
+	if signal.Ignored(syscall.SIGHUP) {
+		return []os.Signal{syscall.SIGTERM}
+	}
+	return []os.Signal{syscall.SIGTERM, syscall.SIGHUP}
 }
 
 // Above returns a writer for whole lines. While a text is being typed they appear above it.
@@ -81,26 +107,37 @@ func (t *Terminal) Above(to io.Writer) io.Writer {
 	return above{t.screen, to, isFile && term.IsTerminal(int(file.Fd()))}
 }
 
-// Interruptible derives a context that Ctrl-C ends; a raw terminal sends no signal for it. Read must not be
+// Interruptible derives a context that Ctrl-C or a signal ends; a raw terminal sends none for Ctrl-C. Read must not be
 // called before the context is cancelled.
 func (t *Terminal) Interruptible(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	t.keyboard.onInterrupt(cancel)
+	var watcher sync.WaitGroup
+	watcher.Go(func() {
+		select {
+		case received := <-t.signals:
+			if cancel(); received != os.Interrupt {
+				t.ending = received
+			}
+		case <-ctx.Done():
+		}
+	})
 	return ctx, func() {
 		t.keyboard.onInterrupt(nil)
 		cancel()
+		watcher.Wait()
 	}
 }
 
 // Read reads one finished text. Besides the errors of an Editor it returns Signalled.
 func (t *Terminal) Read() (string, error) {
-	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
-	defer signal.Stop(signals)
+	if t.ending != nil {
+		return "", signalled(t.ending)
+	}
 	history := t.config.History.Texts()
 	e := &editor{history: history, recalled: len(history), clipboard: t.clipboard}
 	t.keyboard.ahead = t.keyboard.waiting()
-	err := t.edit(e, signals)
+	err := t.edit(e)
 	t.clipboard = e.clipboard
 	mark := ""
 	if err == ErrInterrupt {
@@ -116,12 +153,12 @@ func (t *Terminal) Read() (string, error) {
 }
 
 // edit applies keys until the text is finished or given up. It draws only when no key waits.
-func (t *Terminal) edit(e *editor, signals <-chan os.Signal) error {
+func (t *Terminal) edit(e *editor) error {
 	for {
 		if t.keyboard.waiting() == 0 {
 			t.screen.show(t.view(e))
 		}
-		k, ahead, err := t.keyboard.next(signals)
+		k, ahead, err := t.keyboard.next(t.signals)
 		switch {
 		case err != nil:
 			return err

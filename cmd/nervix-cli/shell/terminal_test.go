@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -287,4 +288,60 @@ func TestUnfinishedStatementsAreMarkedOnANarrowTerminal(t *testing.T) {
 	s.keys("\x05\r\\q\r")
 	require.Eventually(t, s.gone, patience, time.Millisecond)
 	require.Empty(t, s.requests)
+}
+
+// opened returns a terminal without a shell, and the side on which a person types.
+func opened(t *testing.T) (*shell.Terminal, *os.File) {
+	outer, inner, err := pty.Open()
+	if err != nil {
+		t.Skip("this machine has no pseudo-terminals:", err)
+	}
+	history, _ := shell.OpenHistory("")
+	prompt := func() string { return "> " }
+	terminal := shell.NewTerminal(shell.TerminalConfig{In: inner, Out: inner, History: history, Prompt: prompt, Continuation: prompt})
+	require.NoError(t, terminal.Open())
+	t.Cleanup(func() { terminal.Close(); _, _ = inner.Close(), outer.Close() })
+	return terminal, outer
+}
+
+func awaitEnd(t *testing.T, ctx context.Context) {
+	t.Helper()
+	select {
+	case <-ctx.Done():
+	case <-time.After(patience):
+		t.Fatal("the statement goes on")
+	}
+}
+
+func TestCtrlCCountsAlsoBeforeTheStatementHasBegun(t *testing.T) {
+	t.Parallel()
+	terminal, keys := opened(t)
+	_, err := keys.WriteString("STOP;\rDROP RELAY a;\r\x03START;\r")
+	require.NoError(t, err)
+	text, err := terminal.Read()
+	require.NoError(t, err)
+	require.Equal(t, "STOP;", text)
+	ctx, stop := terminal.Interruptible(t.Context())
+	awaitEnd(t, ctx)
+	stop()
+	text, err = terminal.Read()
+	require.NoError(t, err)
+	require.Equal(t, "START;", text)
+}
+
+// The test is not parallel, because every open terminal of the process gets the signals.
+func TestASignalEndsThePromptWheneverItComes(t *testing.T) {
+	for _, running := range []bool{false, true} {
+		t.Run(fmt.Sprint("a statement runs: ", running), func(t *testing.T) {
+			terminal, _ := opened(t)
+			require.NoError(t, syscall.Kill(os.Getpid(), syscall.SIGTERM))
+			if running {
+				ctx, stop := terminal.Interruptible(t.Context())
+				awaitEnd(t, ctx)
+				stop()
+			}
+			_, err := terminal.Read()
+			require.Equal(t, shell.Signalled(syscall.SIGTERM), err)
+		})
+	}
 }
