@@ -1,8 +1,10 @@
 package execution
 
 import (
+	"cmp"
 	"context"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -49,6 +51,10 @@ type Replay struct {
 	muted    bool
 	err      error
 }
+
+// lastTime is where the clock of a replay stops. Deadlines beyond the range of DATETIME are cut to its end, and one that
+// came due there would be due again for ever.
+const lastTime = math.MaxInt64 - 1
 
 // tap is a consumer that hands the batches of a relay to the owner.
 type tap struct {
@@ -106,7 +112,7 @@ func (r *Replay) begin(ctx context.Context, at int64) {
 		return
 	}
 	r.begun = true
-	r.clock.Advance(at)
+	r.clock.Advance(min(at, lastTime))
 	for i := range r.expiries {
 		r.expiries[i] = at
 	}
@@ -122,9 +128,10 @@ func (r *Replay) begin(ctx context.Context, at int64) {
 
 // Advance lets time pass up to an instant, with everything that becomes due on the way.
 func (r *Replay) Advance(ctx context.Context, to int64) error {
+	to = min(to, lastTime)
 	r.begin(ctx, to)
 	for r.err == nil && r.clock.Now() < to {
-		next, _ := r.nextStop()
+		next, _ := r.nextStop(r.tasks)
 		r.clock.Advance(min(to, next, r.nextExpiry()))
 		r.settle(ctx)
 		r.expire(ctx)
@@ -139,21 +146,50 @@ func (r *Replay) Finish(ctx context.Context) ([]Leftover, error) {
 	for _, task := range r.tasks {
 		task.Suspend()
 	}
-	for r.err == nil && r.clock.Now() < math.MaxInt64 {
-		next, pending := r.nextStop()
-		if !pending {
-			break
-		}
-		r.clock.Advance(next)
-		r.settle(ctx)
-	}
+	r.runOut(ctx)
 	var left []Leftover
 	for _, task := range r.tasks {
+		task.ReportEvicted()
 		if retained, waiting := task.Left(); retained+waiting > 0 {
 			left = append(left, Leftover{task.Identity(), retained, waiting})
 		}
 	}
 	return left, r.err
+}
+
+// runOut lets time pass until nothing has a deadline. Rows that no time sets free hold windows open only as long as
+// anything else still moves.
+func (r *Replay) runOut(ctx context.Context) {
+	for r.err == nil {
+		var holder *node.Task
+		free := slices.DeleteFunc(slices.Clone(r.tasks), func(task *node.Task) bool {
+			by := task.HeldBy()
+			holder = cmp.Or(holder, by)
+			return by != nil
+		})
+		switch next, pending := r.nextStop(free); {
+		case pending && next <= lastTime:
+			r.clock.Advance(next)
+			r.settle(ctx)
+		case holder != nil:
+			holder.Overtake()
+		default:
+			if pending {
+				r.empty(ctx)
+			}
+			return
+		}
+	}
+}
+
+// empty passes on the rows whose deadlines never come. Each round takes them through one more task at least.
+func (r *Replay) empty(ctx context.Context) {
+	for range r.tasks {
+		for _, task := range r.tasks {
+			task.Empty(ctx)
+		}
+		r.settle(ctx)
+	}
 }
 
 // Close gives up what the nodes still hold.
@@ -169,9 +205,9 @@ func (r *Replay) Close() {
 }
 
 // nextStop returns the next deadline of a task. It is later than the clock, so that time always passes.
-func (r *Replay) nextStop() (next int64, pending bool) {
+func (r *Replay) nextStop(tasks []*node.Task) (next int64, pending bool) {
 	next = math.MaxInt64
-	for _, task := range r.tasks {
+	for _, task := range tasks {
 		if at, stops := task.Stops(); stops {
 			next, pending = min(next, at), true
 		}

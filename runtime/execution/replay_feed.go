@@ -83,9 +83,8 @@ func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 		if ingestor == nil {
 			return errRelayMissing
 		}
-		cursors[i] = &cursor{
-			Feed: feed, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: node.PaceOf(r.tasks, ingestor.Task), latest: undated,
-		}
+		pace := node.PaceOf(r.tasks, ingestor.Task, feed.Time != nil && ingestor.DatedOtherwise(*feed.Time))
+		cursors[i] = &cursor{Feed: feed, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}
 	}
 	if !r.begun {
 		r.begin(ctx, r.start(ctx, cursors))
@@ -201,7 +200,7 @@ func (c *cursor) date(ctx context.Context, index int) {
 	p.arrivals = make([]int64, p.Rows())
 	for row := range p.arrivals {
 		if p.times != nil && p.times.IsValid(row) {
-			switch at := int64(p.times.Value(row)); {
+			switch at := min(int64(p.times.Value(row)), lastTime); {
 			case at <= c.latest:
 			case clock.Sub(at, c.latest) > lead && c.misdated(ctx, at, index, row):
 				p.future = append(p.future, row)

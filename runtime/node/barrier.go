@@ -119,14 +119,17 @@ func (b *barrier) collected(t *Task) {
 // retained overtakes the rows that may stay for long, and holds the watermark back to their times.
 func (b *barrier) retained(t *Task) {
 	began := time.Now()
-	if b.aligned && t.states != nil {
+	if b.aligned && t.states != nil && !t.overtaken {
 		b.held = min(b.held, t.states.parked.Earliest())
 	}
 	if c := t.custody; c != nil && len(b.hops) > 1 {
 		c.mu.Lock()
 		if b.aligned {
 			c.outbox.collect()
-			b.held = min(b.held, c.outbox.earliest(), t.work.earliest())
+			b.held = min(b.held, c.outbox.earliest())
+			if !t.overtaken {
+				b.held = min(b.held, t.work.earliest())
+			}
 		}
 		c.mu.Unlock()
 		until := c.outbox.released + len(c.outbox.staged) // only the task changes these

@@ -115,9 +115,21 @@ func (d *decoded) slice(from, to int) *decoded {
 	return part
 }
 
-func (n *ingestor) pace() Pace { return ByBatch }
+// pace follows the clock where FILTER WHERE hides times from the watermark, which then goes on as that of an idle source.
+func (n *ingestor) pace() Pace {
+	if n.filter != nil && n.task.isAsked(needsMarks) {
+		return ByInstant
+	}
+	return ByBatch
+}
 
 // LogsRefusals reports whether the policy for records that do not decode is LOG.
 func (n *Ingestor) LogsRefusals() bool {
 	return n.work.refusals == nil && n.work.plan.GeneralError == revision.ErrorActionLog
+}
+
+// DatedOtherwise reports whether TIMESTAMP AT names another column than the given one.
+func (n *Ingestor) DatedOtherwise(column uint32) bool {
+	own := n.work.plan.TimestampColumn
+	return own != nil && *own != column
 }

@@ -16,6 +16,9 @@ import (
 func (t *Task) giveUp(b *batch.Batch, err error) { t.giveUpRows(b.Acks, b.Rows, err) }
 
 func (t *Task) giveUpRows(acks ack.Set, rows int, err error) {
+	if errors.Is(err, ack.ErrEvicted) {
+		t.evicted += rows
+	}
 	t.lose(acks.Unawaited(rows), err)
 	acks.Resolve(err)
 }

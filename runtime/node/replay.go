@@ -2,14 +2,19 @@ package node
 
 import (
 	"context"
+	"fmt"
+	"iter"
 	"math"
 	"slices"
+	"time"
 
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/flush"
 	"nervix/runtime/relay"
+	"nervix/runtime/report"
 )
 
 // Pace tells how many records a replay may feed at once, so that the results are those of records that came one by one.
@@ -25,22 +30,31 @@ const (
 	ByRecord
 )
 
-// PaceOf returns the pace at which an ingestor of a graph is fed.
-func PaceOf(tasks []*Task, from *Task) Pace {
+// PaceOf returns the pace at which an ingestor of a graph is fed. With otherTimes its records arrive at other times
+// than their own.
+func PaceOf(tasks []*Task, from *Task, otherTimes bool) Pace {
 	readers := slices.ContainsFunc(tasks, func(t *Task) bool { return t.states != nil })
-	evicts := slices.ContainsFunc(from.env.Revision.Branches, func(b revision.Branch) bool { return b.MaxInstances > 0 })
-	if evicts || readers && from.reachesState(tasks, map[*relay.Relay]bool{}) {
+	keepsState := func(r *relay.Relay) bool { return r.State() != nil }
+	if from.evicts() || readers && reaches(tasks, from.buffered(), keepsState, map[*relay.Relay]bool{}) {
 		return ByRecord
+	}
+	if otherTimes && from.isAsked(needsMarks) {
+		return max(ByInstant, paceOfAll(tasks))
 	}
 	return paceOfAll(tasks)
 }
 
 func paceOfAll(tasks []*Task) Pace {
-	pace := ByBatch
+	pace, delay := ByBatch, int64(0)
 	for _, t := range tasks {
-		if pace = max(pace, t.work.pace()); t.readsClock || t.states != nil {
+		if pace = max(pace, t.work.pace()); t.readsClock || t.states != nil || t.losesMarks(tasks) {
 			pace = max(pace, ByInstant)
 		}
+		delay = clock.Add(delay, t.delay())
+	}
+	// A branch that ends takes its rows out of the buffers.
+	if delay > 0 && slices.ContainsFunc(tasks, func(t *Task) bool { return t.mayEvictWithin(delay) }) {
+		return max(pace, ByInstant)
 	}
 	return pace
 }
@@ -48,18 +62,41 @@ func paceOfAll(tasks []*Task) Pace {
 // Timeless reports whether no result of a graph depends on when its rows arrive.
 func Timeless(tasks []*Task) bool { return paceOfAll(tasks) == ByBatch }
 
-// reachesState reports whether rows of the task can come to a materialized relay.
-func (t *Task) reachesState(tasks []*Task, seen map[*relay.Relay]bool) bool {
-	for out := range t.buffered() {
+// evicts reports whether a new branch of the graph can end another.
+func (t *Task) evicts() bool {
+	return slices.ContainsFunc(t.env.Revision.Branches, func(b revision.Branch) bool { return b.MaxInstances > 0 })
+}
+
+// mayEvictWithin reports whether a branch of the graph can end while rows are on their way for a span. The other half
+// of its TTL is for windows; see outlives.
+func (t *Task) mayEvictWithin(span int64) bool {
+	return t.evicts() || slices.ContainsFunc(t.env.Revision.Branches, func(b revision.Branch) bool { return b.TTL/2 < span })
+}
+
+// losesMarks reports whether error records of the task come to ALIGNED windows. They carry no watermark, so that only
+// the time of their arrival tells whether they are late.
+func (t *Task) losesMarks(tasks []*Task) bool {
+	aligned := func(r *relay.Relay) bool {
+		return slices.ContainsFunc(tasks, func(next *Task) bool { return next.needs&needsMarks != 0 && next.consumes(r) })
+	}
+	return reaches(tasks, slices.Values(t.errors), aligned, map[*relay.Relay]bool{})
+}
+
+func (t *Task) consumes(r *relay.Relay) bool {
+	return slices.ContainsFunc(t.inputs, func(in *input) bool { return in.relay == r })
+}
+
+// reaches reports whether the rows of some routes can come to a wanted relay.
+func reaches(tasks []*Task, routes iter.Seq[*output], wanted func(*relay.Relay) bool, seen map[*relay.Relay]bool) bool {
+	for out := range routes {
 		if seen[out.target] {
 			continue
 		}
-		if seen[out.target] = true; out.target.State() != nil {
+		if seen[out.target] = true; wanted(out.target) {
 			return true
 		}
 		for _, next := range tasks {
-			consumes := slices.ContainsFunc(next.inputs, func(in *input) bool { return in.relay == out.target })
-			if consumes && next.reachesState(tasks, seen) {
+			if next.consumes(out.target) && reaches(tasks, next.buffered(), wanted, seen) {
 				return true
 			}
 		}
@@ -67,26 +104,45 @@ func (t *Task) reachesState(tasks []*Task, seen map[*relay.Relay]bool) bool {
 	return false
 }
 
-// Begin is Start for a replay. The task gets no goroutine: it works when its owner calls Step. FLUSH IMMEDIATE
-// takes no time. In a timeless graph no flush and no collection does.
-func (t *Task) Begin(ctx context.Context, timeless bool) {
-	hurry := func(buffer *flush.Buffer) {
-		if policy := buffer.Policy(); timeless || policy.MaxBytes == 0 && policy.Interval <= flush.Brief {
-			buffer.SetPolicy(revision.Flush{})
-		}
-	}
+// delaying lists the buffers in which rows only wait for their flush.
+func (t *Task) delaying() (buffers []*flush.Buffer) {
 	for out := range t.buffered() {
 		if out.buffer != nil && out.order == nil {
-			hurry(out.buffer)
+			buffers = append(buffers, out.buffer)
 		}
 	}
 	for _, in := range t.inputs {
 		if in.collect != nil {
-			hurry(in.collect.buffer)
+			buffers = append(buffers, in.collect.buffer)
 		}
 	}
 	if e, is := t.work.(*emitter); is {
-		hurry(e.buffer)
+		buffers = append(buffers, e.buffer)
+	}
+	return buffers
+}
+
+func immediate(policy revision.Flush) bool {
+	return policy.MaxBytes == 0 && policy.Interval <= flush.Brief
+}
+
+// delay bounds the time for which the buffers of the task hold a row.
+func (t *Task) delay() (total int64) {
+	for _, buffer := range t.delaying() {
+		if policy := buffer.Policy(); !immediate(policy) {
+			total = clock.Add(total, policy.Interval)
+		}
+	}
+	return total
+}
+
+// Begin is Start for a replay. The task gets no goroutine: it works when its owner calls Step. FLUSH IMMEDIATE
+// takes no time. In a timeless graph no flush and no collection does.
+func (t *Task) Begin(ctx context.Context, timeless bool) {
+	for _, buffer := range t.delaying() {
+		if timeless || immediate(buffer.Policy()) {
+			buffer.SetPolicy(revision.Flush{})
+		}
 	}
 	if t.states != nil {
 		t.states.start()
@@ -157,6 +213,51 @@ func (t *Task) Left() (retained, waiting int) {
 		}
 	}
 	return t.work.retains(), waiting
+}
+
+// HeldBy returns the first task that holds the ALIGNED windows of this one open with rows that no time sets free: they
+// wait for state, or for a window to fill. It returns nil when there is none.
+func (t *Task) HeldBy() *Task {
+	if t.needs&needsMarks == 0 {
+		return nil
+	}
+	for _, h := range t.upstream.Load().hops {
+		if h.task != t && !h.task.overtaken && h.task.stuck() {
+			return h.task
+		}
+	}
+	return nil
+}
+
+func (t *Task) stuck() bool {
+	_, pending := t.work.deadline()
+	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && t.work.retains() > 0
+}
+
+// Overtake lets windows close without the rows that the task retains.
+func (t *Task) Overtake() { t.overtaken = true }
+
+// ReportEvicted tells of the rows that were on their way when their branches ended. A server only counts them.
+func (t *Task) ReportEvicted() {
+	if t.evicted == 0 {
+		return
+	}
+	t.env.Reporter.Report(report.Event{
+		Time: time.Now(), Severity: report.Warning, Kind: report.RowLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: t.evicted,
+		Code: codeOf(ack.ErrEvicted), Message: fmt.Sprintf("%d waiting row(s) were discarded: their branch has expired or was evicted", t.evicted),
+	})
+	t.evicted = 0
+}
+
+// Empty publishes what the buffers of a task hold, without waiting for their deadlines.
+func (t *Task) Empty(ctx context.Context) {
+	for i := range t.inputs {
+		t.processCollected(ctx, i)
+	}
+	t.work.flush(ctx)
+	for out := range t.buffered() {
+		out.flushAll(ctx)
+	}
 }
 
 // Suspend ends the rounds of a generator. Other tasks go on.

@@ -35,6 +35,8 @@ type Task struct {
 	machine program.Machine
 	// readsClock tells that a program calls now().
 	readsClock bool
+	// overtaken tells that the input of a replay has ended, and that no window waits for what the task retains.
+	overtaken bool
 	// rows are those of the batch in process.
 	rows rows
 	// states is nil without materialized dependencies.
@@ -84,6 +86,7 @@ type Task struct {
 	retained, late atomic.Int64 // rows; see Retains and Late
 	watermark      atomic.Pointer[int64]
 	lost           int // rows that ended with the task for good
+	evicted        int // rows on their way that ended with their branches
 }
 
 // input is one consumed relay.
