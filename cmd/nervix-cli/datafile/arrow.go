@@ -3,31 +3,21 @@ package datafile
 import (
 	"bytes"
 	"context"
-	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"math"
-	"math/big"
 	"os"
-	"slices"
-	"strconv"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/apache/arrow-go/v18/parquet"
 	"github.com/apache/arrow-go/v18/parquet/file"
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
-	"github.com/go-json-experiment/json/jsontext"
 
-	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/instant"
 )
 
 // arrowTable is a file of Arrow or Parquet.
@@ -145,100 +135,6 @@ func (in *Input) seekable() (positioned, error) {
 	return positioned{copied, in}, err
 }
 
-// sampleArrow takes the types from the schema. The first batch shows which columns have values that do not fit theirs.
-func (f *Inference) sampleArrow(in *Input) error {
-	if err := in.openArrow(); err != nil {
-		return err
-	}
-	return in.guarded(func() error {
-		next := in.batches.next
-		first, err := next()
-		if err != nil && !errors.Is(err, io.EOF) {
-			return err
-		}
-		in.batches.next = func() (arrow.RecordBatch, error) {
-			in.batches.next = next
-			return first, err
-		}
-		for i, field := range in.batches.schema.Fields() {
-			t, fits := typeOf(field.Type)
-			var values [][]byte
-			if first != nil {
-				value := nullable(first.Column(i))
-				for row := range min(int(first.NumRows()), pieceRecords) {
-					values = append(values, value(nil, row))
-				}
-			}
-			column := Column{Type: text, Verbatim: t.Kind != datatype.KindDatetime}
-			if fits && !slices.ContainsFunc(values, func(value []byte) bool { return string(value) != "null" && !holds(field.Type, &t, value) }) {
-				column = Column{Type: t, Instants: t.Kind == datatype.KindDatetime}
-			}
-			if at := slices.IndexFunc(values, func(value []byte) bool { return string(value) != "null" }); at >= 0 && fits {
-				seen := jsonColumn(values[at])
-				column.Largest, column.Instants, column.Respelled = seen.Largest, seen.Instants, seen.Respelled
-			}
-			f.add(field.Name, column, true)
-			for _, value := range values {
-				f.lift(field.Name, value)
-			}
-		}
-		return nil
-	})
-}
-
-// decimalDigits are the most that every F64 gives back.
-const decimalDigits = 15
-
-// holds reports whether a type holds a value of an Arrow type as it is.
-func holds(from arrow.DataType, t *datatype.Type, value jsontext.Value) bool {
-	switch list, _ := from.(arrow.ListLikeType); {
-	case len(value) == 0 || value.Kind() == 'n':
-		return false
-	case arrow.IsDecimal(from.ID()) && t.Kind == datatype.KindI64:
-		return numberColumn(value).Type.Kind == t.Kind
-	case arrow.IsDecimal(from.ID()):
-		return significant(value) <= decimalDigits
-	case t.Kind == datatype.KindDatetime:
-		_, is := instant.Parse(value[1 : len(value)-1])
-		return is
-	case list != nil:
-		var items []json.RawMessage
-		return json.Unmarshal(value, &items) == nil &&
-			!slices.ContainsFunc(items, func(item json.RawMessage) bool { return !holds(list.Elem(), t.Element, jsontext.Value(item)) })
-	}
-	return t.Kind == datatype.KindString || value.Kind() != '"'
-}
-
-var kinds = map[arrow.Type]datatype.Kind{
-	arrow.UINT8: datatype.KindU8, arrow.INT8: datatype.KindI8, arrow.UINT16: datatype.KindU16, arrow.INT16: datatype.KindI16,
-	arrow.UINT32: datatype.KindU32, arrow.INT32: datatype.KindI32, arrow.UINT64: datatype.KindU64, arrow.INT64: datatype.KindI64,
-	arrow.FLOAT16: datatype.KindF32, arrow.FLOAT32: datatype.KindF32, arrow.FLOAT64: datatype.KindF64, arrow.BOOL: datatype.KindBool,
-	arrow.DECIMAL32: datatype.KindF64, arrow.DECIMAL64: datatype.KindF64, arrow.DECIMAL128: datatype.KindF64, arrow.DECIMAL256: datatype.KindF64,
-	arrow.TIMESTAMP: datatype.KindDatetime, arrow.DATE32: datatype.KindDatetime, arrow.DATE64: datatype.KindDatetime,
-}
-
-// typeOf returns the type that holds the values of an Arrow type; false for structs, maps and lists of them.
-func typeOf(t arrow.DataType) (datatype.Type, bool) {
-	if decimal, is := t.(arrow.DecimalType); is && decimal.GetScale() == 0 {
-		return integer, true
-	}
-	if kind, has := kinds[t.ID()]; has {
-		return datatype.Type{Kind: kind}, true
-	}
-	switch t := t.(type) {
-	case arrow.ExtensionType:
-		return text, true
-	case *arrow.DictionaryType:
-		return typeOf(t.ValueType)
-	case arrow.ListLikeType:
-		element, has := typeOf(t.Elem())
-		return datatype.Type{Kind: datatype.KindVec, Element: &element}, has
-	case arrow.NestedType:
-		return text, false
-	}
-	return text, true
-}
-
 // arrowObjects turns the rows into JSON objects. Their lines are their numbers.
 func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 	if err := in.openArrow(); err != nil {
@@ -283,110 +179,4 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 		err := in.guarded(fill)
 		return group.piece(false), err
 	}, nil
-}
-
-// appender appends the value of a row as JSON.
-type appender func(to []byte, row int) []byte
-
-func nullable(column arrow.Array) appender {
-	value := appenderOf(column)
-	if column.NullN() == 0 {
-		return value
-	}
-	return func(to []byte, row int) []byte {
-		if column.DataType().ID() == arrow.NULL || column.IsNull(row) {
-			return append(to, "null"...)
-		}
-		return value(to, row)
-	}
-}
-
-func appenderOf(column arrow.Array) appender {
-	switch c := column.(type) {
-	case *array.Int64:
-		return func(to []byte, row int) []byte { return strconv.AppendInt(to, c.Value(row), 10) }
-	case *array.Int32:
-		return func(to []byte, row int) []byte { return strconv.AppendInt(to, int64(c.Value(row)), 10) }
-	case *array.Float64:
-		return func(to []byte, row int) []byte { return appendFloat(to, c.Value(row), 64) }
-	case *array.Float32:
-		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row)), 32) }
-	case *array.Float16:
-		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row).Float32()), 32) }
-	case array.ExtensionArray:
-		return func(to []byte, row int) []byte { return appendText(to, c.ValueStr(row)) }
-	case *array.Timestamp:
-		unit := c.DataType().(*arrow.TimestampType).Unit
-		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime(unit)) }
-	case *array.Date32:
-		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime()) }
-	case *array.Date64:
-		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime()) }
-	case interface{ Value(int) string }:
-		return func(to []byte, row int) []byte { return appendText(to, c.Value(row)) }
-	case interface{ Value(int) []byte }:
-		return func(to []byte, row int) []byte {
-			return append(base64.StdEncoding.AppendEncode(append(to, '"'), c.Value(row)), '"')
-		}
-	case *array.Dictionary:
-		value := nullable(c.Dictionary())
-		return func(to []byte, row int) []byte { return value(to, c.GetValueIndex(row)) }
-	case array.ListLike:
-		return listAppender(c)
-	}
-	if decimal, is := column.DataType().(arrow.DecimalType); is && decimal.ID() == arrow.DECIMAL128 {
-		// ValueStr goes through a float.
-		return func(to []byte, row int) []byte {
-			return appendScaled(to, column.(*array.Decimal128).Value(row).BigInt(), int(decimal.GetScale()))
-		}
-	}
-	if _, plain := kinds[column.DataType().ID()]; plain {
-		return func(to []byte, row int) []byte { return append(to, column.ValueStr(row)...) }
-	}
-	if _, has := typeOf(column.DataType()); has {
-		return func(to []byte, row int) []byte { return appendText(to, column.ValueStr(row)) }
-	}
-	return func(to []byte, row int) []byte {
-		// What JSON cannot hold leaves no value, and the decoder refuses the row.
-		value, _ := json.Marshal(column.GetOneForMarshal(row))
-		return append(to, value...)
-	}
-}
-
-func listAppender(column array.ListLike) appender {
-	item := nullable(column.ListValues())
-	return func(to []byte, row int) []byte {
-		to = append(to, '[')
-		from, end := column.ValueOffsets(row)
-		for at := from; at < end; at++ {
-			if at > from {
-				to = append(to, ',')
-			}
-			to = item(to, int(at))
-		}
-		return append(to, ']')
-	}
-}
-
-// appendFloat writes NaN as null, which is what data frames mean by it. An infinity becomes text.
-func appendFloat(to []byte, value float64, bits int) []byte {
-	switch {
-	case math.IsNaN(value):
-		return append(to, "null"...)
-	case math.IsInf(value, 0):
-		return append(strconv.AppendFloat(append(to, '"'), value, 'g', -1, bits), '"')
-	}
-	return strconv.AppendFloat(to, value, 'g', -1, bits)
-}
-
-// appendScaled writes a number whose last digits lie behind the point.
-func appendScaled(to []byte, value *big.Int, digits int) []byte {
-	if digits < 0 {
-		return strconv.AppendInt(append(value.Append(to, 10), 'e'), int64(-digits), 10)
-	}
-	return append(to, new(big.Rat).SetFrac(value, new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(digits)), nil)).FloatString(digits)...)
-}
-
-func appendTime(to []byte, at time.Time) []byte {
-	return append(at.UTC().AppendFormat(append(to, '"'), time.RFC3339Nano), '"')
 }

@@ -1,0 +1,133 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/generated/revision"
+)
+
+// where returns the predicate of the ingestor's route. There the watermark still sees the times of all records.
+func (s *Short) where(d *Drawn) (string, error) {
+	if strings.TrimSpace(s.Where) == "" {
+		return "", nil
+	}
+	text, err := newScope(d.input.schema, nil).predicate(s.Where)
+	return " WHERE " + text, err
+}
+
+func (s *Short) junction(d *Drawn) (string, error) {
+	where, err := s.where(d)
+	if err != nil {
+		return "", err
+	}
+	scope := newScope(d.input.schema, nil)
+	scope.output = slices.Clone(d.input.schema)
+	if err := scope.assignAll(s.Set); err != nil {
+		return "", err
+	}
+	var inherited []string
+	for i, field := range d.input.schema {
+		if slices.Contains(scope.assigned, field.Name) {
+			d.names[field.Name] = datafile.WireOf(d.input.wire[i].Name, &scope.output[i].Type)
+		} else {
+			inherited = append(inherited, field.Name)
+		}
+	}
+	scope.spell(d.names)
+	construction := clause("INHERIT", inherited) + clause("SET", scope.assignments)
+	text := fmt.Sprintf("CREATE RELAY records SCHEMA records UNBRANCHED;\n%s",
+		d.input.ingestor("localhost", "records INHERIT ALL"+where+" UNBRANCHED"))
+	if len(s.Fields) == 0 && len(d.reshaping.Lifted) == 0 {
+		return text + junction("result", "records", scope.output, construction), nil
+	}
+	if len(s.Fields) == 0 {
+		for i, field := range scope.output {
+			if i >= len(d.input.wire) || !slices.Contains(d.reshaping.Lifted, d.input.wire[i].Name) || slices.Contains(scope.assigned, field.Name) {
+				s.Fields = append(s.Fields, field.Name)
+			}
+		}
+	}
+	all := intake{schema: scope.output, wire: d.input.wire}
+	var kept []revision.Field
+	var names []string
+	for _, name := range s.Fields {
+		at, err := all.field("--fields", name)
+		if err != nil {
+			return "", err
+		}
+		if field := scope.output[at]; !slices.Contains(names, field.Name) {
+			kept, names = append(kept, field), append(names, field.Name)
+		}
+	}
+	return text + junction("rewritten", "records", scope.output, construction) + junction("result", "rewritten", kept, clause("INHERIT", names)), nil
+}
+
+func clause(word string, parts []string) string {
+	if len(parts) == 0 {
+		return ""
+	}
+	return "\n    " + word + " " + strings.Join(parts, ", ")
+}
+
+// junction declares a junction with the relay and the schema of its route.
+func junction(name, from string, fields []revision.Field, construction string) string {
+	return fmt.Sprintf("CREATE SCHEMA %[1]s %[2]s;\nCREATE RELAY %[1]s SCHEMA %[1]s UNBRANCHED;\n"+
+		"CREATE JUNCTION %[1]s FROM %[3]s UNBRANCHED\n  TO %[1]s%[4]s\n    FLUSH IMMEDIATE ON MESSAGE ERROR LOG;\n", name, declare(fields), from, construction)
+}
+
+func (s *Short) windows(d *Drawn) (string, error) {
+	where, err := s.where(d)
+	if err != nil {
+		return "", err
+	}
+	key, sets := []revision.Field{}, []string{"window_start = window_start()"}
+	for _, name := range s.By {
+		at, err := d.input.field("--by", name)
+		if err != nil {
+			return "", err
+		}
+		key, sets = append(key, d.input.schema[at]), append(sets, fmt.Sprintf("%[1]s = branch.%[1]s", d.input.schema[at].Name))
+	}
+	if sets = append(sets, s.Set...); len(s.Set) == 0 {
+		sets = append(sets, "count = count(*)")
+	}
+	scope := newScope(d.input.schema, key)
+	if err := scope.assignAll(sets); err != nil {
+		return "", err
+	}
+	for name := range d.names {
+		if !slices.ContainsFunc(key, func(f revision.Field) bool { return f.Name == name && name != d.input.time }) {
+			delete(d.names, name)
+		}
+	}
+	scope.spell(d.names)
+	text, branched := "", "UNBRANCHED"
+	if len(key) > 0 {
+		// A branch outlives its windows by far, so that records may be fed in batches.
+		text, branched = fmt.Sprintf("CREATE SCHEMA groups %s;\nCREATE BRANCH groups SCHEMA groups TTL %s;\n",
+			declare(key), span(2*(s.Window+s.Lateness+time.Second))), "BRANCHED BY groups"
+	}
+	text += "CREATE RELAY records SCHEMA records " + branched + ";\n"
+	text += d.input.ingestor("localhost", "records INHERIT ALL"+where+" "+branching("groups", key))
+	return text + fmt.Sprintf("CREATE SCHEMA result %s;\nCREATE RELAY result SCHEMA result %s;\n"+
+		"CREATE WINDOW PROCESSOR result FROM records\n  WIDTH %s DURATION STEP %s DURATION ALIGNED LATENESS %s %[2]s\n  TO result%[6]s\n    ON MESSAGE ERROR LOG;\n",
+		declare(scope.output), branched, span(s.Window), span(cmp.Or(s.Step, s.Window)), span(s.Lateness), clause("SET", scope.assignments)), nil
+}
+
+// span writes a duration in its largest unit.
+func span(d time.Duration) string {
+	for _, unit := range []struct {
+		name string
+		size time.Duration
+	}{{"h", time.Hour}, {"m", time.Minute}, {"s", time.Second}, {"ms", time.Millisecond}} {
+		if d%unit.size == 0 {
+			return fmt.Sprintf("%d%s", d/unit.size, unit.name)
+		}
+	}
+	return fmt.Sprintf("%dns", d)
+}
