@@ -79,3 +79,11 @@ nervix_up 1
 		"nervix_calls_total counter", "nervix_calls_total with label kind", "nervix_calls_total with label node", "nervix_up gauge",
 	}, families(page))
 }
+
+func TestDocumentsMayOnlyGainMembers(t *testing.T) {
+	const was = `{"a":1,"b":[2]}`
+	require.True(t, extends(was, `{"a":1,"new":{},"b":[2]}`))
+	for _, is := range []string{`{"a":1}`, `{"a":1,"b":[2,3]}`, `{"a":"1","b":[2]}`, "text"} {
+		require.False(t, extends(was, is), is)
+	}
+}

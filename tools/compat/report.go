@@ -26,7 +26,7 @@ func newReport(out io.Writer) (*report, error) {
 	return &report{out: out, corrections: given}, err
 }
 
-// same requires that the answers to all steps are the same.
+// same requires that the answers to all steps are the same. A JSON document may have further members.
 func (r *report) same(title string, was, is []step) {
 	var differences []string
 	for i := range was {
@@ -34,7 +34,7 @@ func (r *report) same(title string, was, is []step) {
 		if slices.Equal(before, after) {
 			continue
 		}
-		if before = r.corrected(before); !slices.Equal(before, after) {
+		if before = r.corrected(before); !slices.EqualFunc(before, after, extends) {
 			differences = append(differences, was[i].command+"\n"+difference(before, after))
 		}
 	}
