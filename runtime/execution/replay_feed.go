@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"iter"
 	"math"
 	"slices"
 	"time"
@@ -70,7 +71,7 @@ type part struct {
 	*node.Records
 	times    *array.Timestamp // nil in a feed without times
 	arrivals []int64          // nil until they are worked out
-	// future lists the rows that are from the future. A group ends with each, because the clock must stay behind it.
+	// future lists the rows that are misdated. A group ends with each, because the clock must stay behind it.
 	future []int
 }
 
@@ -214,36 +215,38 @@ func (c *cursor) date(ctx context.Context, index int) {
 
 // misdated reports whether the records behind a row contradict its time.
 func (c *cursor) misdated(ctx context.Context, at int64, index, row int) bool {
-	floor := clock.Sub(c.latest, lead)
-	if c.latest == undated && at >= unsetBefore {
+	begins, floor := c.latest == undated, clock.Sub(c.latest, lead)
+	if begins && at >= unsetBefore {
 		floor = unsetBefore
 	}
+	// Of the times that are seen, set lie after 1970, and back go on from before the row, up to nearest.
 	seen, set, back, nearest := 0, 0, 0, undated
-	for row++; seen < lookAhead; row++ {
-		for row >= c.parts[index].Rows() {
-			if index, row = index+1, 0; index == len(c.parts) && (c.idle || index >= mostAhead || !c.decode(ctx)) {
-				return contradicted(at, c.latest, seen, set, back, nearest)
-			}
+	for next := range c.timesBehind(ctx, index, row) {
+		if next >= unsetBefore+farAhead {
+			set++
 		}
-		if times := c.parts[index].times; times.IsValid(row) {
-			next := int64(times.Value(row))
-			if seen++; next >= unsetBefore+farAhead {
-				set++
-			}
-			if next >= floor && clock.Sub(at, next) > lead {
-				back, nearest = back+1, max(nearest, next)
-			}
+		if next >= floor && clock.Sub(at, next) > lead {
+			back, nearest = back+1, max(nearest, next)
+		}
+		if seen++; seen == lookAhead {
+			break
 		}
 	}
-	return contradicted(at, c.latest, seen, set, back, nearest)
+	unset := begins && at >= 0 && at < unsetBefore && 2*set > seen
+	return unset || 2*back > seen && (back >= witnesses || clock.Sub(at, nearest) > farAhead)
 }
 
-// contradicted judges a time by the seen ones behind it. Of those, set are after 1970, and back go on from before it, up to nearest.
-func contradicted(at, latest int64, seen, set, back int, nearest int64) bool {
-	if latest == undated && at >= 0 && at < unsetBefore && 2*set > seen {
-		return true
+// timesBehind lists the times behind a row of a part. It decodes further parts, but waits for no idle feed.
+func (c *cursor) timesBehind(ctx context.Context, index, row int) iter.Seq[int64] {
+	return func(yield func(int64) bool) {
+		for row++; index < len(c.parts) || !c.idle && index < mostAhead && c.decode(ctx); index, row = index+1, 0 {
+			for p := c.parts[index]; row < p.Rows(); row++ {
+				if p.times.IsValid(row) && !yield(int64(p.times.Value(row))) {
+					return
+				}
+			}
+		}
 	}
-	return 2*back > seen && (back >= witnesses || clock.Sub(at, nearest) > farAhead)
 }
 
 // arrival is that of the next row.

@@ -16,6 +16,8 @@ import (
 // Package encoding/csv does not tell "" from no value, and cannot stop at the last whole row of a pipe.
 type delimited struct {
 	separator byte
+	// padded tells that a blank behind a separator belongs to it.
+	padded bool
 	// unquoted holds the cells of the row whose quotes were doubled.
 	unquoted []byte
 }
@@ -46,7 +48,9 @@ func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 		to, filled = append(to, c), filled || c.quoted || len(bytes.TrimSpace(c.text)) > 0
 		switch {
 		case at < len(text) && text[at] == d.separator:
-			at++
+			if at++; d.padded && at < len(text) && text[at] == ' ' {
+				at++
+			}
 			continue
 		case !ended && (at == len(text) || at == len(text)-1 && text[at] == '\r'):
 			return to[:0], 0, nil
@@ -86,6 +90,7 @@ func (d *delimited) quotedCell(text []byte, at int) (c cell, end int, closed boo
 // header is a row that may name the columns.
 type header struct {
 	separator byte
+	padded    bool // every separator has a blank behind it
 	names     []string
 	size      int // of the text up to its end
 	titles    int // rows before it
@@ -108,7 +113,7 @@ func (h *header) table(text []byte) *textTable {
 		}
 		taken[h.names[i]] = true
 	}
-	return &textTable{scanner: &delimited{separator: h.separator}, names: h.names, header: written, decimalComma: h.separator == ';' && commaNumber.Match(text)}
+	return &textTable{scanner: &delimited{separator: h.separator, padded: h.padded}, names: h.names, header: written, decimalComma: h.separator == ';' && commaNumber.Match(text)}
 }
 
 // noNumber stands for a cell that the decoder must refuse.
@@ -199,7 +204,8 @@ func firstRows(text []byte, at int, ended bool, separator byte) []header {
 		if err != nil || len(cells) == 0 {
 			continue
 		}
-		row := header{separator: separator, size: at}
+		tight := func(c cell) bool { return c.quoted || !bytes.HasPrefix(c.text, space) }
+		row := header{separator: separator, size: at, padded: len(cells) > 1 && !slices.ContainsFunc(cells[1:], tight)}
 		for _, c := range cells {
 			row.names = append(row.names, strings.TrimSpace(string(c.text)))
 		}

@@ -116,7 +116,7 @@ func TestFilesAsPeopleSaveThemGiveTheSameRows(t *testing.T) {
 		"a filled title":       "Export,,,\n" + csv,
 		"a German export":      "sep=;\nid;name;price;ok\n1;\"Zoë, \"\"Z\"\"\";1,5;TRUE\n2;;-20;False\n",
 		"tabs":                 "id\tname\tprice\tok\n1\tZoë, \"Z\"\t1.5\ttrue\n2\t\t-20\tfalse\n",
-		"blanks and padding":   "id, name, price, ok\n 1,\"Zoë, \"\"Z\"\"\", 1.50 , true,\n2,,-2e1,false,\n",
+		"blanks and padding":   "id, name, price, ok\n 1, \"Zoë, \"\"Z\"\"\", 1.50 , true,\n2,,-2e1,false,\n",
 	} {
 		for _, from := range []io.Reader{strings.NewReader(text), iotest.OneByteReader(strings.NewReader(text))} {
 			got, failures, err := asJSON(t.Context(), from, "")
