@@ -138,7 +138,7 @@ func (b *bench) files(chosen *regexp.Regexp, withPeers bool) string {
 			continue
 		}
 		if table == "" {
-			table = "| Row | Work | Tool | CPU s per million | Peak MB | `run` takes | Goal |\n| --- | --- | --- | --- | --- | --- | --- |\n"
+			table = "| row | work | tool | CPU s per million | peak MB | share that `run` takes | wanted |\n| --- | --- | --- | --: | --: | --: | --: |\n"
 		}
 		figures, label := b.measureFiles(&r, withPeers), r.name+" | "+r.work
 		own := figures[runTool]
@@ -154,6 +154,9 @@ func (b *bench) files(chosen *regexp.Regexp, withPeers bool) string {
 		if own.peak >= mostMemory {
 			fatal("%s: run took %.0f MB, and may take %d", r.name, own.peak, mostMemory)
 		}
+	}
+	if table != "" {
+		table += fmt.Sprintf("\n%s. Medians of %d runs.\n", machine(), b.runs)
 	}
 	return table
 }
