@@ -127,8 +127,7 @@ func (n *node) beginTenure(ctx context.Context) error {
 	}
 }
 
-// reviewStore checks what is stored against the settings and the disk. That is done before the first tenure
-// only: from then on an upload may hold content that nothing names yet.
+// reviewStore checks what is stored against the settings and the disk. That is done before the first tenure only.
 func (n *node) reviewStore() error {
 	select {
 	case <-n.recovered.reached:
@@ -140,7 +139,9 @@ func (n *node) reviewStore() error {
 			return err
 		}
 	}
-	n.sweepResources()
+	if n.cluster == nil { // A node of several fetches what it lacks, and sweeps whether or not it leads.
+		n.sweepResources()
+	}
 	n.warnOfClientFiles()
 	n.warnOfOpenUsers()
 	return nil

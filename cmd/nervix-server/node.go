@@ -17,6 +17,7 @@ import (
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/contentcheck"
+	"nervix/controlplane/distribution"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
@@ -49,12 +50,13 @@ type node struct {
 	state       *state.Machine
 	nodes       *nodestate.Store
 	consensus   *consensus.Node
-	// hub and cluster are nil in a cluster of one.
-	hub       *interconnect.Hub
-	cluster   *cluster.Cluster
-	resources *resource.Store
-	table     *intake.Table
-	intake    *intake.Server
+	// hub, cluster and distributor are nil in a cluster of one.
+	hub         *interconnect.Hub
+	cluster     *cluster.Cluster
+	distributor *distribution.Distributor
+	resources   *resource.Store
+	table       *intake.Table
+	intake      *intake.Server
 	// certificates are what the HTTPS listener presents; nil without one.
 	certificates *intake.Certificates
 	application  *application.Application
@@ -116,6 +118,9 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 	if err := n.openStores(ctx); err != nil {
 		return nil, err
 	}
+	if err := n.openDistribution(); err != nil {
+		return nil, err
+	}
 	n.boundListeners()
 	n.assemble(password)
 	return n, nil
@@ -156,7 +161,7 @@ func (n *node) assemble(password string) {
 	n.table.Measure(n.metrics)
 	if n.cluster != nil {
 		c.intake.Elsewhere, c.sessions.Nodes, n.health.follows = n.elsewhere, n.sessionAddresses, n.follows
-		c.commands.Redirect, c.commands.Remove = n.redirect, n.cluster.Remove
+		c.commands.Redirect, c.commands.Remove, c.commands.Distribute = n.redirect, n.cluster.Remove, n.distributor.Await
 	}
 	notices := frontend.NewNotices(n.settings.NodeID, n.log)
 	c.memory.Metrics, c.memory.Logger = n.metrics, n.log
@@ -183,6 +188,7 @@ func (n *node) assemble(password string) {
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.frontend = &frontend.Server{
 		Commands: n.commands, Application: n.application, Notices: notices, Resources: n.resources, Cluster: n.status, Audit: c.commands.Audit,
+		Distributor: n.distributor,
 	}
 	c.sessions.Token, c.sessions.Attempted = n.frontend.Token, n.frontend.Attempted
 	n.sessions = session.New(c.sessions, n.frontend)

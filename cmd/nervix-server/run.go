@@ -77,7 +77,7 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 func (n *node) tasks() []func(context.Context) {
 	tasks := []func(context.Context){n.budget.Run, n.frontend.Run, n.watchDisk, n.clearDropped}
 	if n.cluster != nil {
-		tasks = append(tasks, n.awaitFollowing, n.countInterconnect, n.watchExpiry)
+		tasks = append(tasks, n.awaitFollowing, n.countInterconnect, n.watchExpiry, n.distributor.Run, n.sweepWhenCurrent)
 	}
 	return tasks
 }

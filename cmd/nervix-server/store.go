@@ -161,8 +161,7 @@ func (n *node) requireWholeState(damage error) error {
 }
 
 // sweepResources reports versions whose content is missing or damaged, and removes content that no recorded
-// version and no unfinished upload names. Everything committed must be applied, and no upload
-// have begun.
+// version and no unfinished upload names. Everything committed must be applied.
 func (n *node) sweepResources() {
 	view := n.state.View()
 	for _, r := range view.Declared() {
@@ -173,9 +172,7 @@ func (n *node) sweepResources() {
 			}
 		}
 	}
-	if err := n.resources.Sweep(view.Roots()); err != nil {
-		n.log.Warn("unused content of resources stays", "error", err)
-	}
+	n.removeUnusedContent()
 }
 
 // warnOfClientFiles tells of stored clients that name files which a new client may not name.

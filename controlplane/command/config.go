@@ -84,6 +84,9 @@ type Config struct {
 	// Remove takes a cluster node out of the membership. It fails with failure.LiveNode for one that is
 	// available. A cluster of one needs none.
 	Remove func(ctx context.Context, node string) error
+	// Distribute returns once every available cluster node has the content of an upload. Its failures are
+	// definitive unless the context has ended. A cluster of one needs none.
+	Distribute func(ctx context.Context, upload *record.ResourceVersion) error
 	// Forget removes what this cluster node has saved under the names of nodes of a domain. Namesakes may have
 	// been dropped under another leader. Default: nothing is saved.
 	Forget func(domain string, nodes []model.Key) error

@@ -10,9 +10,9 @@ import (
 )
 
 // Uploadable reports whether the content of an UPLOAD RESOURCE is wanted: it returns the result of one
-// that was admitted under its reference before, and nil for a new one that may go on. Only the root of
-// the request's content counts. It fails with failure.UnknownResource, failure.NotQueueable beside a
-// transaction, or like Execute.
+// that was admitted under its reference before, and nil for a new one that may go on. In a cluster it
+// returns nil for an unfinished one too, which Execute then joins. Only the root of the request's content
+// counts. It fails with failure.UnknownResource, failure.NotQueueable beside a transaction, or like Execute.
 func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 	if r.Domain == "" {
 		return nil, &failure.NoSelectedDomain{}
@@ -27,6 +27,11 @@ func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
 func (s *Service) uploadable(ctx context.Context, r Request) (*Result, error) {
 	e, err := s.execution(ctx, &r)
 	if err != nil {
+		return nil, err
+	}
+	if s.config.Distribute != nil && s.unfinished(e.Reference) != nil {
+		// A former leader may have died with the only copy of the content.
+		_, err := s.View().Known(e)
 		return nil, err
 	}
 	if repeated, err := s.repeated(ctx, &r, e); repeated != nil || err != nil {
@@ -57,8 +62,11 @@ func (s *Service) uploadable(ctx context.Context, r Request) (*Result, error) {
 	return nil, err
 }
 
-// importVersion makes the content of an upload the next version of its resource.
-func (s *Service) importVersion(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
+// importVersion makes the content of an upload the next version of its resource, once all nodes have it.
+func (s *Service) importVersion(ctx context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
+	if err := s.distribute(ctx, e); err != nil {
+		return nil, record.Outcome{}, err
+	}
 	found, err := s.View().Resource(e.Domain, e.Statement.(*statement.UploadResource).Name)
 	if err != nil {
 		return nil, record.Outcome{}, err
@@ -67,3 +75,17 @@ func (s *Service) importVersion(_ context.Context, e *record.Execution) (record.
 	return &record.ResourceImport{Domain: e.Domain, Name: found.Name, Number: number, Version: *e.Upload},
 		record.Outcome{Lines: []string{fmt.Sprintf("uploaded resource version %d", number)}}, nil
 }
+
+// distribute waits for the other nodes. The domain may give way to a namesake meanwhile, so the right is checked again.
+func (s *Service) distribute(ctx context.Context, e *record.Execution) error {
+	if s.config.Distribute == nil {
+		return nil
+	}
+	if err := s.config.Distribute(ctx, e.Upload); err != nil {
+		return err
+	}
+	return s.permitted(s.View(), e)
+}
+
+// ContentArrived makes the domains that lacked the content of a resource try again.
+func (s *Service) ContentArrived() { s.tenure.Load().installer.ContentArrived() }

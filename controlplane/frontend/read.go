@@ -7,11 +7,13 @@ import (
 	"slices"
 
 	"nervix/controlplane/access"
+	"nervix/controlplane/distribution"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/generated/record"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -164,8 +166,20 @@ func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
 		if err != nil {
 			return nil, err
 		}
-		return inspect.Resource(found, s.Version, i.server.Resources, i.server.Cluster().Self)
+		return inspect.Resource(found, s.Version, i.server.Resources, i.server.Cluster().Self, i.server.replicas(i.ctx, found))
 	})
+}
+
+// replicas asks the nodes of a cluster which versions of a resource they have; nil in a cluster of one.
+func (s *Server) replicas(ctx context.Context, r *record.Resource) []distribution.Replica {
+	if s.Distributor == nil {
+		return nil
+	}
+	roots := make([][]byte, len(r.Versions))
+	for i := range r.Versions {
+		roots[i] = r.Versions[i].Root
+	}
+	return s.Distributor.Replicas(ctx, roots)
 }
 
 // find returns a model of the domain that a statement names.

@@ -7,6 +7,7 @@ import (
 	"nervix/controlplane/application"
 	"nervix/controlplane/audit"
 	"nervix/controlplane/command"
+	"nervix/controlplane/distribution"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
@@ -24,6 +25,8 @@ type Server struct {
 	Audit *audit.Log
 	// Resources keeps the content of uploads.
 	Resources *resource.Store
+	// Distributor knows what the other nodes keep; nil in a cluster of one.
+	Distributor *distribution.Distributor
 	// Cluster gives what SHOW CLUSTER STATUS needs of consensus.
 	Cluster func() *inspect.Cluster
 	// Clock is the wall clock; nil means time.Now.

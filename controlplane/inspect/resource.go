@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"nervix/controlplane/distribution"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 )
@@ -17,8 +18,9 @@ type Contents interface {
 }
 
 // Resource describes a resource, or one of its versions with what each node has of it: DESCRIBE
-// RESOURCE. It fails with failure.UnknownResourceVersion.
-func Resource(r *record.Resource, version uint64, contents Contents, self string) ([]string, error) {
+// RESOURCE. The replicas tell of all versions, and a cluster of one has none. It fails with
+// failure.UnknownResourceVersion.
+func Resource(r *record.Resource, version uint64, contents Contents, self string, replicas []distribution.Replica) ([]string, error) {
 	if version > uint64(len(r.Versions)) {
 		return nil, &failure.UnknownResourceVersion{Resource: r.Name, Version: version, Place: failure.AtPath("version")}
 	}
@@ -32,13 +34,22 @@ func Resource(r *record.Resource, version uint64, contents Contents, self string
 	}
 	for i := range r.Versions {
 		if number := uint64(i + 1); version == 0 || version == number {
-			lines = append(lines, versionLine(number, &r.Versions[i]))
+			lines = append(lines, versionLine(number, &r.Versions[i])+holders(replicas, i))
 		}
 	}
 	if version == 0 {
 		return lines, nil
 	}
-	return append(lines, installed(&r.Versions[version-1], contents, self)...), nil
+	manifest, err := contents.Manifest(r.Versions[version-1].Root)
+	if replicas == nil {
+		lines = append(lines, fmt.Sprint("ready: ", err == nil), "replicas:", fmt.Sprintf("- node=%s alive=true ready=%t", self, err == nil))
+	} else {
+		lines = append(lines, replicaLines(replicas, int(version-1))...)
+	}
+	if err == nil {
+		lines = append(lines, entryLines(manifest)...)
+	}
+	return lines, nil
 }
 
 func versionLine(number uint64, v *record.ResourceVersion) string {
@@ -46,13 +57,33 @@ func versionLine(number uint64, v *record.ResourceVersion) string {
 		number, hex.EncodeToString(v.Root), hex.EncodeToString(v.Manifest), v.Files, v.Bytes, v.Node, time.UnixMilli(v.Created).UTC().Format(time.RFC3339))
 }
 
-// installed tells what this node, the only one, has of a version.
-func installed(v *record.ResourceVersion, contents Contents, self string) []string {
-	manifest, err := contents.Manifest(v.Root)
-	if err != nil {
-		return []string{"ready: false", "replicas:", "- node=" + self + " alive=true ready=false"}
+// holders returns the field that names the nodes with the version at an index; empty in a cluster of one.
+func holders(replicas []distribution.Replica, index int) string {
+	if replicas == nil {
+		return ""
 	}
-	lines := []string{"ready: true", "replicas:", "- node=" + self + " alive=true ready=true", "entries:"}
+	var names []string
+	for _, r := range replicas {
+		if r.Ready[index] {
+			names = append(names, r.Name)
+		}
+	}
+	return " nodes=" + orNone(strings.Join(names, ","))
+}
+
+// replicaLines tells what each node has of the version at an index. It is ready when all available nodes have it.
+func replicaLines(replicas []distribution.Replica, index int) []string {
+	ready := true
+	var lines []string
+	for _, r := range replicas {
+		ready = ready && (r.Ready[index] || !r.Available)
+		lines = append(lines, fmt.Sprintf("- node=%s alive=%t ready=%t", r.Name, r.Available, r.Ready[index]))
+	}
+	return append([]string{fmt.Sprint("ready: ", ready), "replicas:"}, lines...)
+}
+
+func entryLines(manifest *record.Manifest) []string {
+	lines := []string{"entries:"}
 	for i := range manifest.Files {
 		file := &manifest.Files[i]
 		lines = append(lines, fmt.Sprintf("- type=file path=%s size=%d checksum=%s", file.Path, file.Size, hex.EncodeToString(file.SHA256)))

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -25,6 +26,8 @@ type Installer struct {
 	install func(ctx context.Context, domain string) Installation
 	held    func(domain string) bool
 	wake    chan struct{}
+	// arrivals counts the calls of ContentArrived.
+	arrivals atomic.Uint64
 
 	mu      sync.Mutex
 	domains map[string]*progress
@@ -32,12 +35,13 @@ type Installer struct {
 
 // progress is what the installer publishes of one domain.
 type progress struct {
-	tried   *state.Domain // what the last installation began with
-	result  Installation
-	running bool
-	unheard bool          // an Await is still to return the result
-	wanted  bool          // an Await needs a further installation
-	ended   chan struct{} // closed and replaced at the end of each installation
+	tried    *state.Domain // what the last installation began with
+	arrivals uint64        // of the installer, when the last installation began
+	result   Installation
+	running  bool
+	unheard  bool          // an Await is still to return the result
+	wanted   bool          // an Await needs a further installation
+	ended    chan struct{} // closed and replaced at the end of each installation
 }
 
 // NewInstaller returns an installer that waits for Run. It leaves a domain alone while held says so.
@@ -96,9 +100,18 @@ func (i *Installer) Review() {
 	}
 }
 
+// ContentArrived installs those domains again whose last installation lacked the content of a resource.
+func (i *Installer) ContentArrived() {
+	i.arrivals.Add(1)
+	i.Review()
+}
+
 // Outside runs an installation that the holder of a domain makes, so that the loop does not repeat it.
 func (i *Installer) Outside(domain string, install func() error) error {
 	d := committed(i.state.View(), domain)
+	i.mu.Lock()
+	i.of(d).arrivals = i.arrivals.Load()
+	i.mu.Unlock()
 	err := install()
 	i.end(d, Installation{Err: err}, false)
 	return err
@@ -162,12 +175,13 @@ func (i *Installer) begin(d *state.Domain) bool {
 	}
 	// The view of the loop may be older than what was installed or is waited for.
 	d = committed(i.state.View(), d.Record.Name)
-	if !p.wanted && !p.differs(d) && !p.mayHaveContent(d) {
+	arrivals := i.arrivals.Load()
+	if !p.wanted && !p.differs(d) && !p.mayHaveContent(d, arrivals) {
 		return false
 	}
 	// No command waits for what an upload leads to, and a later one must not take that result for its own.
 	p.unheard = p.wanted || p.differs(d)
-	p.running, p.wanted, p.tried = true, false, d
+	p.running, p.wanted, p.tried, p.arrivals = true, false, d, arrivals
 	return true
 }
 
@@ -210,9 +224,9 @@ func (p *progress) differs(d *state.Domain) bool {
 	return false
 }
 
-// mayHaveContent reports whether an upload may have brought what the last installation lacked.
-func (p *progress) mayHaveContent(d *state.Domain) bool {
-	return p.lacksContent() && p.tried.Record.Revision != d.Record.Revision
+// mayHaveContent reports whether an upload or a fetch may have brought what the last installation lacked.
+func (p *progress) mayHaveContent(d *state.Domain, arrivals uint64) bool {
+	return p.lacksContent() && (p.tried.Record.Revision != d.Record.Revision || p.arrivals != arrivals)
 }
 
 func (p *progress) lacksContent() bool { return errors.Is(p.result.Err, failure.CodeResourceMissing) }

@@ -230,6 +230,21 @@ func TestUploadBringsUpADomainThatBeganWithoutContent(t *testing.T) {
 	})
 }
 
+func TestFetchedContentInstallsOnlyWhatLackedContent(t *testing.T) {
+	withSite(t, func(t *testing.T, s *site) {
+		require.Error(t, s.Outside("d", func() error { s.ContentArrived(); return errMissing }))
+		require.NotNil(t, s.installing("d"))
+		s.ContentArrived() // The installation may have looked for this content already.
+		s.ends("d", Installation{Err: errMissing})
+		s.ends("d", Installation{Err: errMissing})
+		s.rests()
+		s.ContentArrived()
+		s.ends("d", Installation{Err: errBroken})
+		s.ContentArrived()
+		s.rests()
+	})
+}
+
 // The cause of the failure may be gone long before the command comes.
 func TestCommandDoesNotHearWhatAnUploadLedTo(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {

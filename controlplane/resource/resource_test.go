@@ -142,7 +142,7 @@ func TestSweep(t *testing.T) {
 	s, err = Open(s.root, bounds, Uploads{2, time.Hour})
 	require.NoError(t, err)
 	require.Len(t, entries(t, s.root), 4)
-	require.NoError(t, s.Sweep([][]byte{kept.Root}))
+	require.NoError(t, s.Sweep(func() [][]byte { return [][]byte{kept.Root} }))
 	require.True(t, s.Has(kept.Root))
 	require.False(t, s.Has(gone.Root))
 	require.Contains(t, entries(t, s.root), "note", "what is not its own stays")

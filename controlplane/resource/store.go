@@ -2,6 +2,7 @@ package resource
 
 import (
 	"bytes"
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
@@ -33,6 +34,8 @@ type Store struct {
 	root   string
 	limits fileset.Limits
 	places places
+	// staging begins the names of what this process receives, so that Sweep tells them from those of a former one.
+	staging string
 	// sealing lets one upload become visible at a time, so that an equal one finds it.
 	sealing sync.Mutex
 	// verified holds the places whose files this process has compared with their digests.
@@ -50,7 +53,7 @@ func Open(root string, limits fileset.Limits, uploads Uploads) (*Store, error) {
 	if err := syncDirectory(filepath.Dir(root)); err != nil {
 		return nil, database.Unavailable(root, err)
 	}
-	return &Store{root: root, limits: limits, held: map[string]int{}, places: places{Uploads: uploads}}, nil
+	return &Store{root: root, limits: limits, staging: stagingPrefix + rand.Text(), held: map[string]int{}, places: places{Uploads: uploads}}, nil
 }
 
 // Limits returns the bounds of one version.
@@ -61,8 +64,12 @@ func (s *Store) place(root []byte) string { return filepath.Join(s.root, hex.Enc
 // Has reports whether the content of a root is here and whole. It reads the files until they were once found so.
 func (s *Store) Has(root []byte) bool {
 	manifest, err := s.Manifest(root)
-	if _, verified := s.verified.Load(s.place(root)); verified || err != nil {
-		return err == nil
+	if err != nil {
+		s.verified.Delete(s.place(root))
+		return false
+	}
+	if _, verified := s.verified.Load(s.place(root)); verified {
+		return true
 	}
 	for _, file := range manifest.Files {
 		if !hasDigest(filepath.Join(s.Directory(root), filepath.FromSlash(file.Path)), file.SHA256) {
@@ -71,6 +78,15 @@ func (s *Store) Has(root []byte) bool {
 	}
 	s.verified.Store(s.place(root), true)
 	return true
+}
+
+// Ready reports whether Has has found a content whole and it is still here. It reads no file. It waits for a removal
+// in progress, so a content that is ready and in use stays.
+func (s *Store) Ready(root []byte) bool {
+	s.removing.Lock()
+	defer s.removing.Unlock()
+	_, verified := s.verified.Load(s.place(root))
+	return verified && exists(filepath.Join(s.place(root), manifestName))
 }
 
 func hasDigest(path string, digest []byte) bool {
@@ -115,11 +131,13 @@ func decodeManifest(data, root []byte) (*record.Manifest, error) {
 // Directory returns the directory with the files of a content.
 func (s *Store) Directory(root []byte) string { return filepath.Join(s.place(root), filesName) }
 
-// Sweep removes what no root in use names and what uploads have left. No upload may be open. It
-// fails with failure.StoreWrite after removing what it can.
-func (s *Store) Sweep(used [][]byte) error {
+// Sweep removes the contents that are neither held nor used, and what the uploads of former processes have left. It
+// may run beside uploads. It fails with failure.StoreWrite after removing what it can.
+func (s *Store) Sweep(used func() [][]byte) error {
+	s.removing.Lock()
+	defer s.removing.Unlock()
 	keep := map[string]bool{}
-	for _, root := range used {
+	for _, root := range used() {
 		keep[hex.EncodeToString(root)] = true
 	}
 	entries, err := os.ReadDir(s.root)
@@ -130,10 +148,11 @@ func (s *Store) Sweep(used [][]byte) error {
 	for _, entry := range entries {
 		name := entry.Name()
 		digest := len(name) == 64 && strings.Trim(name, "0123456789abcdef") == ""
-		if keep[name] || !digest && !strings.HasPrefix(name, stagingPrefix) {
-			continue
+		left := strings.HasPrefix(name, stagingPrefix) && !strings.HasPrefix(name, s.staging)
+		if place := filepath.Join(s.root, name); left || digest && !keep[name] && s.held[place] == 0 {
+			s.verified.Delete(place)
+			faults = append(faults, os.RemoveAll(place))
 		}
-		faults = append(faults, os.RemoveAll(filepath.Join(s.root, name)))
 	}
 	if err := errors.Join(faults...); err != nil {
 		return new(failure.StoreWrite{Operation: "the removal of unused resources"}).WithCause(err)

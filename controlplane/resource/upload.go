@@ -53,7 +53,15 @@ func (s *Store) Begin(ctx context.Context, owner string, manifest *record.Manife
 	if displaced != nil {
 		displaced.end(s.places.busy())
 	}
-	staging, err := os.MkdirTemp(s.root, stagingPrefix)
+	if err := u.stage(ctx); err != nil {
+		return nil, err
+	}
+	return u, nil
+}
+
+// stage makes the directory of an upload and opens its first file. It is called with the lock of the upload.
+func (u *Upload) stage(ctx context.Context) error {
+	staging, err := os.MkdirTemp(u.store.root, u.store.staging)
 	if err == nil {
 		u.staging = staging
 		err = os.Mkdir(filepath.Join(staging, filesName), 0o700)
@@ -63,10 +71,10 @@ func (s *Store) Begin(ctx context.Context, owner string, manifest *record.Manife
 	}
 	if err != nil {
 		u.fail(err)
-		return nil, u.failed
+		return u.failed
 	}
 	u.renew()
-	return u, nil
+	return nil
 }
 
 func written(err error) error {

@@ -450,6 +450,124 @@ func (f *UploadStalled) WithCause(cause error) *UploadStalled {
 	return f
 }
 
+// UploadNotStored reports: an available node of the cluster failed to write the content of an
+// upload.
+//
+// Code upload_not_stored, class Storage. Basis: CC-133.
+type UploadNotStored struct {
+	Node   string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UploadNotStored) Message() string {
+	return "node '" + f.Node + "' cannot store the upload: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UploadNotStored) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives upload_not_stored.
+func (f *UploadNotStored) Code() Code {
+	return CodeUploadNotStored
+}
+
+// Class gives Storage.
+func (f *UploadNotStored) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do.
+func (f *UploadNotStored) Hint() string {
+	return "no version was made; repair or stop that node, and upload again"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UploadNotStored) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UploadNotStored) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UploadNotStored) Is(target error) bool {
+	return target == CodeUploadNotStored || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UploadNotStored) WithCause(cause error) *UploadNotStored {
+	f.cause = cause
+	return f
+}
+
+// UploadNotFetched reports: an available node of the cluster did not fetch the content of an
+// upload in time.
+//
+// Code upload_not_fetched, class Timeout. Basis: CC-133.
+type UploadNotFetched struct {
+	Node   string
+	Within time.Duration
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UploadNotFetched) Message() string {
+	return "node '" + f.Node + "' did not get the upload within " + f.Within.String()
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UploadNotFetched) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives upload_not_fetched.
+func (f *UploadNotFetched) Code() Code {
+	return CodeUploadNotFetched
+}
+
+// Class gives Timeout.
+func (f *UploadNotFetched) Class() Class {
+	return ClassTimeout
+}
+
+// Hint advises what to do.
+func (f *UploadNotFetched) Hint() string {
+	return "no version was made; read the log of that node, and upload again"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UploadNotFetched) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Within", f.Within.String()},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UploadNotFetched) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UploadNotFetched) Is(target error) bool {
+	return target == CodeUploadNotFetched || target == ClassTimeout
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UploadNotFetched) WithCause(cause error) *UploadNotFetched {
+	f.cause = cause
+	return f
+}
+
 // ContentTooCostly reports: reading a file would take too much memory or time.
 //
 // Code content_too_costly, class Limit.

@@ -250,6 +250,8 @@ const (
 	CodeUploadTooLarge         Code = "upload_too_large"
 	CodeUploadBusy             Code = "upload_busy"
 	CodeUploadStalled          Code = "upload_stalled"
+	CodeUploadNotStored        Code = "upload_not_stored"
+	CodeUploadNotFetched       Code = "upload_not_fetched"
 	CodeContentTooCostly       Code = "content_too_costly"
 	CodeClientFileOutside      Code = "client_file_outside"
 	CodeResourceMissing        Code = "resource_missing"
@@ -2854,6 +2856,30 @@ func All() []Description {
 			Name:    "UploadStalled",
 			New: func() Failure {
 				return &UploadStalled{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassStorage,
+			Code:    CodeUploadNotStored,
+			Hint:    "no version was made; repair or stop that node, and upload again",
+			Meaning: "An available node of the cluster failed to write the content of an upload.",
+			Message: "node '{Node}' cannot store the upload: {Reason}",
+			Name:    "UploadNotStored",
+			New: func() Failure {
+				return &UploadNotStored{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassTimeout,
+			Code:    CodeUploadNotFetched,
+			Hint:    "no version was made; read the log of that node, and upload again",
+			Meaning: "An available node of the cluster did not fetch the content of an upload in time.",
+			Message: "node '{Node}' did not get the upload within {Within}",
+			Name:    "UploadNotFetched",
+			New: func() Failure {
+				return &UploadNotFetched{}
 			},
 		},
 		{

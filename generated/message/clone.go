@@ -159,3 +159,48 @@ func (v *Receipt) Clone() *Receipt {
 	c := *v
 	return &c
 }
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Content) Clone() *Content {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Root = slices.Clone(v.Root)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ContentQuestion) Clone() *ContentQuestion {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Contents = slices.Clone(v.Contents)
+	for i := range c.Contents {
+		c.Contents[i] = *v.Contents[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ContentStatus) Clone() *ContentStatus {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ContentAnswer) Clone() *ContentAnswer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Contents = slices.Clone(v.Contents)
+	for i := range c.Contents {
+		c.Contents[i] = *v.Contents[i].Clone()
+	}
+	return &c
+}

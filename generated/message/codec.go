@@ -291,3 +291,79 @@ func DecodeReceipt(data []byte) (*Receipt, error) {
 func (v *Receipt) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Content) Encode() ([]byte, error) {
+	return canonical.Encode("Content", messagewire.NewRootContent, v.ToWire)
+}
+
+// DecodeContent reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeContent(data []byte) (*Content, error) {
+	v := new(Content)
+	if err := canonical.Decode("Content", data, messagewire.ReadRootContent, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Content) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ContentQuestion) Encode() ([]byte, error) {
+	return canonical.Encode("ContentQuestion", messagewire.NewRootContentQuestion, v.ToWire)
+}
+
+// DecodeContentQuestion reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeContentQuestion(data []byte) (*ContentQuestion, error) {
+	v := new(ContentQuestion)
+	if err := canonical.Decode("ContentQuestion", data, messagewire.ReadRootContentQuestion, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ContentQuestion) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ContentStatus) Encode() ([]byte, error) {
+	return canonical.Encode("ContentStatus", messagewire.NewRootContentStatus, v.ToWire)
+}
+
+// DecodeContentStatus reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeContentStatus(data []byte) (*ContentStatus, error) {
+	v := new(ContentStatus)
+	if err := canonical.Decode("ContentStatus", data, messagewire.ReadRootContentStatus, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ContentStatus) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ContentAnswer) Encode() ([]byte, error) {
+	return canonical.Encode("ContentAnswer", messagewire.NewRootContentAnswer, v.ToWire)
+}
+
+// DecodeContentAnswer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeContentAnswer(data []byte) (*ContentAnswer, error) {
+	v := new(ContentAnswer)
+	if err := canonical.Decode("ContentAnswer", data, messagewire.ReadRootContentAnswer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ContentAnswer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}

@@ -145,6 +145,42 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Receipt).Equal,
 		})
 	})
+	t.Run("Content", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Content]{
+			Clone:  (*message.Content).Clone,
+			Decode: message.DecodeContent,
+			Draw:   messagetest.Content(),
+			Encode: (*message.Content).Encode,
+			Equal:  (*message.Content).Equal,
+		})
+	})
+	t.Run("ContentQuestion", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ContentQuestion]{
+			Clone:  (*message.ContentQuestion).Clone,
+			Decode: message.DecodeContentQuestion,
+			Draw:   messagetest.ContentQuestion(),
+			Encode: (*message.ContentQuestion).Encode,
+			Equal:  (*message.ContentQuestion).Equal,
+		})
+	})
+	t.Run("ContentStatus", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ContentStatus]{
+			Clone:  (*message.ContentStatus).Clone,
+			Decode: message.DecodeContentStatus,
+			Draw:   messagetest.ContentStatus(),
+			Encode: (*message.ContentStatus).Encode,
+			Equal:  (*message.ContentStatus).Equal,
+		})
+	})
+	t.Run("ContentAnswer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ContentAnswer]{
+			Clone:  (*message.ContentAnswer).Clone,
+			Decode: message.DecodeContentAnswer,
+			Draw:   messagetest.ContentAnswer(),
+			Encode: (*message.ContentAnswer).Encode,
+			Equal:  (*message.ContentAnswer).Equal,
+		})
+	})
 }
 func FuzzDecodeHello(f *testing.F) {
 	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Hello]{
@@ -225,5 +261,23 @@ func FuzzDecodeReceipt(f *testing.F) {
 		Draw:   messagetest.Receipt(),
 		Encode: (*message.Receipt).Encode,
 		Equal:  (*message.Receipt).Equal,
+	})
+}
+func FuzzDecodeContentQuestion(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ContentQuestion]{
+		Clone:  (*message.ContentQuestion).Clone,
+		Decode: message.DecodeContentQuestion,
+		Draw:   messagetest.ContentQuestion(),
+		Encode: (*message.ContentQuestion).Encode,
+		Equal:  (*message.ContentQuestion).Equal,
+	})
+}
+func FuzzDecodeContentAnswer(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ContentAnswer]{
+		Clone:  (*message.ContentAnswer).Clone,
+		Decode: message.DecodeContentAnswer,
+		Draw:   messagetest.ContentAnswer(),
+		Encode: (*message.ContentAnswer).Encode,
+		Equal:  (*message.ContentAnswer).Equal,
 	})
 }

@@ -153,3 +153,41 @@ func (a *Receipt) Equal(b *Receipt) bool {
 	}
 	return a.Length == b.Length
 }
+
+// Equal compares all fields deeply.
+func (a *Content) Equal(b *Content) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return bytes.Equal(a.Root, b.Root)
+}
+
+// Equal compares all fields deeply.
+func (a *ContentQuestion) Equal(b *ContentQuestion) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Contents, b.Contents, func(x, y Content) bool {
+		return x.Equal(&y)
+	}) &&
+		a.Awaited == b.Awaited
+}
+
+// Equal compares all fields deeply.
+func (a *ContentStatus) Equal(b *ContentStatus) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Ready == b.Ready &&
+		a.Fault == b.Fault
+}
+
+// Equal compares all fields deeply.
+func (a *ContentAnswer) Equal(b *ContentAnswer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Contents, b.Contents, func(x, y ContentStatus) bool {
+		return x.Equal(&y)
+	})
+}

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "37435f066d60e15cefd22136c8dc875361b3fff8d8cb53375aa5e24896718098"
+const Fingerprint = "7782c21b5104093dd15f647e26abb5fb4dbf1387311d6527a81c629d844102b4"

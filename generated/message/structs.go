@@ -132,3 +132,31 @@ type Receipt struct {
 	// Length: Number of bytes taken.
 	Length uint64
 }
+
+// Content: Names the files of a resource version.
+type Content struct {
+	// Root: Their digest.
+	Root []byte
+}
+
+// ContentQuestion: Asks what a node has.
+type ContentQuestion struct {
+	// Contents: What is asked for.
+	Contents []Content
+	// Awaited: If an upload waits, the log index that the node must have applied; otherwise 0.
+	Awaited uint64
+}
+
+// ContentStatus: What a node has of one content.
+type ContentStatus struct {
+	// Ready: It is installed and verified.
+	Ready bool
+	// Fault: Why the node cannot store it; only for an upload that waits.
+	Fault string
+}
+
+// ContentAnswer: Tells what a node has.
+type ContentAnswer struct {
+	// Contents: In the order of the question.
+	Contents []ContentStatus
+}

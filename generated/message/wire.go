@@ -194,3 +194,47 @@ func (v *Receipt) ToWire(w messagewire.Receipt, e *canonical.Encoder) {
 func (v *Receipt) FromWire(w messagewire.Receipt, d *canonical.Decoder) {
 	v.Length = w.Length()
 }
+
+// ToWire fills the wire form of the record.
+func (v *Content) ToWire(w messagewire.Content, e *canonical.Encoder) {
+	e.Bytes("root", v.Root, w.SetRoot)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Content) FromWire(w messagewire.Content, d *canonical.Decoder) {
+	v.Root = d.Bytes("root", w.Root)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ContentQuestion) ToWire(w messagewire.ContentQuestion, e *canonical.Encoder) {
+	canonical.PutStructs(e, "contents", v.Contents, w.NewContents, (*Content).ToWire)
+	w.SetAwaited(v.Awaited)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ContentQuestion) FromWire(w messagewire.ContentQuestion, d *canonical.Decoder) {
+	v.Contents = canonical.Structs(d, "contents", w.Contents, (*Content).FromWire)
+	v.Awaited = w.Awaited()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ContentStatus) ToWire(w messagewire.ContentStatus, e *canonical.Encoder) {
+	w.SetReady(v.Ready)
+	e.Text("fault", v.Fault, w.SetFault)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ContentStatus) FromWire(w messagewire.ContentStatus, d *canonical.Decoder) {
+	v.Ready = w.Ready()
+	v.Fault = d.Text("fault", w.Fault)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ContentAnswer) ToWire(w messagewire.ContentAnswer, e *canonical.Encoder) {
+	canonical.PutStructs(e, "contents", v.Contents, w.NewContents, (*ContentStatus).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ContentAnswer) FromWire(w messagewire.ContentAnswer, d *canonical.Decoder) {
+	v.Contents = canonical.Structs(d, "contents", w.Contents, (*ContentStatus).FromWire)
+}

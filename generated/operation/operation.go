@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "432d084280f2e66374f14ed00a9b1ccaf914f851d47a1b7db8d7fc764e903fab"
+const Fingerprint = "1284b741a593e74ae9447a3ac1667039b34ea098c78f84b948ba7bf3e1503e80"
 
 // Bounds and timers of the transport.
 const (
@@ -268,4 +268,18 @@ var RaftSnapshot = &Duplex[*message.RaftMessage, *message.Chunk, *message.Receip
 	Request:   message.DecodeRaftMessage,
 	Frame:     message.DecodeChunk,
 	Answer:    message.DecodeReceipt,
+}
+
+// ResourceStatus asks a node which of some contents of resources it has.
+var ResourceStatus = &Request[*message.ContentQuestion, *message.ContentAnswer]{
+	Operation: Operation{Name: "resource_status", Quota: QuotaManagement, Deadline: 2 * time.Second, Limit: 1024 << 10},
+	Request:   message.DecodeContentQuestion,
+	Answer:    message.DecodeContentAnswer,
+}
+
+// ResourceArchiveFetch fetches a content, as the length of its manifest in eight bytes, the
+// manifest, and the bytes of its files.
+var ResourceArchiveFetch = &Download[*message.Content]{
+	Operation: Operation{Name: "resource_archive_fetch", Quota: QuotaResource, Deadline: 30 * time.Second, Progress: 5 * time.Second, Limit: 1 << 10},
+	Request:   message.DecodeContent,
 }

@@ -101,3 +101,21 @@ structs:
     doc: Confirms a complete transfer.
     fields:
       - {name: Length, type: u64, doc: Number of bytes taken.}
+  - name: Content
+    doc: Names the files of a resource version.
+    fields:
+      - {name: Root, type: bytes, doc: Their digest.}
+  - name: ContentQuestion
+    doc: Asks what a node has.
+    fields:
+      - {name: Contents, type: "[]Content", doc: What is asked for.}
+      - {name: Awaited, type: u64, doc: "If an upload waits, the log index that the node must have applied; otherwise 0."}
+  - name: ContentStatus
+    doc: What a node has of one content.
+    fields:
+      - {name: Ready, type: bool, doc: It is installed and verified.}
+      - {name: Fault, type: string, doc: Why the node cannot store it; only for an upload that waits.}
+  - name: ContentAnswer
+    doc: Tells what a node has.
+    fields:
+      - {name: Contents, type: "[]ContentStatus", doc: In the order of the question.}

@@ -40,7 +40,7 @@ var guarded = []struct {
 	{"runtime/connector/*", []string{"cmd", "tools"}},
 	// The client library and the server share only what has a package of its own.
 	{"controlplane/client", []string{"cmd/nervix-cli", "tools"}},
-	{"controlplane/resource", []string{"controlplane/contentcheck", "controlplane/frontend", "controlplane/inspect", "cmd/nervix-server", "tools"}},
+	{"controlplane/resource", []string{"controlplane/contentcheck", "controlplane/distribution", "controlplane/frontend", "controlplane/inspect", "cmd/nervix-server", "tools"}},
 	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
 	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
 }

@@ -67,29 +67,6 @@ func TestNamesakeOfADomainInheritsNothingOnAFormerLeader(t *testing.T) {
 	require.Contains(t, strings.Join(c.run("STOP;", "SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 }
 
-func TestDomainWithoutItsResourceSaysSoAndComesUpAfterAnUpload(t *testing.T) {
-	c := startCluster(t, steady)
-	files := t.TempDir()
-	c.must(os.WriteFile(filepath.Join(files, "rows.jsonl"), []byte(`{"id":7}`+"\n"), 0o600))
-	upload := func() {
-		result, err := c.session(client.Config{}).Upload(c.ctx, "files", files)
-		c.must(err)
-		c.must(result.Err())
-	}
-	c.run("CREATE RESOURCE files;")
-	upload()
-	c.run("CREATE HASH MAP known KEY id FROM RESOURCE files VERSION 1 PATH 'rows.jsonl' DECODE USING json;")
-	leader := c.handOver()
-	require.Contains(t, strings.Join(c.run("DESCRIBE DOMAIN;"), "\n"), "the content of resource 'files@1' is not on this node")
-	c.posts(leader, "/rows", `{"id":1}`, http.StatusServiceUnavailable)
-	c.shows(leader, "a warning", func(s trio.Status) bool {
-		return strings.Contains(strings.Join(s.Sections["warnings"], ""), "domain 'served' could not be installed")
-	})
-	upload()
-	_, err := (&trio.Sender{Nodes: c.Nodes}).Post(c.ctx, "/rows", []byte(`{"id":1}`))
-	c.must(err)
-}
-
 func TestMemberRestoredFromACopySaysWhatToDo(t *testing.T) {
 	c := startCluster(t, steady)
 	member := c.Running(c.settle())[0]

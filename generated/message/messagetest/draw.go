@@ -244,3 +244,65 @@ func DrawReceipt(t *rapid.T, _ int) *message.Receipt {
 		Length: rapid.Uint64().Draw(t, "Length"),
 	}
 }
+
+// Content draws values of any shape.
+func Content() *rapid.Generator[*message.Content] {
+	return rapid.Custom(func(t *rapid.T) *message.Content {
+		return DrawContent(t, canonicaltest.Depth)
+	})
+}
+
+// DrawContent draws a value that nests freely for depth levels.
+func DrawContent(t *rapid.T, _ int) *message.Content {
+	return &message.Content{
+		Root: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Root"),
+	}
+}
+
+// ContentQuestion draws values of any shape.
+func ContentQuestion() *rapid.Generator[*message.ContentQuestion] {
+	return rapid.Custom(func(t *rapid.T) *message.ContentQuestion {
+		return DrawContentQuestion(t, canonicaltest.Depth)
+	})
+}
+
+// DrawContentQuestion draws a value that nests freely for depth levels.
+func DrawContentQuestion(t *rapid.T, depth int) *message.ContentQuestion {
+	return &message.ContentQuestion{
+		Contents: canonicaltest.List(t, "Contents", 0, max(0, min(3, depth)), func() message.Content {
+			return *DrawContent(t, depth-1)
+		}),
+		Awaited: rapid.Uint64().Draw(t, "Awaited"),
+	}
+}
+
+// ContentStatus draws values of any shape.
+func ContentStatus() *rapid.Generator[*message.ContentStatus] {
+	return rapid.Custom(func(t *rapid.T) *message.ContentStatus {
+		return DrawContentStatus(t, canonicaltest.Depth)
+	})
+}
+
+// DrawContentStatus draws a value that nests freely for depth levels.
+func DrawContentStatus(t *rapid.T, _ int) *message.ContentStatus {
+	return &message.ContentStatus{
+		Ready: rapid.Bool().Draw(t, "Ready"),
+		Fault: canonicaltest.Text().Draw(t, "Fault"),
+	}
+}
+
+// ContentAnswer draws values of any shape.
+func ContentAnswer() *rapid.Generator[*message.ContentAnswer] {
+	return rapid.Custom(func(t *rapid.T) *message.ContentAnswer {
+		return DrawContentAnswer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawContentAnswer draws a value that nests freely for depth levels.
+func DrawContentAnswer(t *rapid.T, depth int) *message.ContentAnswer {
+	return &message.ContentAnswer{
+		Contents: canonicaltest.List(t, "Contents", 0, max(0, min(3, depth)), func() message.ContentStatus {
+			return *DrawContentStatus(t, depth-1)
+		}),
+	}
+}

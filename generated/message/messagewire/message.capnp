@@ -168,3 +168,31 @@ struct Receipt {
   length @0 :UInt64;
   # Number of bytes taken.
 }
+
+struct Content {
+  # Names the files of a resource version.
+  root @0 :Data;
+  # Their digest.
+}
+
+struct ContentQuestion {
+  # Asks what a node has.
+  contents @0 :List(Content);
+  # What is asked for.
+  awaited @1 :UInt64;
+  # If an upload waits, the log index that the node must have applied; otherwise 0.
+}
+
+struct ContentStatus {
+  # What a node has of one content.
+  ready @0 :Bool;
+  # It is installed and verified.
+  fault @1 :Text;
+  # Why the node cannot store it; only for an upload that waits.
+}
+
+struct ContentAnswer {
+  # Tells what a node has.
+  contents @0 :List(ContentStatus);
+  # In the order of the question.
+}

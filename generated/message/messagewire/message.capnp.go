@@ -1360,3 +1360,301 @@ func NewReceipt_List(s *capnp.Segment, sz int32) (Receipt_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
 	return capnp.StructList[Receipt](l), err
 }
+
+type Content capnp.Struct
+
+// Content_TypeID is the unique identifier for the type Content.
+const Content_TypeID = 0x85f00ff1859f1adf
+
+func NewContent(s *capnp.Segment) (Content, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Content(st), err
+}
+
+func NewRootContent(s *capnp.Segment) (Content, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Content(st), err
+}
+
+func ReadRootContent(msg *capnp.Message) (Content, error) {
+	root, err := msg.Root()
+	return Content(root.Struct()), err
+}
+
+func (s Content) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Content) DecodeFromPtr(p capnp.Ptr) Content {
+	return Content(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Content) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Content) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Content) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Content) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Content) Root() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Content) HasRoot() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Content) SetRoot(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+// Content_List is a list of Content.
+type Content_List = capnp.StructList[Content]
+
+// NewContent creates a new list of Content.
+func NewContent_List(s *capnp.Segment, sz int32) (Content_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[Content](l), err
+}
+
+type ContentQuestion capnp.Struct
+
+// ContentQuestion_TypeID is the unique identifier for the type ContentQuestion.
+const ContentQuestion_TypeID = 0xe289e431314959b2
+
+func NewContentQuestion(s *capnp.Segment) (ContentQuestion, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ContentQuestion(st), err
+}
+
+func NewRootContentQuestion(s *capnp.Segment) (ContentQuestion, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ContentQuestion(st), err
+}
+
+func ReadRootContentQuestion(msg *capnp.Message) (ContentQuestion, error) {
+	root, err := msg.Root()
+	return ContentQuestion(root.Struct()), err
+}
+
+func (s ContentQuestion) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ContentQuestion) DecodeFromPtr(p capnp.Ptr) ContentQuestion {
+	return ContentQuestion(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ContentQuestion) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ContentQuestion) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ContentQuestion) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ContentQuestion) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ContentQuestion) Contents() (Content_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Content_List(p.List()), err
+}
+
+func (s ContentQuestion) HasContents() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ContentQuestion) SetContents(v Content_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewContents sets the contents field to a newly
+// allocated Content_List, preferring placement in s's segment.
+func (s ContentQuestion) NewContents(n int32) (Content_List, error) {
+	l, err := NewContent_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Content_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s ContentQuestion) Awaited() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s ContentQuestion) SetAwaited(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// ContentQuestion_List is a list of ContentQuestion.
+type ContentQuestion_List = capnp.StructList[ContentQuestion]
+
+// NewContentQuestion creates a new list of ContentQuestion.
+func NewContentQuestion_List(s *capnp.Segment, sz int32) (ContentQuestion_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[ContentQuestion](l), err
+}
+
+type ContentStatus capnp.Struct
+
+// ContentStatus_TypeID is the unique identifier for the type ContentStatus.
+const ContentStatus_TypeID = 0xe3d00ac1441cbabd
+
+func NewContentStatus(s *capnp.Segment) (ContentStatus, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ContentStatus(st), err
+}
+
+func NewRootContentStatus(s *capnp.Segment) (ContentStatus, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ContentStatus(st), err
+}
+
+func ReadRootContentStatus(msg *capnp.Message) (ContentStatus, error) {
+	root, err := msg.Root()
+	return ContentStatus(root.Struct()), err
+}
+
+func (s ContentStatus) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ContentStatus) DecodeFromPtr(p capnp.Ptr) ContentStatus {
+	return ContentStatus(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ContentStatus) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ContentStatus) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ContentStatus) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ContentStatus) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ContentStatus) Ready() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s ContentStatus) SetReady(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s ContentStatus) Fault() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ContentStatus) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ContentStatus) FaultBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ContentStatus) SetFault(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// ContentStatus_List is a list of ContentStatus.
+type ContentStatus_List = capnp.StructList[ContentStatus]
+
+// NewContentStatus creates a new list of ContentStatus.
+func NewContentStatus_List(s *capnp.Segment, sz int32) (ContentStatus_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[ContentStatus](l), err
+}
+
+type ContentAnswer capnp.Struct
+
+// ContentAnswer_TypeID is the unique identifier for the type ContentAnswer.
+const ContentAnswer_TypeID = 0xdfed3122259d3850
+
+func NewContentAnswer(s *capnp.Segment) (ContentAnswer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ContentAnswer(st), err
+}
+
+func NewRootContentAnswer(s *capnp.Segment) (ContentAnswer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ContentAnswer(st), err
+}
+
+func ReadRootContentAnswer(msg *capnp.Message) (ContentAnswer, error) {
+	root, err := msg.Root()
+	return ContentAnswer(root.Struct()), err
+}
+
+func (s ContentAnswer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ContentAnswer) DecodeFromPtr(p capnp.Ptr) ContentAnswer {
+	return ContentAnswer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ContentAnswer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ContentAnswer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ContentAnswer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ContentAnswer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ContentAnswer) Contents() (ContentStatus_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return ContentStatus_List(p.List()), err
+}
+
+func (s ContentAnswer) HasContents() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ContentAnswer) SetContents(v ContentStatus_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewContents sets the contents field to a newly
+// allocated ContentStatus_List, preferring placement in s's segment.
+func (s ContentAnswer) NewContents(n int32) (ContentStatus_List, error) {
+	l, err := NewContentStatus_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ContentStatus_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// ContentAnswer_List is a list of ContentAnswer.
+type ContentAnswer_List = capnp.StructList[ContentAnswer]
+
+// NewContentAnswer creates a new list of ContentAnswer.
+func NewContentAnswer_List(s *capnp.Segment, sz int32) (ContentAnswer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ContentAnswer](l), err
+}

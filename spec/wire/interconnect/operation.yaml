@@ -111,3 +111,17 @@ operations:
     deadline: 30s
     limit_kib: 1024
     records: [RaftMessage, Chunk, Receipt]
+  - name: resource_status
+    doc: Asks a node which of some contents of resources it has.
+    form: request
+    quota: management
+    deadline: 2s
+    limit_kib: 1024
+    records: [ContentQuestion, ContentAnswer]
+  - name: resource_archive_fetch
+    doc: Fetches a content, as the length of its manifest in eight bytes, the manifest, and the bytes of its files.
+    form: download
+    quota: resource
+    deadline: 30s
+    limit_kib: 1
+    records: [Content]
