@@ -152,7 +152,7 @@ func TestNothingIsUnused(t *testing.T) {
 		"revision":   {"ExecutionRevision", "ExecutionDelta"},
 		"checkpoint": {"Header", "Section", "Offsets", "Series"},
 		"sample":     {"Tree"}, // of the tests of growing shapes
-		"message":    {"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt"},
+		"message":    {"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt", "ContentQuestion", "ContentAnswer"},
 	}
 	for _, p := range packages {
 		names := roots[p.name]
