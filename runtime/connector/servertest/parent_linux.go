@@ -1,0 +1,6 @@
+package servertest
+
+import "syscall"
+
+// endsWithParent keeps a test that times out from leaving its server behind.
+func endsWithParent() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }
