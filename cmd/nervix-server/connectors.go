@@ -4,7 +4,9 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
+	"nervix/runtime/connector/postgres"
 )
 
 // connectors binds every source and sink that spec/connector marks as running to its package.
@@ -15,3 +17,6 @@ func (connectors) KafkaSource() connector.SourceOpener      { return kafka.Syste
 func (connectors) KafkaSink() connector.SinkOpener          { return kafka.System().OpenSink }
 func (connectors) NatsSource() connector.SourceOpener       { return nats.System().OpenSource }
 func (connectors) NatsSink() connector.SinkOpener           { return nats.System().OpenSink }
+
+func (connectors) PostgresSink() connector.SinkOpener { return postgres.Open }
+func (connectors) MySQLSink() connector.SinkOpener    { return mysql.Open }

@@ -158,6 +158,9 @@ func (t *tables) policy(m *contract.ErrorPolicy) revision.ErrorPolicy {
 }
 
 func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
+	if len(m.Columns) > 0 {
+		return t.rowEmitter(m)
+	}
 	lowered := &revision.Emitter{
 		Detached: m.Model.Detached, Inputs: t.inputs(m.Inputs, m.Model.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema),
 		States: t.states(m.States), Codec: t.codec(m.Codec.Model.Name), Construction: t.construction(&m.Construction, nil), Flush: *flush(m.Model.Flush),

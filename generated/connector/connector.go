@@ -295,11 +295,11 @@ var (
 		Modes: []string{"ACK"},
 	}
 	postgresSink = Sink{
-		Name: "POSTGRES", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "POSTGRES", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	mySQLSink = Sink{
-		Name: "MYSQL", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MYSQL", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	mongoDBSink = Sink{
@@ -374,6 +374,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
 	NatsSink(*model.NatsSink) *revision.NatsSink
+	PostgresSink(*model.PostgresSink) *revision.PostgresSink
+	MySQLSink(*model.MySQLSink) *revision.MySQLSink
 }
 
 // LowerSink returns the plan of a sink; nil for one that does not run.
@@ -383,6 +385,10 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.KafkaSink(m)
 	case *model.NatsSink:
 		return lowering.NatsSink(m)
+	case *model.PostgresSink:
+		return lowering.PostgresSink(m)
+	case *model.MySQLSink:
+		return lowering.MySQLSink(m)
 	}
 	return nil
 }
@@ -706,6 +712,8 @@ var Most = map[Setting]uint64{
 	{model.ClientTypePrometheus, "timeout_ms"}:                    2147483647,
 	{model.ClientTypeSqs, "timeout_ms"}:                           2147483647,
 	{model.ClientTypeClickhouse, "timeout_ms"}:                    2147483647,
+	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,
+	{model.ClientTypeMysql, "timeout_ms"}:                         2147483647,
 	{model.ClientTypeSyslog, "max_message_size"}:                  2147483647,
 }
 
@@ -743,7 +751,11 @@ var Files = map[Setting]bool{
 	{model.ClientTypeClickhouse, "tls_cert_file"}:                       true,
 	{model.ClientTypeClickhouse, "tls_key_file"}:                        true,
 	{model.ClientTypePostgres, "tls_ca_file"}:                           true,
+	{model.ClientTypePostgres, "tls_cert_file"}:                         true,
+	{model.ClientTypePostgres, "tls_key_file"}:                          true,
 	{model.ClientTypeMysql, "tls_ca_file"}:                              true,
+	{model.ClientTypeMysql, "tls_cert_file"}:                            true,
+	{model.ClientTypeMysql, "tls_key_file"}:                             true,
 	{model.ClientTypeMongodb, "tls_ca_file"}:                            true,
 	{model.ClientTypeSyslog, "tls_ca_file"}:                             true,
 	{model.ClientTypeSyslog, "tls_cert_file"}:                           true,

@@ -12,7 +12,9 @@ import "nervix/generated/revision"
 const (
 	Endpoint = "ENDPOINT"
 	Kafka    = "KAFKA"
+	MySQL    = "MYSQL"
 	Nats     = "NATS"
+	Postgres = "POSTGRES"
 )
 
 // Source describes a source that runs.
@@ -35,6 +37,8 @@ type Sink struct {
 	Modes []string
 	// Headers tells whether records have headers.
 	Headers bool
+	// Rows tells that the sink takes the columns of VALUES instead of payloads.
+	Rows bool
 }
 
 // SourceUse is a source as one plan uses it.
@@ -60,6 +64,8 @@ type Set[ForSource, ForSink any] interface {
 	EndpointSource() ForSource
 	KafkaSink() ForSink
 	NatsSink() ForSink
+	PostgresSink() ForSink
+	MySQLSink() ForSink
 }
 
 // Each passes every value of a set on with its description, which is shared and must not be changed.
@@ -69,6 +75,8 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&endpointSource, set.EndpointSource())
 	sink(&kafkaSink, set.KafkaSink())
 	sink(&natsSink, set.NatsSink())
+	sink(&postgresSink, set.PostgresSink())
+	sink(&mySQLSink, set.MySQLSink())
 }
 
 // UseSource describes the plan of a source, which must not be nil.
@@ -113,16 +121,30 @@ func (uses) VisitEndpointSource(p *revision.EndpointSource) SourceUse {
 	return SourceUse{Source: &endpointSource, Endpoint: &p.Endpoint}
 }
 
-var kafkaSink = Sink{Name: "KAFKA", Headers: true, Modes: []string{"NO_ACK", "ACK"}}
+var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitKafkaSink describes a sink.
 func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
 	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
 }
 
-var natsSink = Sink{Name: "NATS", Headers: true, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}
+var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}
 
 // VisitNatsSink describes a sink.
 func (uses) VisitNatsSink(p *revision.NatsSink) SinkUse {
 	return SinkUse{Sink: &natsSink, Client: &p.Client}
+}
+
+var postgresSink = Sink{Name: "POSTGRES", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitPostgresSink describes a sink.
+func (uses) VisitPostgresSink(p *revision.PostgresSink) SinkUse {
+	return SinkUse{Sink: &postgresSink, Client: &p.Client}
+}
+
+var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitMySQLSink describes a sink.
+func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
+	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
 }

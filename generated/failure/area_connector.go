@@ -641,6 +641,65 @@ func (f *MessageTooLarge) WithCause(cause error) *MessageTooLarge {
 	return f
 }
 
+// RowRefused reports: a database refuses the values of one row.
+//
+// Code row_refused, class Row.
+type RowRefused struct {
+	Table string
+	// Reason: the rule and the column or constraint, without the values.
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *RowRefused) Message() string {
+	return "table '" + f.Table + "' does not take the row: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *RowRefused) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives row_refused.
+func (f *RowRefused) Code() Code {
+	return CodeRowRefused
+}
+
+// Class gives Row.
+func (f *RowRefused) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *RowRefused) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *RowRefused) Fields() []Field {
+	return []Field{
+		{"Table", f.Table},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *RowRefused) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *RowRefused) Is(target error) bool {
+	return target == CodeRowRefused || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *RowRefused) WithCause(cause error) *RowRefused {
+	f.cause = cause
+	return f
+}
+
 // Unconfirmed reports: a confirmation did not arrive in time; the message is sent again.
 //
 // Code unconfirmed, class External.

@@ -106,6 +106,7 @@ const (
 	CodeNoStream                  Code = "no_stream"
 	CodeInvalidHeader             Code = "invalid_header"
 	CodeMessageTooLarge           Code = "message_too_large"
+	CodeRowRefused                Code = "row_refused"
 	CodeUnconfirmed               Code = "unconfirmed"
 	CodeConnectorMissing          Code = "connector_missing"
 	CodeUnknownSchemaID           Code = "unknown_schema_id"
@@ -1417,6 +1418,17 @@ func All() []Description {
 			Name:    "MessageTooLarge",
 			New: func() Failure {
 				return &MessageTooLarge{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeRowRefused,
+			Meaning: "A database refuses the values of one row.",
+			Message: "table '{Table}' does not take the row: {Reason}",
+			Name:    "RowRefused",
+			New: func() Failure {
+				return &RowRefused{}
 			},
 		},
 		{

@@ -969,6 +969,36 @@ func (v *Processor) Clone() *Processor {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Conflict) Clone() *Conflict {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Columns = slices.Clone(v.Columns)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PostgresSink) Clone() *PostgresSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Conflict = v.Conflict.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *MySQLSink) Clone() *MySQLSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Conflict = v.Conflict.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *KafkaSink) Clone() *KafkaSink {
 	if v == nil {
 		return nil
@@ -1206,6 +1236,10 @@ func CloneSink(value Sink) Sink {
 	case *KafkaSink:
 		return v.Clone()
 	case *NatsSink:
+		return v.Clone()
+	case *PostgresSink:
+		return v.Clone()
+	case *MySQLSink:
 		return v.Clone()
 	}
 	return nil

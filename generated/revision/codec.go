@@ -1714,6 +1714,63 @@ func (v *Processor) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Conflict) Encode() ([]byte, error) {
+	return canonical.Encode("Conflict", revisionwire.NewRootConflict, v.ToWire)
+}
+
+// DecodeConflict reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeConflict(data []byte) (*Conflict, error) {
+	v := new(Conflict)
+	if err := canonical.Decode("Conflict", data, revisionwire.ReadRootConflict, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Conflict) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PostgresSink) Encode() ([]byte, error) {
+	return canonical.Encode("PostgresSink", revisionwire.NewRootPostgresSink, v.ToWire)
+}
+
+// DecodePostgresSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePostgresSink(data []byte) (*PostgresSink, error) {
+	v := new(PostgresSink)
+	if err := canonical.Decode("PostgresSink", data, revisionwire.ReadRootPostgresSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PostgresSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *MySQLSink) Encode() ([]byte, error) {
+	return canonical.Encode("MySQLSink", revisionwire.NewRootMySQLSink, v.ToWire)
+}
+
+// DecodeMySQLSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeMySQLSink(data []byte) (*MySQLSink, error) {
+	v := new(MySQLSink)
+	if err := canonical.Decode("MySQLSink", data, revisionwire.ReadRootMySQLSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *MySQLSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *KafkaSink) Encode() ([]byte, error) {
 	return canonical.Encode("KafkaSink", revisionwire.NewRootKafkaSink, v.ToWire)
 }

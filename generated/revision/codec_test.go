@@ -766,6 +766,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Processor).Equal,
 		})
 	})
+	t.Run("Conflict", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Conflict]{
+			Clone:  (*revision.Conflict).Clone,
+			Decode: revision.DecodeConflict,
+			Draw:   revisiontest.Conflict(),
+			Encode: (*revision.Conflict).Encode,
+			Equal:  (*revision.Conflict).Equal,
+		})
+	})
+	t.Run("PostgresSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PostgresSink]{
+			Clone:  (*revision.PostgresSink).Clone,
+			Decode: revision.DecodePostgresSink,
+			Draw:   revisiontest.PostgresSink(),
+			Encode: (*revision.PostgresSink).Encode,
+			Equal:  (*revision.PostgresSink).Equal,
+		})
+	})
+	t.Run("MySQLSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MySQLSink]{
+			Clone:  (*revision.MySQLSink).Clone,
+			Decode: revision.DecodeMySQLSink,
+			Draw:   revisiontest.MySQLSink(),
+			Encode: (*revision.MySQLSink).Encode,
+			Equal:  (*revision.MySQLSink).Equal,
+		})
+	})
 	t.Run("KafkaSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.KafkaSink]{
 			Clone:  (*revision.KafkaSink).Clone,

@@ -902,6 +902,37 @@ func (a *Processor) Equal(b *Processor) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Conflict) Equal(b *Conflict) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.Equal(a.Columns, b.Columns) &&
+		a.Update == b.Update
+}
+
+// Equal compares all fields deeply.
+func (a *PostgresSink) Equal(b *PostgresSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Table == b.Table &&
+		a.Conflict.Equal(b.Conflict) &&
+		a.MaxBatch == b.MaxBatch
+}
+
+// Equal compares all fields deeply.
+func (a *MySQLSink) Equal(b *MySQLSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Table == b.Table &&
+		a.Conflict.Equal(b.Conflict) &&
+		a.MaxBatch == b.MaxBatch
+}
+
+// Equal compares all fields deeply.
 func (a *KafkaSink) Equal(b *KafkaSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1168,6 +1199,12 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *NatsSink:
 		y, same := b.(*NatsSink)
+		return same && x.Equal(y)
+	case *PostgresSink:
+		y, same := b.(*PostgresSink)
+		return same && x.Equal(y)
+	case *MySQLSink:
+		y, same := b.(*MySQLSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "01b1b582f2d8aac239ab34d1af3938f78c92cd65822d9012ffadd5876f10505e"
+const Fingerprint = "afb42fa298422707df33d6ca45609a97d6f8ca5cc4d26008c2e7b9b5143b16bb"

@@ -847,6 +847,38 @@ type Processor struct {
 	Routes []Route
 }
 
+// Conflict: What a row sink does with a row whose key exists.
+type Conflict struct {
+	// Columns: The key; empty for every unique key.
+	Columns []string
+	// Update: The row replaces the stored values instead of being skipped.
+	Update bool
+}
+
+// PostgresSink: PostgreSQL table.
+type PostgresSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Table: Verbatim table.
+	Table string
+	// Conflict: Absent when a conflict fails the row.
+	Conflict *Conflict
+	// MaxBatch: Rows of one transaction.
+	MaxBatch uint64
+}
+
+// MySQLSink: MySQL or MariaDB table.
+type MySQLSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Table: Verbatim table.
+	Table string
+	// Conflict: Absent when a conflict fails the row.
+	Conflict *Conflict
+	// MaxBatch: Rows of one statement.
+	MaxBatch uint64
+}
+
 // KafkaSink: Kafka topic.
 type KafkaSink struct {
 	// Client: Index in Clients.

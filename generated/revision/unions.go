@@ -277,14 +277,18 @@ type Sink interface {
 	isSink()
 }
 
-func (*KafkaSink) isSink() {}
-func (*NatsSink) isSink()  {}
+func (*KafkaSink) isSink()    {}
+func (*NatsSink) isSink()     {}
+func (*PostgresSink) isSink() {}
+func (*MySQLSink) isSink()    {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
 type SinkVisitor[R any] interface {
 	VisitKafkaSink(*KafkaSink) R
 	VisitNatsSink(*NatsSink) R
+	VisitPostgresSink(*PostgresSink) R
+	VisitMySQLSink(*MySQLSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -294,6 +298,10 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitKafkaSink(v)
 	case *NatsSink:
 		return visitor.VisitNatsSink(v)
+	case *PostgresSink:
+		return visitor.VisitPostgresSink(v)
+	case *MySQLSink:
+		return visitor.VisitMySQLSink(v)
 	}
 	panic("revision: nil Sink")
 }

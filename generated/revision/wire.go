@@ -1306,6 +1306,60 @@ func (v *Processor) FromWire(w revisionwire.Processor, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Conflict) ToWire(w revisionwire.Conflict, e *canonical.Encoder) {
+	canonical.PutTexts(e, "columns", v.Columns, w.NewColumns)
+	w.SetUpdate(v.Update)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Conflict) FromWire(w revisionwire.Conflict, d *canonical.Decoder) {
+	v.Columns = canonical.Texts(d, "columns", w.Columns)
+	v.Update = w.Update()
+}
+
+// ToWire fills the wire form of the record.
+func (v *PostgresSink) ToWire(w revisionwire.PostgresSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("table", v.Table, w.SetTable)
+	if v.Conflict != nil {
+		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+	}
+	w.SetMaxBatch(v.MaxBatch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PostgresSink) FromWire(w revisionwire.PostgresSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Table = d.Text("table", w.Table)
+	if w.HasConflict() {
+		v.Conflict = new(Conflict)
+		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+	}
+	v.MaxBatch = w.MaxBatch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *MySQLSink) ToWire(w revisionwire.MySQLSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("table", v.Table, w.SetTable)
+	if v.Conflict != nil {
+		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+	}
+	w.SetMaxBatch(v.MaxBatch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *MySQLSink) FromWire(w revisionwire.MySQLSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Table = d.Text("table", w.Table)
+	if w.HasConflict() {
+		v.Conflict = new(Conflict)
+		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+	}
+	v.MaxBatch = w.MaxBatch()
+}
+
+// ToWire fills the wire form of the record.
 func (v *KafkaSink) ToWire(w revisionwire.KafkaSink, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("topic", v.Topic, w.SetTopic)
@@ -1777,6 +1831,10 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewKafkaSink, v.ToWire)
 	case *NatsSink:
 		canonical.PutVariant(e, w.NewNatsSink, v.ToWire)
+	case *PostgresSink:
+		canonical.PutVariant(e, w.NewPostgresSink, v.ToWire)
+	case *MySQLSink:
+		canonical.PutVariant(e, w.NewMySqlSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1792,6 +1850,14 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_natsSink:
 		v := new(NatsSink)
 		canonical.Variant(d, w.NatsSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_postgresSink:
+		v := new(PostgresSink)
+		canonical.Variant(d, w.PostgresSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_mySqlSink:
+		v := new(MySQLSink)
+		canonical.Variant(d, w.MySqlSink, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -137,6 +137,8 @@ type Message struct {
 	Headers []Header
 	// Attributes is nil unless the emitter writes one of them.
 	Attributes *Attributes
+	// Row stands in for the payload of a sink that takes rows.
+	Row *Row
 }
 
 // Attributes are what a record of a keyed log has beside its payload and headers.
@@ -180,6 +182,8 @@ type SinkConfig struct {
 	Delivery        revision.Delivery
 	Client          *revision.Client // made by Instantiate
 	Holding         Holding
+	// Columns are the names and types of VALUES, for a sink that takes rows.
+	Columns []revision.Field
 }
 
 // RecordError marks a failure of one record that no retry can cure.

@@ -53,6 +53,7 @@ type emitter struct {
 	publishing int64
 	origin     origin
 	diversion  diversion
+	table      *tableRows // nil unless the sink takes rows
 }
 
 // recordWidth returns the number of buffered columns that are published: fields, headers and attributes.
@@ -156,6 +157,10 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 			e.diversion.add(e.origin.restore(b)...)
 			return
 		}
+		if e.table != nil {
+			e.insert(ctx, sending, b)
+			return
+		}
 		text, ends, broken := e.encode(b)
 		if len(ends) == 0 && b.Rows > 0 {
 			e.task.giveUp(b, ack.ErrStopped)
@@ -230,7 +235,7 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 			if outcome == nil {
 				b.Acks.Remove(int(open[i])).Resolve(nil)
 				e.times = append(e.times, b.High[open[i]])
-				bytes += len(messages[i].Payload)
+				bytes += messages[i].Size()
 				continue
 			}
 			var record *connector.RecordError
@@ -271,7 +276,7 @@ func isFailure(outcome error) bool { return outcome != nil }
 func payloadBytes(messages []connector.Message) int {
 	bytes := 0
 	for i := range messages {
-		bytes += len(messages[i].Payload)
+		bytes += messages[i].Size()
 	}
 	return bytes
 }

@@ -41,7 +41,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	builder.dependencies(plan.States)
 	builder.inputs(plan.Inputs, plan.Detached, task.clock)
 	schemas := program.Schemas{Input: builder.input, State: builder.state}
-	work.construct = builder.construction(&plan.Construction, schemas, program.Output(output))
+	work.construct = builder.construction(&plan.Construction, schemas, work.target(env, output))
 	work.failed = builder.errorRoute(&plan.OnError, metric.None, schemas, output, &plan.Flush)
 	work.keepsInput, work.inputs = work.failed.send != nil, len(builder.input.Fields)
 	encoder, err := format.Encoder(external, output, env.files())

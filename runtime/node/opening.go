@@ -132,6 +132,9 @@ func makeSink(ctx context.Context, env *Environment, name string, plan *revision
 		Holding: env.holding(revision.Identity{Kind: revision.NodeKindEmitter, Name: name}),
 	}
 	use := driver.UseSink(plan.Sink)
+	if use.Rows {
+		config.Columns = env.Schema(env.Revision.Codecs[plan.Codec].Schema).Fields
+	}
 	var err error
 	if config.Client, err = env.instantiate(use.Client); err != nil {
 		return nil, err

@@ -78,8 +78,8 @@ clients:
   - {type: AZURE_BLOB, settings: [{name: account_name, doc: Account.}, {name: account_key, credential: true, doc: Key of the account.}, {name: sas_token, credential: true, doc: Shared access signature.}, {name: tenant_id, doc: Tenant.}, {name: client_id, doc: Application.}, {name: client_secret, doc: Secret of the application.}, {name: authority_host, doc: Host of the authority.}, {name: connection_string, doc: All of it in one text.}]}
   - {type: ICEBERG_REST, open: true, settings: [{name: uri, required: true, doc: URL of the catalogue.}, {name: warehouse, doc: "Warehouse; further properties go to the catalogue."}]}
   - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database.}]}
-  - {type: POSTGRES, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection text.}]}
-  - {type: MYSQL, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}]}
+  - {type: POSTGRES, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
+  - {type: MYSQL, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
   - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
   - {type: WEBSOCKETS, groups: [tls], settings: [{name: endpoint, url: true, required: true, doc: "URL, ws:// or wss://."}]}

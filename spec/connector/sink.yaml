@@ -101,6 +101,7 @@ sinks:
     construction: VALUES
   - variant: PostgresSink
     name: POSTGRES
+    runs: true
     doc: A PostgreSQL table.
     clients: [{field: Client, type: POSTGRES}]
     names: [{field: Table, clause: TABLE}]
@@ -111,6 +112,7 @@ sinks:
     construction: VALUES
   - variant: MySQLSink
     name: MYSQL
+    runs: true
     doc: A MySQL table.
     clients: [{field: Client, type: MYSQL}]
     names: [{field: Table, clause: TABLE}]

@@ -312,6 +312,15 @@ structs:
       - {name: Filter, type: "?Filter", doc: FILTER WHERE.}
       - {name: Operation, type: ProcessorOperation, doc: The node operation.}
       - {name: Routes, type: "[]Route", doc: Ordered routes.}
+  - name: Conflict
+    doc: What a row sink does with a row whose key exists.
+    fields: [{name: Columns, type: "[]string", doc: "The key; empty for every unique key."}, {name: Update, type: bool, doc: The row replaces the stored values instead of being skipped.}]
+  - name: PostgresSink
+    doc: PostgreSQL table.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one transaction.}]
+  - name: MySQLSink
+    doc: MySQL or MariaDB table.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one statement.}]
   - name: KafkaSink
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}]
@@ -371,5 +380,5 @@ unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

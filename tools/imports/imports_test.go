@@ -36,6 +36,7 @@ var guarded = []struct {
 }{
 	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
 	{"runtime/connector/connectortest", nil},
+	{"runtime/connector/table", []string{"runtime/connector/*"}},
 	{"runtime/connector/servertest", []string{"runtime/connector/*/*test"}},
 	// The engine reaches connectors through the registry, and no connector knows another.
 	{"runtime/connector/*", []string{"cmd", "tools"}},

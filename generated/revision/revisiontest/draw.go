@@ -1464,6 +1464,61 @@ func DrawProcessor(t *rapid.T, depth int) *revision.Processor {
 	}
 }
 
+// Conflict draws values of any shape.
+func Conflict() *rapid.Generator[*revision.Conflict] {
+	return rapid.Custom(func(t *rapid.T) *revision.Conflict {
+		return DrawConflict(t, canonicaltest.Depth)
+	})
+}
+
+// DrawConflict draws a value that nests freely for depth levels.
+func DrawConflict(t *rapid.T, depth int) *revision.Conflict {
+	return &revision.Conflict{
+		Columns: canonicaltest.List(t, "Columns", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Columns")
+		}),
+		Update: rapid.Bool().Draw(t, "Update"),
+	}
+}
+
+// PostgresSink draws values of any shape.
+func PostgresSink() *rapid.Generator[*revision.PostgresSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.PostgresSink {
+		return DrawPostgresSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPostgresSink draws a value that nests freely for depth levels.
+func DrawPostgresSink(t *rapid.T, depth int) *revision.PostgresSink {
+	return &revision.PostgresSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Table:  canonicaltest.Text().Draw(t, "Table"),
+		Conflict: canonicaltest.Maybe(t, "Conflict", depth > 0, func() *revision.Conflict {
+			return DrawConflict(t, depth-1)
+		}),
+		MaxBatch: rapid.Uint64().Draw(t, "MaxBatch"),
+	}
+}
+
+// MySQLSink draws values of any shape.
+func MySQLSink() *rapid.Generator[*revision.MySQLSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.MySQLSink {
+		return DrawMySQLSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMySQLSink draws a value that nests freely for depth levels.
+func DrawMySQLSink(t *rapid.T, depth int) *revision.MySQLSink {
+	return &revision.MySQLSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Table:  canonicaltest.Text().Draw(t, "Table"),
+		Conflict: canonicaltest.Maybe(t, "Conflict", depth > 0, func() *revision.Conflict {
+			return DrawConflict(t, depth-1)
+		}),
+		MaxBatch: rapid.Uint64().Draw(t, "MaxBatch"),
+	}
+}
+
 // KafkaSink draws values of any shape.
 func KafkaSink() *rapid.Generator[*revision.KafkaSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.KafkaSink {
@@ -1790,12 +1845,16 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 2
+	variants := 4
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
 		return DrawKafkaSink(t, depth-1)
-	default:
+	case 1:
 		return DrawNatsSink(t, depth-1)
+	case 2:
+		return DrawPostgresSink(t, depth-1)
+	default:
+		return DrawMySQLSink(t, depth-1)
 	}
 }
 

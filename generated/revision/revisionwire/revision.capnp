@@ -1133,6 +1133,38 @@ struct Processor {
   # Ordered routes.
 }
 
+struct Conflict {
+  # What a row sink does with a row whose key exists.
+  columns @0 :List(Text);
+  # The key; empty for every unique key.
+  update @1 :Bool;
+  # The row replaces the stored values instead of being skipped.
+}
+
+struct PostgresSink {
+  # PostgreSQL table.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  conflict @2 :Conflict;
+  # Absent when a conflict fails the row.
+  maxBatch @3 :UInt64;
+  # Rows of one transaction.
+}
+
+struct MySQLSink {
+  # MySQL or MariaDB table.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  conflict @2 :Conflict;
+  # Absent when a conflict fails the row.
+  maxBatch @3 :UInt64;
+  # Rows of one statement.
+}
+
 struct KafkaSink {
   # Kafka topic.
   client @0 :UInt32;
@@ -1333,6 +1365,8 @@ struct Sink {
     # Refused where a value is required.
     kafkaSink @1 :KafkaSink;
     natsSink @2 :NatsSink;
+    postgresSink @3 :PostgresSink;
+    mySqlSink @4 :MySQLSink;
   }
 }
 

@@ -9203,6 +9203,306 @@ func NewProcessor_List(s *capnp.Segment, sz int32) (Processor_List, error) {
 	return capnp.StructList[Processor](l), err
 }
 
+type Conflict capnp.Struct
+
+// Conflict_TypeID is the unique identifier for the type Conflict.
+const Conflict_TypeID = 0xa72429d3f9e555b9
+
+func NewConflict(s *capnp.Segment) (Conflict, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Conflict(st), err
+}
+
+func NewRootConflict(s *capnp.Segment) (Conflict, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Conflict(st), err
+}
+
+func ReadRootConflict(msg *capnp.Message) (Conflict, error) {
+	root, err := msg.Root()
+	return Conflict(root.Struct()), err
+}
+
+func (s Conflict) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Conflict) DecodeFromPtr(p capnp.Ptr) Conflict {
+	return Conflict(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Conflict) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Conflict) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Conflict) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Conflict) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Conflict) Columns() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Conflict) HasColumns() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Conflict) SetColumns(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewColumns sets the columns field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Conflict) NewColumns(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Conflict) Update() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Conflict) SetUpdate(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// Conflict_List is a list of Conflict.
+type Conflict_List = capnp.StructList[Conflict]
+
+// NewConflict creates a new list of Conflict.
+func NewConflict_List(s *capnp.Segment, sz int32) (Conflict_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Conflict](l), err
+}
+
+type PostgresSink capnp.Struct
+
+// PostgresSink_TypeID is the unique identifier for the type PostgresSink.
+const PostgresSink_TypeID = 0xaf6dad3cb8e9df83
+
+func NewPostgresSink(s *capnp.Segment) (PostgresSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return PostgresSink(st), err
+}
+
+func NewRootPostgresSink(s *capnp.Segment) (PostgresSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return PostgresSink(st), err
+}
+
+func ReadRootPostgresSink(msg *capnp.Message) (PostgresSink, error) {
+	root, err := msg.Root()
+	return PostgresSink(root.Struct()), err
+}
+
+func (s PostgresSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PostgresSink) DecodeFromPtr(p capnp.Ptr) PostgresSink {
+	return PostgresSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PostgresSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PostgresSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PostgresSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PostgresSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PostgresSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s PostgresSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s PostgresSink) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PostgresSink) HasTable() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PostgresSink) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PostgresSink) SetTable(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s PostgresSink) Conflict() (Conflict, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Conflict(p.Struct()), err
+}
+
+func (s PostgresSink) HasConflict() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s PostgresSink) SetConflict(v Conflict) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewConflict sets the conflict field to a newly
+// allocated Conflict struct, preferring placement in s's segment.
+func (s PostgresSink) NewConflict() (Conflict, error) {
+	ss, err := NewConflict(capnp.Struct(s).Segment())
+	if err != nil {
+		return Conflict{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s PostgresSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s PostgresSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// PostgresSink_List is a list of PostgresSink.
+type PostgresSink_List = capnp.StructList[PostgresSink]
+
+// NewPostgresSink creates a new list of PostgresSink.
+func NewPostgresSink_List(s *capnp.Segment, sz int32) (PostgresSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[PostgresSink](l), err
+}
+
+type MySQLSink capnp.Struct
+
+// MySQLSink_TypeID is the unique identifier for the type MySQLSink.
+const MySQLSink_TypeID = 0x8b181b7ed32623c3
+
+func NewMySQLSink(s *capnp.Segment) (MySQLSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return MySQLSink(st), err
+}
+
+func NewRootMySQLSink(s *capnp.Segment) (MySQLSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return MySQLSink(st), err
+}
+
+func ReadRootMySQLSink(msg *capnp.Message) (MySQLSink, error) {
+	root, err := msg.Root()
+	return MySQLSink(root.Struct()), err
+}
+
+func (s MySQLSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (MySQLSink) DecodeFromPtr(p capnp.Ptr) MySQLSink {
+	return MySQLSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s MySQLSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s MySQLSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s MySQLSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s MySQLSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s MySQLSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s MySQLSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s MySQLSink) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s MySQLSink) HasTable() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s MySQLSink) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s MySQLSink) SetTable(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s MySQLSink) Conflict() (Conflict, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Conflict(p.Struct()), err
+}
+
+func (s MySQLSink) HasConflict() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s MySQLSink) SetConflict(v Conflict) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewConflict sets the conflict field to a newly
+// allocated Conflict struct, preferring placement in s's segment.
+func (s MySQLSink) NewConflict() (Conflict, error) {
+	ss, err := NewConflict(capnp.Struct(s).Segment())
+	if err != nil {
+		return Conflict{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s MySQLSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s MySQLSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// MySQLSink_List is a list of MySQLSink.
+type MySQLSink_List = capnp.StructList[MySQLSink]
+
+// NewMySQLSink creates a new list of MySQLSink.
+func NewMySQLSink_List(s *capnp.Segment, sz int32) (MySQLSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[MySQLSink](l), err
+}
+
 type KafkaSink capnp.Struct
 
 // KafkaSink_TypeID is the unique identifier for the type KafkaSink.
@@ -12022,13 +12322,15 @@ type Sink capnp.Struct
 type Sink_Which uint16
 
 const (
-	Sink_Which_none      Sink_Which = 0
-	Sink_Which_kafkaSink Sink_Which = 1
-	Sink_Which_natsSink  Sink_Which = 2
+	Sink_Which_none         Sink_Which = 0
+	Sink_Which_kafkaSink    Sink_Which = 1
+	Sink_Which_natsSink     Sink_Which = 2
+	Sink_Which_postgresSink Sink_Which = 3
+	Sink_Which_mySqlSink    Sink_Which = 4
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -12036,6 +12338,10 @@ func (w Sink_Which) String() string {
 		return s[4:13]
 	case Sink_Which_natsSink:
 		return s[13:21]
+	case Sink_Which_postgresSink:
+		return s[21:33]
+	case Sink_Which_mySqlSink:
+		return s[33:42]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12149,6 +12455,70 @@ func (s Sink) NewNatsSink() (NatsSink, error) {
 	ss, err := NewNatsSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return NatsSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) PostgresSink() (PostgresSink, error) {
+	if capnp.Struct(s).Uint16(0) != 3 {
+		panic("Which() != postgresSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return PostgresSink(p.Struct()), err
+}
+
+func (s Sink) HasPostgresSink() bool {
+	if capnp.Struct(s).Uint16(0) != 3 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetPostgresSink(v PostgresSink) error {
+	capnp.Struct(s).SetUint16(0, 3)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPostgresSink sets the postgresSink field to a newly
+// allocated PostgresSink struct, preferring placement in s's segment.
+func (s Sink) NewPostgresSink() (PostgresSink, error) {
+	capnp.Struct(s).SetUint16(0, 3)
+	ss, err := NewPostgresSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return PostgresSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) MySqlSink() (MySQLSink, error) {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		panic("Which() != mySqlSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return MySQLSink(p.Struct()), err
+}
+
+func (s Sink) HasMySqlSink() bool {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetMySqlSink(v MySQLSink) error {
+	capnp.Struct(s).SetUint16(0, 4)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewMySqlSink sets the mySqlSink field to a newly
+// allocated MySQLSink struct, preferring placement in s's segment.
+func (s Sink) NewMySqlSink() (MySQLSink, error) {
+	capnp.Struct(s).SetUint16(0, 4)
+	ss, err := NewMySQLSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return MySQLSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -9,6 +9,6 @@ import (
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // fixtures has a method for every source and sink that runs; otherwise this test does not compile.
-type fixtures struct{}
+type fixtures struct{ suite *testing.T }
 
-func TestEveryRunningConnectorConforms(t *testing.T) { Conform(t, fixtures{}) }
+func TestEveryRunningConnectorConforms(t *testing.T) { Conform(t, fixtures{t}) }

@@ -1,0 +1,177 @@
+package mysql
+
+import (
+	"context"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/go-sql-driver/mysql"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/table"
+)
+
+const (
+	// largestPacket is the most that max_allowed_packet can be.
+	largestPacket = 1 << 30
+	// chunkBytes bounds a statement of several rows.
+	chunkBytes = 16 << 20
+	// packetOverhead is left of a packet for the command and its header.
+	packetOverhead = 16
+)
+
+// session replaces the defaults of the server that would change a value or leave it uncommitted.
+const session = "SET NAMES utf8mb4, autocommit = 1, time_zone = '+00:00', " +
+	"sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO'"
+
+// connection is what the driver's connections can do.
+type connection interface {
+	driver.Conn
+	driver.ExecerContext
+	driver.QueryerContext
+}
+
+// database implements table.Database.
+type database struct {
+	dialer driver.Connector
+	user   string
+	plan   *revision.MySQLSink
+
+	conn connection
+	// packet is the size of the largest statement that the server takes.
+	packet    int
+	statement statement
+}
+
+// Open checks the client and prepares a sink. It does not connect.
+func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+	plan, ok := config.Sink.(*revision.MySQLSink)
+	if !ok || config.Client == nil {
+		return nil, &failure.Internal{Detail: "a MySQL sink has another plan or no client"}
+	}
+	settings := connector.SettingsOf(config.Client)
+	checked, err := configure(settings)
+	if err != nil {
+		return nil, err
+	}
+	if space, _ := table.Split(plan.Table); space == "" && checked.DBName == "" {
+		return nil, settings.Invalid("addr", "names no database, and neither does the table")
+	}
+	dialer, err := mysql.NewConnector(checked)
+	if err != nil {
+		return nil, settings.Unusable("addr", "cannot be used", err)
+	}
+	return table.NewSink(config, plan.MaxBatch, &database{dialer: dialer, user: checked.User, plan: plan, statement: newStatement(plan, config.Columns)})
+}
+
+func (d *database) Prepare(ctx context.Context) (transactional bool, err error) {
+	if d.conn == nil {
+		err = d.connect(ctx)
+	}
+	if err == nil {
+		transactional, err = d.describe(ctx)
+	}
+	return transactional, d.trouble(err)
+}
+
+func (d *database) connect(ctx context.Context) error {
+	conn, err := d.dialer.Connect(ctx)
+	if err != nil {
+		return err
+	}
+	d.conn = conn.(connection)
+	if _, err := d.conn.ExecContext(ctx, session, nil); err != nil {
+		return err
+	}
+	limit, err := d.query(ctx, "SELECT @@max_allowed_packet")
+	if err != nil || len(limit) == 0 {
+		return errors.Join(errors.New("the server does not tell max_allowed_packet"), err)
+	}
+	d.packet, err = strconv.Atoi(limit[0][0])
+	d.packet -= packetOverhead
+	return err
+}
+
+// describe reads the types of the columns and whether the engine of the table has transactions. Neither question
+// needs more than the privilege to insert. A view has no engine, and counts as a table without transactions.
+func (d *database) describe(ctx context.Context) (transactional bool, err error) {
+	defined, err := d.query(ctx, "SHOW COLUMNS FROM "+tableName(d.plan.Table))
+	if err != nil {
+		return false, err
+	}
+	for _, row := range defined {
+		d.statement.define(row[0], row[1])
+	}
+	space, name := table.Split(d.plan.Table)
+	within := "DATABASE()"
+	if space != "" {
+		within = string(appendLiteral(nil, []byte(space)))
+	}
+	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions FROM information_schema.tables t JOIN information_schema.engines e "+
+		"ON e.engine = t.engine WHERE t.table_schema = "+within+" AND t.table_name = "+string(appendLiteral(nil, []byte(name))))
+	return len(engines) == 1 && engines[0][0] == "YES", err
+}
+
+// query returns a result as texts.
+func (d *database) query(ctx context.Context, text string) (result [][]string, err error) {
+	rows, err := d.conn.QueryContext(ctx, text, nil)
+	if err != nil {
+		return nil, err
+	}
+	values := make([]driver.Value, len(rows.Columns()))
+	for err = rows.Next(values); err == nil; err = rows.Next(values) {
+		row := make([]string, len(values))
+		for i, value := range values {
+			if bytes, is := value.([]byte); is {
+				value = string(bytes)
+			}
+			row[i] = fmt.Sprint(value)
+		}
+		result = append(result, row)
+	}
+	if closing := rows.Close(); errors.Is(err, io.EOF) {
+		err = closing
+	}
+	return result, err
+}
+
+func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int32) error {
+	room := d.packet
+	if len(rows) > 1 {
+		room = min(room, chunkBytes)
+	}
+	text, err := d.statement.write(columns, rows, room)
+	if err != nil {
+		return err
+	}
+	if _, err = d.conn.ExecContext(ctx, text, nil); err != nil {
+		return d.judge(err)
+	}
+	return nil
+}
+
+func (d *database) Held() int { return cap(d.statement.buffer) + cap(d.statement.value) }
+
+func (d *database) Disconnect(context.Context) {
+	if d.conn != nil {
+		_ = d.conn.Close() // the socket is closed in any case
+	}
+	d.conn, d.statement.buffer, d.statement.value = nil, nil, nil
+}
+
+func tableName(name string) string {
+	space, name := table.Split(name)
+	if space == "" {
+		return quote(name)
+	}
+	return quote(space) + "." + quote(name)
+}
+
+func quote(name string) string { return "`" + strings.ReplaceAll(name, "`", "``") + "`" }

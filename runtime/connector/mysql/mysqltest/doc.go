@@ -1,0 +1,2 @@
+// Package mysqltest starts a MariaDB server for tests. Debian has no MySQL.
+package mysqltest

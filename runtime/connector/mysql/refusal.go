@@ -1,0 +1,100 @@
+package mysql
+
+import (
+	"cmp"
+	"database/sql/driver"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/go-sql-driver/mysql"
+
+	"nervix/runtime/connector/table"
+)
+
+const (
+	unfitValue = "a value does not fit the type of its column"
+	failsCheck = "it fails a check"
+)
+
+// reasons name the errors that the values of a row cause, and classReasons their classes of SQLSTATEs. The server's
+// own messages repeat the values.
+var (
+	reasons = map[uint16]string{
+		1048: "a value is null that must not be",
+		1062: "its key exists",
+		1118: "it is too large for the table",
+		1264: "a number is out of the range of its column",
+		1265: unfitValue,
+		1300: "a text holds a character that its column cannot store",
+		1366: unfitValue,
+		1369: "it fails the check option of the view",
+		1406: "a text is too long for its column",
+		1411: unfitValue,
+		1452: "it violates a foreign key",
+		1526: "no partition takes it",
+		1586: "its key exists",
+		1644: "a trigger refuses it",
+		3819: failsCheck,
+		4025: failsCheck,
+	}
+	classReasons = map[string]string{"22": unfitValue, "23": "it violates a constraint", "45": "a trigger refuses it"}
+)
+
+// harmless are the errors of an INSERT whose messages hold no value: about the table, privileges, locks and the server.
+var harmless = []uint16{1021, 1036, 1053, 1054, 1110, 1114, 1142, 1143, 1146, 1205, 1213, 1290, 1317, 1364, 1792, 1836, 1927}
+
+// What a message says of the place. Values stand before the names that end a message, and messages about
+// constraints have none.
+var (
+	columnName     = regexp.MustCompile("(?s)^Column '(.*)' cannot be null$|^.* column (?:'|`.*`\\.`)(.*)['`] at row \\d+$")
+	keyName        = regexp.MustCompile(`(?s)^Duplicate entry .* for key '(.*)'$`)
+	constraintName = regexp.MustCompile("CONSTRAINT `([^`]*)`|^Check constraint '([^']*)'")
+)
+
+// judge turns the error of an INSERT into the refusal of a row, or into trouble.
+func (d *database) judge(err error) error {
+	e, answered := errors.AsType[*mysql.MySQLError](err)
+	if !answered || slices.Contains(harmless, e.Number) {
+		return d.trouble(err)
+	}
+	if reason := cmp.Or(reasons[e.Number], classReasons[string(e.SQLState[:2])]); reason != "" {
+		return table.Refused(d.plan.Table, fmt.Sprintf("%s (%serror %d)", reason, d.place(e), e.Number))
+	}
+	return fmt.Errorf("the server refuses the statement (error %d, SQLSTATE %s)", e.Number, e.SQLState[:])
+}
+
+// place names the column, key or constraint of a refusal; empty when the message does not.
+func (d *database) place(e *mysql.MySQLError) string {
+	switch e.Number {
+	case 1062, 1586:
+		if found := keyName.FindStringSubmatch(e.Message); found != nil {
+			return "key '" + found[1] + "', "
+		}
+	case 1452, 3819, 4025:
+		if found := constraintName.FindStringSubmatch(e.Message); found != nil {
+			return "constraint '" + found[1] + found[2] + "', "
+		}
+	default:
+		found := columnName.FindStringSubmatch(e.Message)
+		for _, c := range d.statement.columns {
+			if found != nil && strings.EqualFold(c.name, found[1]+found[2]) {
+				return "column '" + c.name + "', "
+			}
+		}
+	}
+	return ""
+}
+
+// trouble words a failure that is not about a row, without the login. It keeps nil.
+func (d *database) trouble(err error) error {
+	if e, answered := errors.AsType[*mysql.MySQLError](err); answered {
+		return fmt.Errorf("%s (error %d)", strings.ReplaceAll(e.Message, "'"+d.user+"'", "'…'"), e.Number)
+	}
+	if errors.Is(err, mysql.ErrInvalidConn) || errors.Is(err, driver.ErrBadConn) {
+		return errors.New("the connection was lost")
+	}
+	return err
+}

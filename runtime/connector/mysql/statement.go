@@ -1,0 +1,148 @@
+package mysql
+
+import (
+	"bytes"
+	"encoding/hex"
+	"strings"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+	"nervix/runtime/connector/table"
+)
+
+// family groups the types of columns that take their values in the same form.
+type family uint8
+
+const (
+	texts family = iota
+	integers
+	fractions
+	instants
+)
+
+var families = map[string]family{
+	"tinyint": integers, "smallint": integers, "mediumint": integers, "int": integers, "bigint": integers, "bit": integers, "year": integers,
+	"decimal": fractions, "float": fractions, "double": fractions,
+	"datetime": instants, "timestamp": instants, "date": instants, "time": instants,
+}
+
+// column is one column of VALUES.
+type column struct {
+	name   string
+	kind   datatype.Kind
+	family family
+	nulls  table.Nulls // of the batch that is written
+}
+
+// statement writes the INSERT of a chunk.
+type statement struct {
+	table      string
+	head, tail string
+	columns    []column
+	// buffer holds the statement and value the text of one value.
+	buffer, value []byte
+}
+
+func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
+	s := statement{table: plan.Table}
+	var names, updates []string
+	for _, field := range fields {
+		name := quote(field.Name)
+		s.columns = append(s.columns, column{name: field.Name, kind: field.Type.Kind})
+		names, updates = append(names, name), append(updates, name+" = VALUES("+name+")")
+	}
+	s.head = "INSERT INTO " + tableName(plan.Table) + " (" + strings.Join(names, ", ") + ") VALUES "
+	switch {
+	case plan.Conflict == nil:
+	case plan.Conflict.Update:
+		s.tail = " ON DUPLICATE KEY UPDATE " + strings.Join(updates, ", ")
+	default: // INSERT IGNORE would also store values that do not fit
+		s.tail = " ON DUPLICATE KEY UPDATE " + names[0] + " = " + names[0]
+	}
+	return s
+}
+
+// define notes the type of a column of the table, such as "int(10) unsigned".
+func (s *statement) define(name, definition string) {
+	base := definition[:strings.IndexAny(definition+" ", "( ")]
+	for i := range s.columns {
+		if strings.EqualFold(s.columns[i].name, name) {
+			s.columns[i].family = families[strings.ToLower(base)]
+		}
+	}
+}
+
+// write returns the statement of the rows, or the outcome of rows that cannot be written in the room.
+func (s *statement) write(values []arrow.Array, rows []int32, room int) (string, error) {
+	for i := range values {
+		s.columns[i].nulls = table.NullsOf(values[i])
+	}
+	defer s.release()
+	s.buffer = append(s.buffer[:0], s.head...)
+	for _, row := range rows {
+		s.buffer = append(s.buffer, '(')
+		for i := range s.columns {
+			if c := &s.columns[i]; c.nulls.Has(row) {
+				s.buffer = append(s.buffer, "NULL"...)
+			} else if unfit := s.add(c, values[i], int(row)); unfit != "" {
+				return "", table.Refused(s.table, unfit+" (column '"+c.name+"')")
+			}
+			s.buffer = append(s.buffer, ',')
+		}
+		if s.buffer = append(s.buffer[:len(s.buffer)-1], "),"...); len(s.buffer)+len(s.tail) > room {
+			return "", table.TooLarge()
+		}
+	}
+	s.buffer = append(s.buffer[:len(s.buffer)-1], s.tail...)
+	return string(s.buffer), nil
+}
+
+// release lets go of the batch, and of buffers that one large row has grown.
+func (s *statement) release() {
+	for i := range s.columns {
+		s.columns[i].nulls = table.Nulls{}
+	}
+	if cap(s.buffer) > 2*chunkBytes {
+		s.buffer, s.value = nil, nil
+	}
+}
+
+// add appends a value, or returns why its column cannot take it.
+func (s *statement) add(c *column, values arrow.Array, row int) (unfit string) {
+	s.value = table.AppendText(s.value[:0], values, row, table.Form{Microseconds: c.family == instants})
+	text, numeric := s.value, c.family == integers || c.family == fractions
+	float := c.kind == datatype.KindF32 || c.kind == datatype.KindF64
+	switch {
+	case numeric && (c.kind <= datatype.KindI64 || c.kind == datatype.KindBool):
+		s.buffer = append(s.buffer, text...)
+	case c.family == integers && !isInteger(text):
+		return "a value is no whole number"
+	case c.family == fractions && float && text[len(text)-1] > '9': // NaN or Infinity
+		return "a number is not finite"
+	case c.family == integers, c.family == fractions && float:
+		s.buffer = append(s.buffer, text...)
+	case c.family == instants && c.kind == datatype.KindDatetime:
+		text[len("2006-01-02")] = ' '
+		s.buffer = append(append(append(s.buffer, '\''), text[:len(text)-len("Z")]...), '\'')
+	default:
+		s.buffer = appendLiteral(s.buffer, text)
+	}
+	return ""
+}
+
+// isInteger reports whether a text is digits with at most a minus before them.
+func isInteger(text []byte) bool {
+	text = bytes.TrimPrefix(text, []byte("-"))
+	for _, c := range text {
+		if c < '0' || c > '9' {
+			return false
+		}
+	}
+	return len(text) > 0
+}
+
+func appendLiteral(to, text []byte) []byte {
+	return append(hex.AppendEncode(append(to, "_utf8mb4 X'"...), text), '\'')
+}

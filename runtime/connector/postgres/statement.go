@@ -1,0 +1,109 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector/table"
+)
+
+// column is one column of VALUES as the table defines it.
+type column struct {
+	name string
+	// cast is the type without its length and without a domain around it. A cast to those would cut a text that is
+	// too long, where the assignment to the column refuses it.
+	cast string
+	form table.Form
+}
+
+// typesQuery returns the name of each type, whether it is an array, and whether it or its elements are dates or times.
+const typesQuery = `SELECT pg_catalog.format_type(t.oid, -1), t.typcategory = 'A', 'D' IN (t.typcategory, e.typcategory)
+FROM pg_catalog.unnest($1::pg_catalog.oid[]) WITH ORDINALITY AS c (oid, place)
+JOIN pg_catalog.pg_type t ON t.oid = c.oid LEFT JOIN pg_catalog.pg_type e ON e.oid = t.typelem ORDER BY c.place`
+
+// describe reads the types of the columns. The SELECT is never executed, so it needs no privilege.
+func (d *database) describe(ctx context.Context) error {
+	described, err := d.conn.Prepare(ctx, "", "SELECT "+names(d.columns)+" FROM "+tableName(d.plan.Table), nil)
+	if err != nil {
+		return err
+	}
+	var oids []string
+	for _, field := range described.Fields {
+		oids = append(oids, strconv.FormatUint(uint64(field.DataTypeOID), 10))
+	}
+	types := d.conn.ExecParams(ctx, typesQuery, [][]byte{[]byte("{" + strings.Join(oids, ",") + "}")}, nil, nil, nil).Read()
+	if types.Err != nil {
+		return types.Err
+	}
+	if len(types.Rows) != len(d.columns) {
+		return errors.New("the type of a column was dropped")
+	}
+	for i, row := range types.Rows {
+		d.columns[i].cast = string(row[0])
+		d.columns[i].form = table.Form{Braces: string(row[1]) == "t", Microseconds: string(row[2]) == "t"}
+	}
+	return nil
+}
+
+// value is the expression that makes the values of a column from a parameter.
+func (c *column) value(parameter int) string {
+	texts := "pg_catalog.unnest($" + strconv.Itoa(parameter) + "::pg_catalog.text[])"
+	if c.cast == "bytea" { // a cast would read backslashes as escapes
+		return "pg_catalog.convert_to(" + texts + ", 'UTF8')"
+	}
+	return texts + "::" + c.cast
+}
+
+// insertion returns the statement of a sink.
+func insertion(plan *revision.PostgresSink, columns []column) string {
+	var values, updates []string
+	for i := range columns {
+		values = append(values, columns[i].value(i+1))
+	}
+	text := "INSERT INTO " + tableName(plan.Table) + " AS stored (" + names(columns) + ") SELECT " + strings.Join(values, ", ")
+	if plan.Conflict == nil {
+		return text
+	}
+	if text += " ON CONFLICT"; len(plan.Conflict.Columns) > 0 {
+		text += " (" + quoteAll(plan.Conflict.Columns) + ")"
+	}
+	if !plan.Conflict.Update {
+		return text + " DO NOTHING"
+	}
+	for _, c := range columns {
+		if !slices.Contains(plan.Conflict.Columns, c.name) {
+			updates = append(updates, quote(c.name)+" = excluded."+quote(c.name))
+		}
+	}
+	return text + " DO UPDATE SET " + strings.Join(updates, ", ")
+}
+
+func tableName(name string) string {
+	schema, name := table.Split(name)
+	if schema == "" {
+		return quote(name)
+	}
+	return quote(schema) + "." + quote(name)
+}
+
+func names(columns []column) string {
+	list := make([]string, len(columns))
+	for i := range columns {
+		list[i] = columns[i].name
+	}
+	return quoteAll(list)
+}
+
+func quoteAll(names []string) string {
+	quoted := make([]string, len(names))
+	for i, name := range names {
+		quoted[i] = quote(name)
+	}
+	return strings.Join(quoted, ", ")
+}
+
+func quote(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

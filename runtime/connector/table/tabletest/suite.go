@@ -1,0 +1,180 @@
+package tabletest
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/datatype"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/certificate/certificatetest"
+)
+
+// Pair are the columns k and v.
+var Pair = []revision.Field{Column("k", datatype.KindI64), Column("v", datatype.KindI64)}
+
+// Suite runs the cases that hold for every SQL table, one after another.
+func Suite(t *testing.T, s *Subject) {
+	t.Run("rows count as written one after another", s.sequence)
+	t.Run("chunks keep to MAX BATCH", s.chunks)
+	t.Run("names and values stay text", s.text)
+	t.Run("waits for its table and follows its columns", s.definition)
+	t.Run("waits for its login and needs only INSERT", s.login)
+	t.Run("gives up on a silent server", s.silence)
+	t.Run("trusts only its authority", s.authority)
+	t.Run("allocates nothing for a row", s.allocations)
+}
+
+// List writes values as a column for Rows.
+func List[T any](values ...T) string {
+	text, _ := json.Marshal(values) // numbers and texts always have a form
+	return string(text)
+}
+
+// sequence compares with a model, on few keys and with values that fail a check.
+func (s *Subject) sequence(t *testing.T) {
+	for _, conflict := range []*revision.Conflict{nil, {}, {Columns: []string{"k"}}, {Columns: []string{"k"}, Update: true}} {
+		name := s.Create(t, "k bigint PRIMARY KEY, v bigint CHECK (v >= 0)")
+		random, model := rand.New(rand.NewPCG(1, 2)), map[int]int{}
+		var keys, values []int
+		var refused []bool
+		for i := range 150 {
+			key, value := random.IntN(40), i
+			if random.IntN(12) == 0 {
+				value = -1
+			}
+			_, exists := model[key]
+			if value >= 0 && (!exists || conflict != nil && conflict.Update) {
+				model[key] = value
+			}
+			keys, values, refused = append(keys, key), append(values, value), append(refused, value < 0 || exists && conflict == nil)
+		}
+		for i, reason := range s.Open(t, Target{Table: name, Conflict: conflict, MaxBatch: 32, Columns: Pair}).Reasons(List(keys...), List(values...)) {
+			require.Equal(t, refused[i], reason != "", "row %d under %+v: %s", i, conflict, reason)
+		}
+		var want []string
+		for _, key := range slices.Sorted(maps.Keys(model)) {
+			want = append(want, fmt.Sprint(key, "|", model[key]))
+		}
+		require.Equal(t, want, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"), "%+v", conflict)
+	}
+}
+
+func (s *Subject) chunks(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint, stamp "+s.Stamp)
+	s.Open(t, Target{Table: name, MaxBatch: 2, Columns: Pair}).Store("[1,2,3,4,5]", "[0,0,0,0,null]")
+	require.Equal(t, []string{"1|2|2", "3|4|2", "5|5|0"}, s.Must(t, "SELECT min(k), max(k), count(v) FROM "+name+" GROUP BY stamp ORDER BY 1"))
+}
+
+func (s *Subject) text(t *testing.T) {
+	name, column := "Odd \"`'; -- $1 ? é.x", "V \"`') %s \\"
+	space := strings.Join(s.Must(t, "SELECT table_schema FROM information_schema.tables WHERE table_name = '"+s.Create(t, "k int")+"'"), "")
+	s.Must(t, "CREATE TABLE "+s.Quote(name)+" ("+s.Quote("select")+" int PRIMARY KEY, "+s.Quote(column)+" text)")
+	texts := []string{"", "NULL", `\N`, `'); DROP TABLE t1; --`, `\'`, "\"`{a,b}$1?", "a\tb\r\nc ", "é🙂"}
+	s.Open(t, Target{
+		Table: space + "." + name, Conflict: &revision.Conflict{Columns: []string{"select"}, Update: true},
+		Columns: []revision.Field{Column("select", datatype.KindI32), Column(column, datatype.KindString)},
+	}).Store("[1,2,3,4,5,6,7,8]", List(texts...))
+	require.Equal(t, texts, s.Must(t, "SELECT "+s.Quote(column)+" FROM "+s.Quote(name)+" WHERE "+s.Quote(column)+" IS NOT NULL ORDER BY "+s.Quote("select")))
+}
+
+func (s *Subject) definition(t *testing.T) {
+	name := s.NewName()
+	sink := s.Open(t, Target{Table: name, Columns: Pair})
+	require.ErrorContains(t, sink.Trouble("[1,2]", "[1,2]"), name)
+	s.Must(t, "CREATE TABLE "+name+" (k bigint)")
+	require.Regexp(t, `column ["']v["']`, sink.Trouble("[1]", "[1]").Error())
+	s.Must(t, "ALTER TABLE "+name+" ADD v smallint")
+	require.Contains(t, sink.Reasons("[1,2]", "[1,100000]")[1], "a number is out of the range of its column (column 'v'")
+	s.Must(t, fmt.Sprintf(s.Widen, name))
+	sink.Store("[3]", "[100000]")
+	require.Equal(t, []string{"1|1", "3|100000"}, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"))
+}
+
+func (s *Subject) login(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint")
+	sink := s.Open(t, Target{Table: name, Columns: Pair, Settings: []revision.Setting{{Key: "ADDR", Value: s.Scheme + "://newcomer:secret@" + s.Address + "/" + Name}}})
+	refusal := sink.Trouble("[1]", "[2]").Error()
+	require.Regexp(t, "authentication failed|Access denied", refusal)
+	require.NotRegexp(t, "newcomer|secret", refusal)
+	s.Must(t, fmt.Sprintf(s.Login, "newcomer", name))
+	sink.Store("[1]", "[2]")
+	require.Equal(t, []string{"1|2"}, s.Must(t, "SELECT k, v FROM "+name))
+}
+
+func (s *Subject) silence(t *testing.T) {
+	name, gate := s.Create(t, "k bigint, v bigint"), NewGate(t, s.Address)
+	through := revision.Setting{Key: "addr", Value: s.URL(gate.Address)}
+	patient := s.Open(t, Target{Table: name, Columns: Pair, Settings: []revision.Setting{through, {Key: "timeout_ms", Value: "3600000"}}})
+	patient.Store("[1]", "[1]")
+	gate.Muted.Store(true)
+	hasty := s.Open(t, Target{Table: name, Columns: Pair, Settings: []revision.Setting{through, {Key: "timeout_ms", Value: "20"}}})
+	require.ErrorIs(t, hasty.Trouble("[2]", "[2]"), failure.CodeUnconfirmed)
+
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
+	defer cancel()
+	outcomes := make([]error, 1)
+	patient.Publish(ctx, patient.Rows("[3]", "[3]"), outcomes)
+	require.ErrorIs(t, outcomes[0], failure.CodeSinkUnavailable)
+
+	gate.Stop()
+	gate.Muted.Store(false)
+	gate.Start()
+	patient.Store("[4]", "[4]")
+	require.Equal(t, []string{"1", "4"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
+}
+
+// Trusting returns the setting for the authority in a directory.
+func Trusting(directory string) revision.Setting {
+	return revision.Setting{Key: "tls_ca_file", Value: filepath.Join(directory, "ca.crt")}
+}
+
+// Presenting returns the settings for the certificate in a directory, and for its authority.
+func Presenting(directory string) []revision.Setting {
+	return []revision.Setting{
+		Trusting(directory), {Key: "tls_cert_file", Value: filepath.Join(directory, "tls.crt")}, {Key: "tls_key_file", Value: filepath.Join(directory, "tls.key")},
+	}
+}
+
+func (s *Subject) authority(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint")
+	open := func(settings ...revision.Setting) *Sink {
+		return s.Open(t, Target{Table: name, Columns: Pair, Settings: settings})
+	}
+	_, stranger := certificatetest.Mounted(t)
+	require.ErrorContains(t, open(Trusting(stranger)).Trouble("[1]", "[1]"), "certificate signed by unknown authority")
+	open(Trusting(s.Certificates)).Store("[2]", "[2]")
+
+	// The server has no user of this kind without a certificate.
+	certified := revision.Setting{Key: "addr", Value: s.Scheme + "://test@" + s.Address + "/" + Name}
+	require.Error(t, open(certified, Trusting(s.Certificates)).Trouble("[3]", "[3]"))
+	open(append(Presenting(s.Certificates), certified)...).Store("[4]", "[4]")
+	require.Equal(t, []string{"2", "4"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
+}
+
+func (s *Subject) allocations(t *testing.T) {
+	const count = 2000
+	name := s.Create(t, "k bigint PRIMARY KEY, s text, f double precision, d timestamp(6) NULL, l text")
+	sink := s.Open(t, Target{Table: name, MaxBatch: count, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true}, Columns: []revision.Field{
+		Column("k", datatype.KindI64), Column("s", datatype.KindString), Column("f", datatype.KindF64), Column("d", datatype.KindDatetime),
+		Column("l", datatype.KindVec, datatype.KindString),
+	}})
+	keys := make([]int, count)
+	for i := range keys {
+		keys[i] = i % (count / 4)
+	}
+	all := func(value any) string { return List(slices.Repeat([]any{value}, count)...) }
+	messages, outcomes := sink.Rows(List(keys...), all("text"), all(1.5), all("2026-01-02T03:04:05.678Z"), all([]string{"a"})), make([]error, count)
+	require.Less(t, testing.AllocsPerRun(2, func() { sink.Publish(t.Context(), messages, outcomes) }), count/10.0)
+	require.Equal(t, make([]error, count), outcomes)
+}

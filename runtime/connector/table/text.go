@@ -1,0 +1,131 @@
+package table
+
+import (
+	"math"
+	"strconv"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/bitutil"
+)
+
+// Form tells how a column of a table wants its values written. The zero value is that of a text column.
+type Form struct {
+	// Microseconds cuts instants to them. A database would round, perhaps into the next day.
+	Microseconds bool
+	// Braces writes collections as arrays of SQL instead of JSON.
+	Braces bool
+}
+
+// Nulls tells which rows of a column are null, without a call through an interface.
+type Nulls struct {
+	valid  []byte
+	offset int
+}
+
+// NullsOf views the nulls of a column.
+func NullsOf(column arrow.Array) Nulls {
+	if column.NullN() == 0 {
+		return Nulls{}
+	}
+	return Nulls{column.NullBitmapBytes(), column.Data().Offset()}
+}
+
+// Has reports whether a row is null.
+func (n Nulls) Has(row int32) bool {
+	return n.valid != nil && bitutil.BitIsNotSet(n.valid, n.offset+int(row))
+}
+
+// AppendText appends a value that is not null. Numbers have the fewest digits that read back exactly, and instants
+// are those of RFC 3339 in UTC.
+func AppendText(to []byte, column arrow.Array, row int, form Form) []byte {
+	switch c := column.(type) {
+	case *array.String:
+		return append(to, c.Value(row)...)
+	case *array.Int64:
+		return strconv.AppendInt(to, c.Value(row), 10)
+	case *array.Int32:
+		return strconv.AppendInt(to, int64(c.Value(row)), 10)
+	case *array.Int16:
+		return strconv.AppendInt(to, int64(c.Value(row)), 10)
+	case *array.Int8:
+		return strconv.AppendInt(to, int64(c.Value(row)), 10)
+	case *array.Uint64:
+		return strconv.AppendUint(to, c.Value(row), 10)
+	case *array.Uint32:
+		return strconv.AppendUint(to, uint64(c.Value(row)), 10)
+	case *array.Uint16:
+		return strconv.AppendUint(to, uint64(c.Value(row)), 10)
+	case *array.Uint8:
+		return strconv.AppendUint(to, uint64(c.Value(row)), 10)
+	case *array.Float64:
+		return appendFloat(to, c.Value(row), 64)
+	case *array.Float32:
+		return appendFloat(to, float64(c.Value(row)), 32)
+	case *array.Boolean:
+		return strconv.AppendBool(to, c.Value(row))
+	case *array.Timestamp:
+		instant := time.Unix(0, int64(c.Value(row))).UTC()
+		if form.Microseconds {
+			instant = instant.Add(-time.Duration(instant.Nanosecond() % 1000))
+		}
+		return instant.AppendFormat(to, time.RFC3339Nano)
+	default:
+		return appendCollection(to, column.(array.ListLike), row, form)
+	}
+}
+
+func appendFloat(to []byte, value float64, bits int) []byte {
+	switch size := math.Abs(value); {
+	case math.IsInf(value, 1):
+		return append(to, "Infinity"...)
+	case math.IsInf(value, -1):
+		return append(to, "-Infinity"...)
+	case size != 0 && (size < 1e-6 || size >= 1e21):
+		return strconv.AppendFloat(to, value, 'e', -1, bits)
+	}
+	return strconv.AppendFloat(to, value, 'f', -1, bits)
+}
+
+// appendCollection appends an ARRAY or a VEC. Its elements are never null.
+func appendCollection(to []byte, column array.ListLike, row int, form Form) []byte {
+	brackets := "[]"
+	if form.Braces {
+		brackets = "{}"
+	}
+	to = append(to, brackets[0])
+	elements := column.ListValues()
+	first, end := column.ValueOffsets(row)
+	for i := int(first); i < int(end); i++ {
+		if i > int(first) {
+			to = append(to, ',')
+		}
+		switch e := elements.(type) {
+		case *array.String:
+			to = appendQuoted(to, e.Value(i), form)
+		case *array.Timestamp:
+			to = append(AppendText(append(to, '"'), e, i, form), '"')
+		default:
+			to = AppendText(to, e, i, form)
+		}
+	}
+	return append(to, brackets[1])
+}
+
+// appendQuoted appends a text as an element. Both notations escape quotes and backslashes alike.
+func appendQuoted(to []byte, text string, form Form) []byte {
+	const digits = "0123456789abcdef"
+	to = append(to, '"')
+	for i := range len(text) {
+		switch c := text[i]; {
+		case c == '"' || c == '\\':
+			to = append(to, '\\', c)
+		case c < ' ' && !form.Braces:
+			to = append(to, '\\', 'u', '0', '0', digits[c>>4], digits[c&15])
+		default:
+			to = append(to, c)
+		}
+	}
+	return append(to, '"')
+}
