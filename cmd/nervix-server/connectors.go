@@ -4,6 +4,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
@@ -15,6 +16,8 @@ type connectors struct{ table *intake.Table }
 func (c connectors) EndpointSource() connector.SourceOpener { return intake.System(c.table).OpenSource }
 func (connectors) KafkaSource() connector.SourceOpener      { return kafka.System().OpenSource }
 func (connectors) KafkaSink() connector.SinkOpener          { return kafka.System().OpenSink }
+func (connectors) MQTTSource() connector.SourceOpener       { return mqtt.System().OpenSource }
+func (connectors) MQTTSink() connector.SinkOpener           { return mqtt.System().OpenSink }
 func (connectors) NatsSource() connector.SourceOpener       { return nats.System().OpenSource }
 func (connectors) NatsSink() connector.SinkOpener           { return nats.System().OpenSink }
 

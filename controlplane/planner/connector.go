@@ -21,6 +21,14 @@ func (l connectorLowering) KafkaSink(m *model.KafkaSink) *revision.KafkaSink {
 	return &revision.KafkaSink{Client: l.client(m.Client), Topic: m.Topic}
 }
 
+func (l connectorLowering) MQTTSource(m *model.MQTTSource) *revision.MQTTSource {
+	return &revision.MQTTSource{Client: l.client(m.Client), Topic: m.Topic, Instances: m.Instances, Persistent: m.Persistent, QoS: m.QoS}
+}
+
+func (l connectorLowering) MQTTSink(m *model.MQTTSink) *revision.MQTTSink {
+	return &revision.MQTTSink{Client: l.client(m.Client), Topic: m.Topic, QoS: m.QoS}
+}
+
 func (l connectorLowering) NatsSource(m *model.NatsSource) *revision.NatsSource {
 	return &revision.NatsSource{Client: l.client(m.Client), Subject: m.Subject, QueueGroup: m.QueueGroup, Instances: m.Instances}
 }

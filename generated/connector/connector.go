@@ -212,7 +212,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	mQTTSource = Source{
-		Name: "MQTT", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "MQTT", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityMqttTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK SEQUENTIAL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
@@ -267,7 +267,7 @@ var (
 		Modes: []string{"NO_ACK"},
 	}
 	mQTTSink = Sink{
-		Name: "MQTT", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "MQTT", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"},
 	}
 	natsSink = Sink{
@@ -354,6 +354,7 @@ func UseSink(m model.Sink) *SinkUse {
 type SourceLowering interface {
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
 	NatsSource(*model.NatsSource) *revision.NatsSource
+	MQTTSource(*model.MQTTSource) *revision.MQTTSource
 	EndpointSource(*model.EndpointSource) *revision.EndpointSource
 }
 
@@ -364,6 +365,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.KafkaSource(m)
 	case *model.NatsSource:
 		return lowering.NatsSource(m)
+	case *model.MQTTSource:
+		return lowering.MQTTSource(m)
 	case *model.EndpointSource:
 		return lowering.EndpointSource(m)
 	}
@@ -373,6 +376,7 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 // SinkLowering turns the model of each running sink into its plan.
 type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
+	MQTTSink(*model.MQTTSink) *revision.MQTTSink
 	NatsSink(*model.NatsSink) *revision.NatsSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
@@ -383,6 +387,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 	switch m := m.(type) {
 	case *model.KafkaSink:
 		return lowering.KafkaSink(m)
+	case *model.MQTTSink:
+		return lowering.MQTTSink(m)
 	case *model.NatsSink:
 		return lowering.NatsSink(m)
 	case *model.PostgresSink:
@@ -710,6 +716,8 @@ var Most = map[Setting]uint64{
 	{model.ClientTypeHTTP, "timeout_ms"}:                          2147483647,
 	{model.ClientTypeSentry, "timeout_ms"}:                        2147483647,
 	{model.ClientTypePrometheus, "timeout_ms"}:                    2147483647,
+	{model.ClientTypeMqtt, "keep_alive_seconds"}:                  65535,
+	{model.ClientTypeMqtt, "max_packet_bytes"}:                    268435455,
 	{model.ClientTypeSqs, "timeout_ms"}:                           2147483647,
 	{model.ClientTypeClickhouse, "timeout_ms"}:                    2147483647,
 	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,

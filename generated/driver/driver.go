@@ -12,6 +12,7 @@ import "nervix/generated/revision"
 const (
 	Endpoint = "ENDPOINT"
 	Kafka    = "KAFKA"
+	MQTT     = "MQTT"
 	MySQL    = "MYSQL"
 	Nats     = "NATS"
 	Postgres = "POSTGRES"
@@ -61,8 +62,10 @@ type SinkUse struct {
 type Set[ForSource, ForSink any] interface {
 	KafkaSource() ForSource
 	NatsSource() ForSource
+	MQTTSource() ForSource
 	EndpointSource() ForSource
 	KafkaSink() ForSink
+	MQTTSink() ForSink
 	NatsSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
@@ -72,8 +75,10 @@ type Set[ForSource, ForSink any] interface {
 func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Source, ForSource), sink func(*Sink, ForSink)) {
 	source(&kafkaSource, set.KafkaSource())
 	source(&natsSource, set.NatsSource())
+	source(&mQTTSource, set.MQTTSource())
 	source(&endpointSource, set.EndpointSource())
 	sink(&kafkaSink, set.KafkaSink())
+	sink(&mQTTSink, set.MQTTSink())
 	sink(&natsSink, set.NatsSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
@@ -110,6 +115,17 @@ func (uses) VisitNatsSource(p *revision.NatsSource) SourceUse {
 	return SourceUse{Source: &natsSource, Client: &p.Client}
 }
 
+var mQTTSource = Source{
+	Name: "MQTT", Headers: false, Instanced: true, Backlog: true,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK SEQUENTIAL", "NO_ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND", "OVERFLOW", "DROP"},
+}
+
+// VisitMQTTSource describes a source.
+func (uses) VisitMQTTSource(p *revision.MQTTSource) SourceUse {
+	return SourceUse{Source: &mQTTSource, Client: &p.Client}
+}
+
 var endpointSource = Source{
 	Name: "ENDPOINT", Headers: true, Instanced: false, Backlog: false,
 	Modes:   []string{"NO_ACK SEQUENTIAL", "ACK PARALLEL"},
@@ -126,6 +142,13 @@ var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{
 // VisitKafkaSink describes a sink.
 func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
 	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
+}
+
+var mQTTSink = Sink{Name: "MQTT", Headers: false, Rows: false, Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"}}
+
+// VisitMQTTSink describes a sink.
+func (uses) VisitMQTTSink(p *revision.MQTTSink) SinkUse {
+	return SinkUse{Sink: &mQTTSink, Client: &p.Client}
 }
 
 var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Modes: []string{"NO_ACK", "JETSTREAM ACK"}}

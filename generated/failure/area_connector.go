@@ -476,6 +476,238 @@ func (f *NoOffset) WithCause(cause error) *NoOffset {
 	return f
 }
 
+// BrokerRefusal reports: a broker turned down a login, a subscription or a publication; it is
+// asked again with backoff.
+//
+// Code broker_refusal, class External.
+type BrokerRefusal struct {
+	Request string
+	Reason  string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *BrokerRefusal) Message() string {
+	return "the broker refused " + f.Request + ": " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *BrokerRefusal) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives broker_refusal.
+func (f *BrokerRefusal) Code() Code {
+	return CodeBrokerRefusal
+}
+
+// Class gives External.
+func (f *BrokerRefusal) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *BrokerRefusal) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *BrokerRefusal) Fields() []Field {
+	return []Field{
+		{"Request", f.Request},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *BrokerRefusal) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *BrokerRefusal) Is(target error) bool {
+	return target == CodeBrokerRefusal || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *BrokerRefusal) WithCause(cause error) *BrokerRefusal {
+	f.cause = cause
+	return f
+}
+
+// BrokerProtocol reports: what arrives on a connection to a broker is not of its protocol.
+//
+// Code broker_protocol, class External.
+type BrokerProtocol struct {
+	Protocol string
+	Reason   string
+	cause    error
+}
+
+// Message gives the text of the failure itself.
+func (f *BrokerProtocol) Message() string {
+	return "the other side does not keep to " + f.Protocol + ": " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *BrokerProtocol) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives broker_protocol.
+func (f *BrokerProtocol) Code() Code {
+	return CodeBrokerProtocol
+}
+
+// Class gives External.
+func (f *BrokerProtocol) Class() Class {
+	return ClassExternal
+}
+
+// Hint advises what to do.
+func (f *BrokerProtocol) Hint() string {
+	return "check the port, and whether it expects TLS"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *BrokerProtocol) Fields() []Field {
+	return []Field{
+		{"Protocol", f.Protocol},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *BrokerProtocol) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *BrokerProtocol) Is(target error) bool {
+	return target == CodeBrokerProtocol || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *BrokerProtocol) WithCause(cause error) *BrokerProtocol {
+	f.cause = cause
+	return f
+}
+
+// InvalidTopic reports: MQTT does not allow a topic or a topic filter.
+//
+// Code invalid_topic, class External.
+type InvalidTopic struct {
+	Topic string
+	// Reason: the rule it breaks, as a predicate.
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidTopic) Message() string {
+	return "the MQTT topic '" + f.Topic + "' " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidTopic) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_topic.
+func (f *InvalidTopic) Code() Code {
+	return CodeInvalidTopic
+}
+
+// Class gives External.
+func (f *InvalidTopic) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *InvalidTopic) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidTopic) Fields() []Field {
+	return []Field{
+		{"Topic", f.Topic},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidTopic) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidTopic) Is(target error) bool {
+	return target == CodeInvalidTopic || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidTopic) WithCause(cause error) *InvalidTopic {
+	f.cause = cause
+	return f
+}
+
+// MessageDeclined reports: a broker refused one record definitively.
+//
+// Code message_declined, class Row.
+type MessageDeclined struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *MessageDeclined) Message() string {
+	return "the broker does not take the message: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *MessageDeclined) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives message_declined.
+func (f *MessageDeclined) Code() Code {
+	return CodeMessageDeclined
+}
+
+// Class gives Row.
+func (f *MessageDeclined) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *MessageDeclined) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *MessageDeclined) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *MessageDeclined) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *MessageDeclined) Is(target error) bool {
+	return target == CodeMessageDeclined || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *MessageDeclined) WithCause(cause error) *MessageDeclined {
+	f.cause = cause
+	return f
+}
+
 // NoStream reports: a confirming NATS emitter needs a JetStream stream on its subject.
 //
 // Code no_stream, class External.

@@ -103,6 +103,10 @@ const (
 	CodeSlowConsumer              Code = "slow_consumer"
 	CodeHoldOverflow              Code = "hold_overflow"
 	CodeNoOffset                  Code = "no_offset"
+	CodeBrokerRefusal             Code = "broker_refusal"
+	CodeBrokerProtocol            Code = "broker_protocol"
+	CodeInvalidTopic              Code = "invalid_topic"
+	CodeMessageDeclined           Code = "message_declined"
 	CodeNoStream                  Code = "no_stream"
 	CodeInvalidHeader             Code = "invalid_header"
 	CodeMessageTooLarge           Code = "message_too_large"
@@ -1384,6 +1388,51 @@ func All() []Description {
 			Name:    "NoOffset",
 			New: func() Failure {
 				return &NoOffset{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeBrokerRefusal,
+			Meaning: "A broker turned down a login, a subscription or a publication; it is asked again with backoff.",
+			Message: "the broker refused {Request}: {Reason}",
+			Name:    "BrokerRefusal",
+			New: func() Failure {
+				return &BrokerRefusal{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeBrokerProtocol,
+			Hint:    "check the port, and whether it expects TLS",
+			Meaning: "What arrives on a connection to a broker is not of its protocol.",
+			Message: "the other side does not keep to {Protocol}: {Reason}",
+			Name:    "BrokerProtocol",
+			New: func() Failure {
+				return &BrokerProtocol{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeInvalidTopic,
+			Meaning: "MQTT does not allow a topic or a topic filter.",
+			Message: "the MQTT topic '{Topic}' {Reason}",
+			Name:    "InvalidTopic",
+			New: func() Failure {
+				return &InvalidTopic{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeMessageDeclined,
+			Meaning: "A broker refused one record definitively.",
+			Message: "the broker does not take the message: {Reason}",
+			Name:    "MessageDeclined",
+			New: func() Failure {
+				return &MessageDeclined{}
 			},
 		},
 		{

@@ -764,6 +764,15 @@ func (v *NatsSource) Clone() *NatsSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *MQTTSource) Clone() *MQTTSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *KafkaSource) Clone() *KafkaSource {
 	if v == nil {
 		return nil
@@ -1008,6 +1017,15 @@ func (v *KafkaSink) Clone() *KafkaSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *MQTTSink) Clone() *MQTTSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *NatsSink) Clone() *NatsSink {
 	if v == nil {
 		return nil
@@ -1205,6 +1223,8 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *KafkaSource:
 		return v.Clone()
+	case *MQTTSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1240,6 +1260,8 @@ func CloneSink(value Sink) Sink {
 	case *PostgresSink:
 		return v.Clone()
 	case *MySQLSink:
+		return v.Clone()
+	case *MQTTSink:
 		return v.Clone()
 	}
 	return nil

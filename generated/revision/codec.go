@@ -1388,6 +1388,25 @@ func (v *NatsSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *MQTTSource) Encode() ([]byte, error) {
+	return canonical.Encode("MQTTSource", revisionwire.NewRootMQTTSource, v.ToWire)
+}
+
+// DecodeMQTTSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeMQTTSource(data []byte) (*MQTTSource, error) {
+	v := new(MQTTSource)
+	if err := canonical.Decode("MQTTSource", data, revisionwire.ReadRootMQTTSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *MQTTSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
 func (v *KafkaSource) WireSize() canonical.Size {
@@ -1786,6 +1805,25 @@ func DecodeKafkaSink(data []byte) (*KafkaSink, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *KafkaSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *MQTTSink) Encode() ([]byte, error) {
+	return canonical.Encode("MQTTSink", revisionwire.NewRootMQTTSink, v.ToWire)
+}
+
+// DecodeMQTTSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeMQTTSink(data []byte) (*MQTTSink, error) {
+	v := new(MQTTSink)
+	if err := canonical.Decode("MQTTSink", data, revisionwire.ReadRootMQTTSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *MQTTSink) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -631,6 +631,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.NatsSource).Equal,
 		})
 	})
+	t.Run("MQTTSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MQTTSource]{
+			Clone:  (*revision.MQTTSource).Clone,
+			Decode: revision.DecodeMQTTSource,
+			Draw:   revisiontest.MQTTSource(),
+			Encode: (*revision.MQTTSource).Encode,
+			Equal:  (*revision.MQTTSource).Equal,
+		})
+	})
 	t.Run("KafkaSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.KafkaSource]{
 			Clone:  (*revision.KafkaSource).Clone,
@@ -800,6 +809,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   revisiontest.KafkaSink(),
 			Encode: (*revision.KafkaSink).Encode,
 			Equal:  (*revision.KafkaSink).Equal,
+		})
+	})
+	t.Run("MQTTSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MQTTSink]{
+			Clone:  (*revision.MQTTSink).Clone,
+			Decode: revision.DecodeMQTTSink,
+			Draw:   revisiontest.MQTTSink(),
+			Encode: (*revision.MQTTSink).Encode,
+			Equal:  (*revision.MQTTSink).Equal,
 		})
 	})
 	t.Run("NatsSink", func(t *testing.T) {

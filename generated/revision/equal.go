@@ -717,6 +717,18 @@ func (a *NatsSource) Equal(b *NatsSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *MQTTSource) Equal(b *MQTTSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Topic == b.Topic &&
+		a.Instances == b.Instances &&
+		a.Persistent == b.Persistent &&
+		a.QoS == b.QoS
+}
+
+// Equal compares all fields deeply.
 func (a *KafkaSource) Equal(b *KafkaSource) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -942,6 +954,16 @@ func (a *KafkaSink) Equal(b *KafkaSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *MQTTSink) Equal(b *MQTTSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Topic == b.Topic &&
+		a.QoS == b.QoS
+}
+
+// Equal compares all fields deeply.
 func (a *NatsSink) Equal(b *NatsSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1159,6 +1181,9 @@ func EqualSource(a, b Source) bool {
 	case *KafkaSource:
 		y, same := b.(*KafkaSource)
 		return same && x.Equal(y)
+	case *MQTTSource:
+		y, same := b.(*MQTTSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1205,6 +1230,9 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *MySQLSink:
 		y, same := b.(*MySQLSink)
+		return same && x.Equal(y)
+	case *MQTTSink:
+		y, same := b.(*MQTTSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "afb42fa298422707df33d6ca45609a97d6f8ca5cc4d26008c2e7b9b5143b16bb"
+const Fingerprint = "8e286e8382eceb22f1ddabb936d487372369511dc08a3df4fe77e4693acfc0d9"

@@ -661,6 +661,20 @@ type NatsSource struct {
 	Instances uint64
 }
 
+// MQTTSource: MQTT subscription.
+type MQTTSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Topic: Topic filter.
+	Topic string
+	// Instances: Subscribers.
+	Instances uint64
+	// Persistent: The broker keeps the session between connections.
+	Persistent bool
+	// QoS: 0 or 1.
+	QoS uint8
+}
+
 // KafkaSource: Kafka topic.
 type KafkaSource struct {
 	// Client: Index in Clients.
@@ -885,6 +899,16 @@ type KafkaSink struct {
 	Client uint32
 	// Topic: Topic.
 	Topic string
+}
+
+// MQTTSink: MQTT topic.
+type MQTTSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Topic: Topic.
+	Topic string
+	// QoS: 0, 1 or 2.
+	QoS uint8
 }
 
 // NatsSink: NATS subject; confirming modes publish through JetStream.

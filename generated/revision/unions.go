@@ -200,6 +200,7 @@ type Source interface {
 func (*EndpointSource) isSource() {}
 func (*NatsSource) isSource()     {}
 func (*KafkaSource) isSource()    {}
+func (*MQTTSource) isSource()     {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -207,6 +208,7 @@ type SourceVisitor[R any] interface {
 	VisitEndpointSource(*EndpointSource) R
 	VisitNatsSource(*NatsSource) R
 	VisitKafkaSource(*KafkaSource) R
+	VisitMQTTSource(*MQTTSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -218,6 +220,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitNatsSource(v)
 	case *KafkaSource:
 		return visitor.VisitKafkaSource(v)
+	case *MQTTSource:
+		return visitor.VisitMQTTSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -281,6 +285,7 @@ func (*KafkaSink) isSink()    {}
 func (*NatsSink) isSink()     {}
 func (*PostgresSink) isSink() {}
 func (*MySQLSink) isSink()    {}
+func (*MQTTSink) isSink()     {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -289,6 +294,7 @@ type SinkVisitor[R any] interface {
 	VisitNatsSink(*NatsSink) R
 	VisitPostgresSink(*PostgresSink) R
 	VisitMySQLSink(*MySQLSink) R
+	VisitMQTTSink(*MQTTSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -302,6 +308,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitPostgresSink(v)
 	case *MySQLSink:
 		return visitor.VisitMySQLSink(v)
+	case *MQTTSink:
+		return visitor.VisitMQTTSink(v)
 	}
 	panic("revision: nil Sink")
 }

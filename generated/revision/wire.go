@@ -1015,6 +1015,24 @@ func (v *NatsSource) FromWire(w revisionwire.NatsSource, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *MQTTSource) ToWire(w revisionwire.MQTTSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("topic", v.Topic, w.SetTopic)
+	w.SetInstances(v.Instances)
+	w.SetPersistent(v.Persistent)
+	w.SetQoS(v.QoS)
+}
+
+// FromWire reads the wire form of the record.
+func (v *MQTTSource) FromWire(w revisionwire.MQTTSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Topic = d.Text("topic", w.Topic)
+	v.Instances = w.Instances()
+	v.Persistent = w.Persistent()
+	v.QoS = w.QoS()
+}
+
+// ToWire fills the wire form of the record.
 func (v *KafkaSource) ToWire(w revisionwire.KafkaSource, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("topic", v.Topic, w.SetTopic)
@@ -1369,6 +1387,20 @@ func (v *KafkaSink) ToWire(w revisionwire.KafkaSink, e *canonical.Encoder) {
 func (v *KafkaSink) FromWire(w revisionwire.KafkaSink, d *canonical.Decoder) {
 	v.Client = w.Client()
 	v.Topic = d.Text("topic", w.Topic)
+}
+
+// ToWire fills the wire form of the record.
+func (v *MQTTSink) ToWire(w revisionwire.MQTTSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("topic", v.Topic, w.SetTopic)
+	w.SetQoS(v.QoS)
+}
+
+// FromWire reads the wire form of the record.
+func (v *MQTTSink) FromWire(w revisionwire.MQTTSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Topic = d.Text("topic", w.Topic)
+	v.QoS = w.QoS()
 }
 
 // ToWire fills the wire form of the record.
@@ -1741,6 +1773,8 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewNatsSource, v.ToWire)
 	case *KafkaSource:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
+	case *MQTTSource:
+		canonical.PutVariant(e, w.NewMqttSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1760,6 +1794,10 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_kafkaSource:
 		v := new(KafkaSource)
 		canonical.Variant(d, w.KafkaSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_mqttSource:
+		v := new(MQTTSource)
+		canonical.Variant(d, w.MqttSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -1835,6 +1873,8 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewPostgresSink, v.ToWire)
 	case *MySQLSink:
 		canonical.PutVariant(e, w.NewMySqlSink, v.ToWire)
+	case *MQTTSink:
+		canonical.PutVariant(e, w.NewMqttSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1858,6 +1898,10 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_mySqlSink:
 		v := new(MySQLSink)
 		canonical.Variant(d, w.MySqlSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_mqttSink:
+		v := new(MQTTSink)
+		canonical.Variant(d, w.MqttSink, v.FromWire)
 		return v
 	}
 	d.Missing()

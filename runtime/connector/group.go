@@ -30,13 +30,18 @@ func AdmitAcknowledged(ctx context.Context, admission Admission, payloads Payloa
 	if err != nil {
 		return nil, err
 	}
+	return attempt, Settle(ctx, attempt, timeout)
+}
+
+// Settle returns when every record of an attempt has an outcome, as AdmitAcknowledged describes.
+func Settle(ctx context.Context, attempt Attempt, timeout time.Duration) error {
 	if attempt == nil {
-		return nil, &failure.Internal{Detail: "an acknowledged admission gave no attempt"}
+		return &failure.Internal{Detail: "an acknowledged admission gave no attempt"}
 	}
 	if settled, err := attempt.Wait(ctx, timeout); err != nil {
 		attempt.Abandon(err)
 	} else if !settled {
 		attempt.Abandon(&failure.AckTimeout{Elapsed: timeout})
 	}
-	return attempt, nil
+	return nil
 }

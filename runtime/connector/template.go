@@ -16,6 +16,9 @@ const (
 	templateClose = "}}"
 )
 
+// InstanceTemplate stays in the client_id of an MQTT client, where each instance of a source puts its number.
+const InstanceTemplate = templateOpen + "instance" + templateClose
+
 // Instantiate returns a client whose settings hold what their templates stand for on this node. A variable
 // is a secret, or the mounted resource, whose value is the local directory of the bound version. The client
 // itself stays as it is. It fails with failure.ClientTemplate, failure.SecretUnavailable, or like the library
@@ -37,6 +40,9 @@ func Instantiate(client *revision.Client, files content.Files) (*revision.Client
 					value = asLogin(value)
 				}
 				return value, missing == nil
+			}
+			if name == "instance" && client.System == "MQTT" && strings.EqualFold(setting.Key, "client_id") {
+				return InstanceTemplate, true
 			}
 			if client.Mount == nil || !strings.EqualFold(name, client.Mount.Resource) {
 				return "", false

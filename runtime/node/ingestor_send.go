@@ -51,6 +51,7 @@ func (p sourcePlace) VisitEndpointSource(s *revision.EndpointSource) string {
 	return p.Endpoints[s.Endpoint].Path
 }
 func (sourcePlace) VisitKafkaSource(s *revision.KafkaSource) string { return s.Topic }
+func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string   { return s.Topic }
 func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string   { return s.Subject }
 
 // send publishes a row for each record, with its share. A row that cannot be built is logged.

@@ -69,7 +69,14 @@ clients:
   - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
   - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
   - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://."}]}
-  - {type: MQTT, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, mqtt:// or mqtts://."}, {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}."}]}
+  - type: MQTT
+    groups: [tls]
+    settings:
+      - {name: addr, url: true, required: true, doc: "Address, mqtt:// or mqtts://, with user:password@ for a login; TLS files make TLS obligatory too."}
+      - {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}. An emitter appends its own name."}
+      - {name: protocol_version, doc: "5 or 3.1.1. Without it, 5, and 3.1.1 where the broker refuses that."}
+      - {name: keep_alive_seconds, most: 65535, default: "30", doc: "Silence after which either side gives a connection up; at least 1."}
+      - {name: max_packet_bytes, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
   - {type: NATS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}]}
   - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
   - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}

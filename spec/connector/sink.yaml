@@ -41,6 +41,7 @@ sinks:
     construction: FULL
   - variant: MQTTSink
     name: MQTT
+    runs: true
     doc: An MQTT topic.
     clients: [{field: Client, type: MQTT}]
     names: [{field: Topic, clause: TOPIC}]

@@ -104,6 +104,8 @@ sources:
     placed: true
   - variant: MQTTSource
     name: MQTT
+    runs: true
+    backlog: true
     doc: An MQTT topic filter. The ACK modes and SUSPEND need SESSION PERSISTENT QOS 1.
     clients: [{field: Client, type: MQTT}]
     names: [{field: Topic, clause: TOPIC}]

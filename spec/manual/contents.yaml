@@ -6,5 +6,7 @@ groups:
     pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, emitter]
   - title: What nodes use
     pages: [branches, codecs, hash-maps]
+  - title: Brokers
+    pages: [mqtt]
   - title: Recipes
     pages: [errors-per-minute, alert-once, enrich, join, dead-letters, fan-out, heartbeat, top-talkers, sessions, late-data]

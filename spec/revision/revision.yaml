@@ -231,6 +231,9 @@ structs:
   - name: NatsSource
     doc: Core NATS subscription.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}, {name: QueueGroup, type: string, doc: Queue group.}, {name: Instances, type: u64, doc: Subscriptions.}]
+  - name: MQTTSource
+    doc: MQTT subscription.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic filter.}, {name: Instances, type: u64, doc: Subscribers.}, {name: Persistent, type: bool, doc: The broker keeps the session between connections.}, {name: QoS, type: u8, doc: 0 or 1.}]
   - name: KafkaSource
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}]
@@ -324,6 +327,9 @@ structs:
   - name: KafkaSink
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}]
+  - name: MQTTSink
+    doc: MQTT topic.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: QoS, type: u8, doc: "0, 1 or 2."}]
   - name: NatsSink
     doc: NATS subject; confirming modes publish through JetStream.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}]
@@ -378,7 +384,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

@@ -35,6 +35,7 @@ var guarded = []struct {
 	importers []string
 }{
 	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
+	{"runtime/connector/pushed", []string{"runtime/connector/*"}},
 	{"runtime/connector/connectortest", nil},
 	{"runtime/connector/table", []string{"runtime/connector/*"}},
 	{"runtime/connector/servertest", []string{"runtime/connector/*/*test"}},

@@ -1173,6 +1173,24 @@ func DrawNatsSource(t *rapid.T, _ int) *revision.NatsSource {
 	}
 }
 
+// MQTTSource draws values of any shape.
+func MQTTSource() *rapid.Generator[*revision.MQTTSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.MQTTSource {
+		return DrawMQTTSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMQTTSource draws a value that nests freely for depth levels.
+func DrawMQTTSource(t *rapid.T, _ int) *revision.MQTTSource {
+	return &revision.MQTTSource{
+		Client:     rapid.Uint32().Draw(t, "Client"),
+		Topic:      canonicaltest.Text().Draw(t, "Topic"),
+		Instances:  rapid.Uint64().Draw(t, "Instances"),
+		Persistent: rapid.Bool().Draw(t, "Persistent"),
+		QoS:        rapid.Uint8().Draw(t, "QoS"),
+	}
+}
+
 // KafkaSource draws values of any shape.
 func KafkaSource() *rapid.Generator[*revision.KafkaSource] {
 	return rapid.Custom(func(t *rapid.T) *revision.KafkaSource {
@@ -1534,6 +1552,22 @@ func DrawKafkaSink(t *rapid.T, _ int) *revision.KafkaSink {
 	}
 }
 
+// MQTTSink draws values of any shape.
+func MQTTSink() *rapid.Generator[*revision.MQTTSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.MQTTSink {
+		return DrawMQTTSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMQTTSink draws a value that nests freely for depth levels.
+func DrawMQTTSink(t *rapid.T, _ int) *revision.MQTTSink {
+	return &revision.MQTTSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Topic:  canonicaltest.Text().Draw(t, "Topic"),
+		QoS:    rapid.Uint8().Draw(t, "QoS"),
+	}
+}
+
 // NatsSink draws values of any shape.
 func NatsSink() *rapid.Generator[*revision.NatsSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.NatsSink {
@@ -1794,14 +1828,16 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 3
+	variants := 4
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
 		return DrawEndpointSource(t, depth-1)
 	case 1:
 		return DrawNatsSource(t, depth-1)
-	default:
+	case 2:
 		return DrawKafkaSource(t, depth-1)
+	default:
+		return DrawMQTTSource(t, depth-1)
 	}
 }
 
@@ -1845,7 +1881,7 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 4
+	variants := 5
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
 		return DrawKafkaSink(t, depth-1)
@@ -1853,8 +1889,10 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawNatsSink(t, depth-1)
 	case 2:
 		return DrawPostgresSink(t, depth-1)
-	default:
+	case 3:
 		return DrawMySQLSink(t, depth-1)
+	default:
+		return DrawMQTTSink(t, depth-1)
 	}
 }
 

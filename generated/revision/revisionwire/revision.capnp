@@ -941,6 +941,20 @@ struct NatsSource {
   # Subscriptions.
 }
 
+struct MQTTSource {
+  # MQTT subscription.
+  client @0 :UInt32;
+  # Index in Clients.
+  topic @1 :Text;
+  # Topic filter.
+  instances @2 :UInt64;
+  # Subscribers.
+  persistent @3 :Bool;
+  # The broker keeps the session between connections.
+  qoS @4 :UInt8;
+  # 0 or 1.
+}
+
 struct KafkaSource {
   # Kafka topic.
   client @0 :UInt32;
@@ -1173,6 +1187,16 @@ struct KafkaSink {
   # Topic.
 }
 
+struct MQTTSink {
+  # MQTT topic.
+  client @0 :UInt32;
+  # Index in Clients.
+  topic @1 :Text;
+  # Topic.
+  qoS @2 :UInt8;
+  # 0, 1 or 2.
+}
+
 struct NatsSink {
   # NATS subject; confirming modes publish through JetStream.
   client @0 :UInt32;
@@ -1340,6 +1364,7 @@ struct Source {
     endpointSource @1 :EndpointSource;
     natsSource @2 :NatsSource;
     kafkaSource @3 :KafkaSource;
+    mqttSource @4 :MQTTSource;
   }
 }
 
@@ -1367,6 +1392,7 @@ struct Sink {
     natsSink @2 :NatsSink;
     postgresSink @3 :PostgresSink;
     mySqlSink @4 :MySQLSink;
+    mqttSink @5 :MQTTSink;
   }
 }
 

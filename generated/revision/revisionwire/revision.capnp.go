@@ -7484,6 +7484,107 @@ func NewNatsSource_List(s *capnp.Segment, sz int32) (NatsSource_List, error) {
 	return capnp.StructList[NatsSource](l), err
 }
 
+type MQTTSource capnp.Struct
+
+// MQTTSource_TypeID is the unique identifier for the type MQTTSource.
+const MQTTSource_TypeID = 0xf4868efba8d37330
+
+func NewMQTTSource(s *capnp.Segment) (MQTTSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return MQTTSource(st), err
+}
+
+func NewRootMQTTSource(s *capnp.Segment) (MQTTSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return MQTTSource(st), err
+}
+
+func ReadRootMQTTSource(msg *capnp.Message) (MQTTSource, error) {
+	root, err := msg.Root()
+	return MQTTSource(root.Struct()), err
+}
+
+func (s MQTTSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (MQTTSource) DecodeFromPtr(p capnp.Ptr) MQTTSource {
+	return MQTTSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s MQTTSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s MQTTSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s MQTTSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s MQTTSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s MQTTSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s MQTTSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s MQTTSource) Topic() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s MQTTSource) HasTopic() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s MQTTSource) TopicBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s MQTTSource) SetTopic(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s MQTTSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s MQTTSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s MQTTSource) Persistent() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s MQTTSource) SetPersistent(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
+func (s MQTTSource) QoS() uint8 {
+	return capnp.Struct(s).Uint8(5)
+}
+
+func (s MQTTSource) SetQoS(v uint8) {
+	capnp.Struct(s).SetUint8(5, v)
+}
+
+// MQTTSource_List is a list of MQTTSource.
+type MQTTSource_List = capnp.StructList[MQTTSource]
+
+// NewMQTTSource creates a new list of MQTTSource.
+func NewMQTTSource_List(s *capnp.Segment, sz int32) (MQTTSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[MQTTSource](l), err
+}
+
 type KafkaSource capnp.Struct
 
 // KafkaSource_TypeID is the unique identifier for the type KafkaSource.
@@ -9578,6 +9679,91 @@ type KafkaSink_List = capnp.StructList[KafkaSink]
 func NewKafkaSink_List(s *capnp.Segment, sz int32) (KafkaSink_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[KafkaSink](l), err
+}
+
+type MQTTSink capnp.Struct
+
+// MQTTSink_TypeID is the unique identifier for the type MQTTSink.
+const MQTTSink_TypeID = 0xc5c70258e55ae49b
+
+func NewMQTTSink(s *capnp.Segment) (MQTTSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return MQTTSink(st), err
+}
+
+func NewRootMQTTSink(s *capnp.Segment) (MQTTSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return MQTTSink(st), err
+}
+
+func ReadRootMQTTSink(msg *capnp.Message) (MQTTSink, error) {
+	root, err := msg.Root()
+	return MQTTSink(root.Struct()), err
+}
+
+func (s MQTTSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (MQTTSink) DecodeFromPtr(p capnp.Ptr) MQTTSink {
+	return MQTTSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s MQTTSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s MQTTSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s MQTTSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s MQTTSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s MQTTSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s MQTTSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s MQTTSink) Topic() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s MQTTSink) HasTopic() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s MQTTSink) TopicBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s MQTTSink) SetTopic(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s MQTTSink) QoS() uint8 {
+	return capnp.Struct(s).Uint8(4)
+}
+
+func (s MQTTSink) SetQoS(v uint8) {
+	capnp.Struct(s).SetUint8(4, v)
+}
+
+// MQTTSink_List is a list of MQTTSink.
+type MQTTSink_List = capnp.StructList[MQTTSink]
+
+// NewMQTTSink creates a new list of MQTTSink.
+func NewMQTTSink_List(s *capnp.Segment, sz int32) (MQTTSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[MQTTSink](l), err
 }
 
 type NatsSink capnp.Struct
@@ -11826,10 +12012,11 @@ const (
 	Source_Which_endpointSource Source_Which = 1
 	Source_Which_natsSource     Source_Which = 2
 	Source_Which_kafkaSource    Source_Which = 3
+	Source_Which_mqttSource     Source_Which = 4
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -11839,6 +12026,8 @@ func (w Source_Which) String() string {
 		return s[18:28]
 	case Source_Which_kafkaSource:
 		return s[28:39]
+	case Source_Which_mqttSource:
+		return s[39:49]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -11984,6 +12173,38 @@ func (s Source) NewKafkaSource() (KafkaSource, error) {
 	ss, err := NewKafkaSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return KafkaSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) MqttSource() (MQTTSource, error) {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		panic("Which() != mqttSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return MQTTSource(p.Struct()), err
+}
+
+func (s Source) HasMqttSource() bool {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetMqttSource(v MQTTSource) error {
+	capnp.Struct(s).SetUint16(0, 4)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewMqttSource sets the mqttSource field to a newly
+// allocated MQTTSource struct, preferring placement in s's segment.
+func (s Source) NewMqttSource() (MQTTSource, error) {
+	capnp.Struct(s).SetUint16(0, 4)
+	ss, err := NewMQTTSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return MQTTSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
@@ -12327,10 +12548,11 @@ const (
 	Sink_Which_natsSink     Sink_Which = 2
 	Sink_Which_postgresSink Sink_Which = 3
 	Sink_Which_mySqlSink    Sink_Which = 4
+	Sink_Which_mqttSink     Sink_Which = 5
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -12342,6 +12564,8 @@ func (w Sink_Which) String() string {
 		return s[21:33]
 	case Sink_Which_mySqlSink:
 		return s[33:42]
+	case Sink_Which_mqttSink:
+		return s[42:50]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12519,6 +12743,38 @@ func (s Sink) NewMySqlSink() (MySQLSink, error) {
 	ss, err := NewMySQLSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return MySQLSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) MqttSink() (MQTTSink, error) {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		panic("Which() != mqttSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return MQTTSink(p.Struct()), err
+}
+
+func (s Sink) HasMqttSink() bool {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetMqttSink(v MQTTSink) error {
+	capnp.Struct(s).SetUint16(0, 5)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewMqttSink sets the mqttSink field to a newly
+// allocated MQTTSink struct, preferring placement in s's segment.
+func (s Sink) NewMqttSink() (MQTTSink, error) {
+	capnp.Struct(s).SetUint16(0, 5)
+	ss, err := NewMQTTSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return MQTTSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

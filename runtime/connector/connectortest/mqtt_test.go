@@ -1,0 +1,62 @@
+package connectortest
+
+import (
+	"strings"
+	"testing"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/mqtt"
+	"nervix/runtime/connector/mqtt/mqtttest"
+)
+
+// mqttClient speaks MQTT 3.1.1 in the sequential modes, and 5 in the others. Only the older one must be told the limit.
+func mqttClient(b *mqtttest.Broker, sequential bool) *revision.Client {
+	settings := []revision.Setting{{Key: "addr", Value: b.URL()}}
+	if sequential {
+		settings = append(settings, revision.Setting{Key: "protocol_version", Value: "3.1.1"}, revision.Setting{Key: "max_packet_bytes", Value: "4096"})
+	}
+	return &revision.Client{Name: "c", System: mqtt.Name, Settings: settings}
+}
+
+func (fixtures) MQTTSource() SourceFixture {
+	return func(t *testing.T, mode string) SourcePeer {
+		b := mqtttest.New(t, "max_inflight_messages 2000")
+		return SourcePeer{
+			Server: b,
+			Send:   func(list []connector.Message) error { return b.Send("in/one", payloadsOf(list)...) },
+			Open: func(config connector.SourceConfig, instances uint64) (connector.Source, error) {
+				plan := &revision.MQTTSource{Topic: "in/+", Instances: instances}
+				if strings.HasPrefix(mode, "ACK") || config.Quiesce.Mode == revision.QuiesceModeSuspend {
+					plan.Persistent, plan.QoS = true, 1
+				}
+				config.Client, config.Source = mqttClient(b, strings.HasSuffix(mode, "SEQUENTIAL")), plan
+				return mqtt.System().OpenSource(t.Context(), config)
+			},
+		}
+	}
+}
+
+func (fixtures) MQTTSink() SinkFixture {
+	return func(t *testing.T, mode string) SinkPeer {
+		b := mqtttest.New(t, "max_packet_size 4096", "upgrade_outgoing_qos true")
+		b.Record("out")
+		return SinkPeer{
+			Server: b, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeMessageTooLarge,
+			Received: func() []connector.Message { return messages(b.Recorded()...) },
+			Open: func(config connector.SinkConfig) (connector.Sink, error) {
+				config.Client = mqttClient(b, config.Delivery.Mode == revision.AckModeSequential)
+				config.Sink = &revision.MQTTSink{Topic: "out", QoS: mode[len("QOS ")] - '0'}
+				return mqtt.System().OpenSink(t.Context(), config)
+			},
+		}
+	}
+}
+
+func payloadsOf(list []connector.Message) (payloads []string) {
+	for _, message := range list {
+		payloads = append(payloads, string(message.Payload))
+	}
+	return payloads
+}

@@ -1,0 +1,123 @@
+package mqtt
+
+import (
+	"context"
+	"errors"
+	"net"
+	"sync"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+const (
+	// flushTimeout bounds the wait for the answer to a ping, where the delivery declares no timeout.
+	flushTimeout = 10 * time.Second
+	// exactlyOnceWindow bounds QoS 2 in MQTT 3.1.1, where a broker cannot tell its limit. It is Mosquitto's, which
+	// confirms and drops what exceeds it.
+	exactlyOnceWindow = 20
+)
+
+type sink struct {
+	dialer   *dialer
+	plan     *revision.MQTTSink
+	unfit    error // why MQTT does not allow the topic
+	emitter  string
+	clientID string
+	window   connector.Window
+
+	mu        sync.Mutex // Publish and Close exclude each other
+	publisher *publisher // nil without a connection
+}
+
+func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+	plan, ok := config.Sink.(*revision.MQTTSink)
+	if !ok {
+		return nil, &failure.Internal{Detail: "an MQTT sink has another plan"}
+	}
+	d, err := newDialer(config.Client)
+	if err != nil {
+		return nil, err
+	}
+	s := &sink{
+		dialer: d, plan: plan, unfit: checkTopic(plan.Topic), emitter: config.Emitter,
+		clientID: identity(config.Domain, config.Emitter, "emitter"), window: connector.NewWindow(config.Delivery, flushTimeout),
+	}
+	if d.clientID != "" {
+		// A broker ends a connection when another has the same id, and one client may serve several nodes.
+		s.clientID = numbered(d.clientID, 0) + "-" + config.Emitter
+	}
+	return s, nil
+}
+
+// Publish sends the messages; a closed sink connects again.
+func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.unfit != nil {
+		connector.Fill(outcomes, &connector.RecordError{Cause: s.unfit})
+		return
+	}
+	connector.Fill(outcomes, errOpen)
+	err := s.connect(ctx)
+	if err == nil {
+		p := s.publisher
+		defer context.AfterFunc(ctx, func() { _ = p.cut(context.Cause(ctx)) })()
+		if err = p.publish(messages, outcomes); err == nil {
+			return
+		}
+		err = s.disconnect(err)
+	}
+	err = (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err)
+	for i := range outcomes {
+		if errors.Is(outcomes[i], errOpen) {
+			outcomes[i] = err
+		}
+	}
+}
+
+// connect makes sure of a connection. Its session is clean: the emitter sends an unconfirmed record as a new
+// message, which a broker that remembered the packet identifier would take for the old one and drop.
+func (s *sink) connect(ctx context.Context) error {
+	if s.publisher != nil {
+		if s.publisher.life.Err() == nil {
+			return nil
+		}
+		_ = s.disconnect(net.ErrClosed) // it ended while it was idle
+	}
+	c, err := s.dialer.dial(ctx, session{clientID: s.clientID})
+	if err != nil {
+		return err
+	}
+	if s.plan.QoS > c.maxQoS {
+		return c.close(refusal("the publication", qosUnsupported))
+	}
+	window := connector.Window{Size: min(s.window.Size, c.window), Timeout: s.window.Timeout}
+	if s.plan.QoS == 2 && c.version == version311 {
+		window.Size = min(window.Size, exactlyOnceWindow)
+	}
+	s.publisher = newPublisher(c, s.plan, window)
+	return nil
+}
+
+// disconnect drops the connection and returns its first failure.
+func (s *sink) disconnect(cause error) error {
+	p := s.publisher
+	s.publisher = nil
+	defer p.reader.Wait()
+	return p.close(cause)
+}
+
+// Close disconnects. Nothing is left to flush after Publish.
+func (s *sink) Close(ctx context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if p := s.publisher; p != nil {
+		defer context.AfterFunc(ctx, func() { _ = p.cut(context.Cause(ctx)) })()
+		p.leave()
+		_ = s.disconnect(net.ErrClosed) // the end was wanted
+	}
+	return nil
+}

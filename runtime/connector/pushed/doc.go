@@ -1,0 +1,11 @@
+// Package pushed is the source of a system that pushes messages to its subscribers, such as MQTT and Redis.
+//
+// The connector of such a system gives one function, which connects, subscribes and receives. This package
+// does the rest: it reconnects, bounds what waits, forms groups, applies ON QUIESCE, repeats failed records,
+// acknowledges in order and reports the state. It knows no protocol.
+//
+// Every message is admitted, counted as dropped, left to a system that delivers it again, or passed to the
+// next source of the ingestor. The connections pass to that source too when the subscription stays the same.
+//
+// Main types: Subscription, Inbox, Message. Main function: NewSource.
+package pushed

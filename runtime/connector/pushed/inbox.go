@@ -1,0 +1,163 @@
+package pushed
+
+import (
+	"bytes"
+	"context"
+	"slices"
+	"sync"
+	"time"
+)
+
+const (
+	// inboxBytes bounds what one instance holds while the graph is slower.
+	inboxBytes = 64 << 20
+	// overhead is what a message takes beside its payload.
+	overhead = 64
+	// slabBytes is the memory that small payloads share.
+	slabBytes = 64 << 10
+	// dropsPerReport spaces the reports of an inbox that overruns.
+	dropsPerReport = 1024
+)
+
+// Message is one message of the system.
+type Message struct {
+	Payload []byte
+	// From is nil unless the system waits for an acknowledgement. Number counts such messages of a connection.
+	From   Acknowledger
+	Number uint64
+	// Kept tells that the system delivers the message again unless it is acknowledged.
+	Kept bool
+}
+
+// Acknowledger is a connection that takes acknowledgements.
+type Acknowledger interface {
+	// Acknowledge confirms a message and all before it, within a bounded time. A lost connection ignores it.
+	Acknowledge(number uint64)
+}
+
+// Inbox queues the messages of one instance. One goroutine puts and one takes.
+type Inbox struct {
+	limit int64
+	// overrun is told the total of dropped messages now and then; nil where a full inbox makes the system wait.
+	overrun func(dropped uint64)
+	slab    []byte // belongs to Put
+
+	mu      sync.Mutex
+	queue   []Message
+	bytes   int64
+	dropped uint64
+	wanted  int           // the length of the queue that the taker waits for; 0 when it does not wait
+	filled  chan struct{} // wakes the taker
+	drained chan struct{} // wakes Put
+}
+
+func newInbox(limit int64, overrun func(uint64)) *Inbox {
+	return &Inbox{limit: limit, overrun: overrun, filled: make(chan struct{}, 1), drained: make(chan struct{}, 1)}
+}
+
+// Put queues a copy of a message. A full inbox drops and counts it if the subscription is lossy. Otherwise Put waits
+// for room; after the end of the context it exceeds the bound instead, so that a connection can be read to its end.
+func (b *Inbox) Put(ctx context.Context, message Message) {
+	b.mu.Lock()
+	for b.bytes >= b.limit && ctx.Err() == nil {
+		if b.overrun != nil {
+			b.dropped++
+			dropped := b.dropped
+			b.mu.Unlock()
+			if dropped%dropsPerReport == 1 {
+				b.overrun(dropped)
+			}
+			return
+		}
+		b.mu.Unlock()
+		select {
+		case <-b.drained:
+		case <-ctx.Done():
+		}
+		b.mu.Lock()
+	}
+	message.Payload = b.copy(message.Payload)
+	b.queue = append(b.queue, message)
+	b.bytes += weight(message)
+	if b.wanted > 0 && len(b.queue) >= b.wanted {
+		b.wanted = 0
+		wake(b.filled)
+	}
+	b.mu.Unlock()
+}
+
+func (b *Inbox) copy(payload []byte) []byte {
+	if len(payload) > slabBytes/4 {
+		return bytes.Clone(payload)
+	}
+	if len(payload) >= cap(b.slab)-len(b.slab) {
+		b.slab = make([]byte, 0, slabBytes)
+	}
+	b.slab = append(b.slab, payload...)
+	return slices.Clip(b.slab[len(b.slab)-len(payload):])
+}
+
+func weight(message Message) int64 { return int64(len(message.Payload)) + overhead }
+
+func wake(sleeper chan struct{}) {
+	select {
+	case sleeper <- struct{}{}:
+	default:
+	}
+}
+
+// await returns when count messages wait, or when the time is up. It fails when the context ends.
+func (b *Inbox) await(ctx context.Context, count int, late <-chan time.Time) error {
+	for ctx.Err() == nil {
+		b.mu.Lock()
+		if len(b.queue) >= count {
+			b.mu.Unlock()
+			return nil
+		}
+		b.wanted = count
+		b.mu.Unlock()
+		select {
+		case <-b.filled:
+		case <-late:
+			return nil
+		case <-ctx.Done():
+		}
+	}
+	return context.Cause(ctx)
+}
+
+// take appends the oldest messages to a list.
+func (b *Inbox) take(list []Message, most int) []Message {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	taken := b.queue[:min(most, len(b.queue))]
+	for _, message := range taken {
+		b.bytes -= weight(message)
+	}
+	list = append(list, taken...)
+	clear(taken)
+	if len(taken) == len(b.queue) {
+		b.queue = b.queue[:0]
+	} else {
+		b.queue = b.queue[len(taken):]
+	}
+	wake(b.drained)
+	return list
+}
+
+// restore puts messages back that were taken and not admitted.
+func (b *Inbox) restore(messages []Message) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, message := range messages {
+		b.bytes += weight(message)
+	}
+	b.queue = slices.Concat(messages, b.queue)
+}
+
+// state returns the bytes that wait and the total of the dropped messages.
+func (b *Inbox) state() (bytes int64, dropped uint64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.bytes, b.dropped
+}

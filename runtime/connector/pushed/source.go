@@ -1,0 +1,99 @@
+package pushed
+
+import (
+	"cmp"
+	"context"
+	"sync"
+
+	"golang.org/x/sync/errgroup"
+
+	"nervix/runtime/connector"
+)
+
+// Subscription is what a connector tells about its source.
+type Subscription struct {
+	// Instances is the number of connections, at least 1.
+	Instances int
+	// Lossy tells that the system would drop messages uncounted if a subscriber made it wait.
+	Lossy bool
+	// Key is comparable. A successor with the same key and client takes over the connections.
+	Key any
+	// Receive connects the numbered instance, calls subscribed once the system delivers to it, and puts messages
+	// into the inbox. It returns why the connection ended. After the end of the context it returns within a bounded
+	// time, having read what was on its way.
+	Receive func(ctx context.Context, instance int, inbox *Inbox, subscribed func()) error
+}
+
+type source struct {
+	*connector.Status
+	config       connector.SourceConfig
+	subscription Subscription
+	inboxBytes   int64
+}
+
+// NewSource returns the source of a subscription.
+func NewSource(config connector.SourceConfig, subscription Subscription) connector.Source {
+	config.Backlog = cmp.Or(config.Backlog, &connector.Backlog{})
+	return &source{Status: connector.NewStatus(config.Ingestor), config: config, subscription: subscription, inboxBytes: inboxBytes}
+}
+
+// Run receives and admits until the context ends.
+func (s *source) Run(ctx context.Context, admission connector.Admission) error {
+	s.ReportTo(admission)
+	l := s.link(ctx)
+	var starting sync.WaitGroup
+	starting.Go(func() {
+		l.tried.Wait()
+		s.MarkReady()
+	})
+	// What the predecessor left is older than everything that arrives.
+	err := s.config.Backlog.Admit(ctx, admission)
+	if err == nil {
+		err = s.deliver(ctx, l, admission)
+	}
+	if ctx.Err() != nil && s.config.Backlog.Continued.Load() && s.started() {
+		defer s.config.Backlog.Leave(l)
+	} else {
+		l.Close()
+	}
+	starting.Wait()
+	ended, end := context.WithCancel(ctx)
+	end()
+	_ = s.config.Backlog.Admit(ended, admission) // what the graph does not take without a wait stays for the successor
+	if ctx.Err() != nil {
+		return nil
+	}
+	return err
+}
+
+func (s *source) started() bool {
+	select {
+	case <-s.Ready():
+		return true
+	default:
+		return false
+	}
+}
+
+// link takes over the link of a predecessor that listened to the same, or makes one.
+func (s *source) link(ctx context.Context) *link {
+	left := s.config.Backlog.Claim()
+	if l, is := left.(*link); is && l.owner.subscription.Key == s.subscription.Key && l.owner.config.Client.Equal(s.config.Client) {
+		l.adopt(s)
+		s.MarkReady()
+		return l
+	}
+	if left != nil {
+		left.Close()
+	}
+	return newLink(ctx, s)
+}
+
+// deliver runs the instances. Each puts back what it has not settled.
+func (s *source) deliver(ctx context.Context, l *link, admission connector.Admission) error {
+	group, running := errgroup.WithContext(ctx)
+	for n := range l.inboxes {
+		group.Go(func() error { return newInstance(s, l, n, admission).run(running) })
+	}
+	return group.Wait()
+}

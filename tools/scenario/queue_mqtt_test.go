@@ -1,0 +1,102 @@
+package scenario
+
+import (
+	"flag"
+	"slices"
+	"syscall"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/runtime/connector/mqtt/mqtttest"
+)
+
+var mqttKills = flag.Int("mqtt-kills", 2, "how often the MQTT test kills the server and each broker")
+
+const (
+	mqttAddress = "mqtt://localhost:1883"
+	mqttTopic   = "plant/hall/temperature"
+)
+
+func TestMQTTRunsTheGraphOfItsPage(t *testing.T) {
+	p := begun(t)
+	certs, mount := secured(t)
+	b := mqtttest.New(t, "cafile "+certs+"/ca.crt", "certfile "+certs+"/tls.crt", "keyfile "+certs+"/tls.key", "require_certificate true")
+	b.Record("plant/alarms")
+	startPlant(t, p, "mqtt.md", append(mount, mqttAddress, "mqtts://"+b.Address)...).passesAndSurvives(b, mqttTopic)
+}
+
+func TestMQTTWithoutAcknowledgements(t *testing.T) {
+	p := begun(t)
+	b := mqtttest.New(t, "upgrade_outgoing_qos true")
+	b.Record("plant/alarms")
+	startPlant(t, p, "mqtt.md", mqttAddress, b.URL(), "SESSION PERSISTENT QOS 1", "",
+		"ACK PARALLEL MAX 256 BATCH TIMEOUT 5ms ACK TIMEOUT 30s RETRY POLICY BACKOFF 100ms MAX 5s", "NO_ACK SEQUENTIAL",
+		"SUSPEND", "BUFFER MAX SIZE 1MiB ON OVERFLOW DROP OLDEST", "QOS 1 ACK PARALLEL MAX 256 ACK TIMEOUT 10s", "QOS 0",
+	).passesAndSurvives(b, mqttTopic)
+}
+
+func TestMQTTCarriesWhatProgramsReshape(t *testing.T) {
+	p := begun(t)
+	b := mqtttest.New(t)
+	b.Record("plant/alarms")
+	reshapes(t, p, b, mqttTopic, "mqtt.md", mqttAddress, b.URL())
+}
+
+func TestMQTTInstancesShareTheMessages(t *testing.T) {
+	p := begun(t)
+	b := mqtttest.New(t)
+	b.Record("plant/alarms")
+	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL()+"', 'client_id' = 'n-{{instance}}", "SESSION", "INSTANCES 2 SESSION")
+	running.connected()
+	require.NoError(t, b.Send(mqttTopic, alarms(0, 4)...))
+	running.until(func() (any, bool) { got := b.Recorded(); return got, len(got) >= 4 })
+	running.cli("STOP;")
+	require.ElementsMatch(t, alarms(0, 4), b.Recorded())
+	require.Contains(t, b.Log(), " as n-1 ")
+}
+
+// TestMQTTKillsLoseNothing kills the server and the brokers before and behind it while records are on their way.
+// Mosquitto forgets what it has not saved. So the first broker saves before its SIGKILL, and the second gets SIGTERM.
+func TestMQTTKillsLoseNothing(t *testing.T) {
+	const perRound = 200
+	p := begun(t)
+	in, out := mqtttest.New(t), mqtttest.New(t)
+	out.Record("plant/alarms")
+	running := startPlant(t, p, "mqtt.md", mqttAddress, in.URL(), "MAX 256", "MAX 4", "TO MQTT broker", "TO MQTT second",
+		"CREATE EMITTER", "CREATE CLIENT second TYPE MQTT CONFIG {'addr' = '"+out.URL()+"'}; CREATE EMITTER")
+	running.connected()
+	kills := []func(){
+		func() { require.NoError(t, p.kill()); require.NoError(t, p.start()) },
+		func() { in.Kill(); in.Start() },
+		func() { out.Stop(); out.Start() },
+	}
+	sent, met := 0, 0
+	for round := range len(kills) * *mqttKills {
+		require.NoError(t, p.signal(syscall.SIGSTOP))
+		require.NoError(t, in.Send(mqttTopic, alarms(sent, perRound)...))
+		in.Save()
+		require.NoError(t, p.signal(syscall.SIGCONT))
+		first, last := alarms(sent, 1)[0], alarms(sent+perRound-1, 1)[0]
+		running.until(func() (any, bool) {
+			got := out.Recorded()
+			if slices.Contains(got, first) && !slices.Contains(got, last) {
+				met++
+			}
+			return len(got), slices.Contains(got, first)
+		})
+		kills[round%len(kills)]()
+		sent += perRound
+	}
+	var firsts []string
+	running.until(func() (any, bool) {
+		seen := map[string]bool{}
+		firsts = slices.DeleteFunc(out.Recorded(), func(record string) bool {
+			defer func() { seen[record] = true }()
+			return seen[record]
+		})
+		return len(firsts), len(firsts) >= sent
+	})
+	require.Equal(t, alarms(0, sent), firsts, "every record arrives, and its first arrival is in order")
+	t.Logf("%d records, %d repetitions; %d kills met records on their way", sent, len(out.Recorded())-sent, met)
+}
