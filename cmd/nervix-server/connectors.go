@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/redis"
 )
 
 // connectors binds every source and sink that spec/connector marks as running to its package.
@@ -20,6 +21,8 @@ func (connectors) MQTTSource() connector.SourceOpener       { return mqtt.System
 func (connectors) MQTTSink() connector.SinkOpener           { return mqtt.System().OpenSink }
 func (connectors) NatsSource() connector.SourceOpener       { return nats.System().OpenSource }
 func (connectors) NatsSink() connector.SinkOpener           { return nats.System().OpenSink }
+func (connectors) RedisSource() connector.SourceOpener      { return redis.System().OpenSource }
+func (connectors) RedisSink() connector.SinkOpener          { return redis.System().OpenSink }
 
 func (connectors) PostgresSink() connector.SinkOpener { return postgres.Open }
 func (connectors) MySQLSink() connector.SinkOpener    { return mysql.Open }

@@ -29,6 +29,14 @@ func (l connectorLowering) MQTTSink(m *model.MQTTSink) *revision.MQTTSink {
 	return &revision.MQTTSink{Client: l.client(m.Client), Topic: m.Topic, QoS: m.QoS}
 }
 
+func (l connectorLowering) RedisSource(m *model.RedisSource) *revision.RedisSource {
+	return &revision.RedisSource{Client: l.client(m.Client), Channel: m.Channel}
+}
+
+func (l connectorLowering) RedisSink(m *model.RedisSink) *revision.RedisSink {
+	return &revision.RedisSink{Client: l.client(m.Client), Channel: m.Channel}
+}
+
 func (l connectorLowering) NatsSource(m *model.NatsSource) *revision.NatsSource {
 	return &revision.NatsSource{Client: l.client(m.Client), Subject: m.Subject, QueueGroup: m.QueueGroup, Instances: m.Instances}
 }

@@ -200,7 +200,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	redisSource = Source{
-		Name: "REDIS PUBSUB", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "REDIS PUBSUB", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRedisChannel},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
@@ -263,7 +263,7 @@ var (
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	redisSink = Sink{
-		Name: "REDIS PUBSUB", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "REDIS PUBSUB", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	mQTTSink = Sink{
@@ -353,6 +353,7 @@ func UseSink(m model.Sink) *SinkUse {
 // SourceLowering turns the model of each running source into its plan.
 type SourceLowering interface {
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
+	RedisSource(*model.RedisSource) *revision.RedisSource
 	NatsSource(*model.NatsSource) *revision.NatsSource
 	MQTTSource(*model.MQTTSource) *revision.MQTTSource
 	EndpointSource(*model.EndpointSource) *revision.EndpointSource
@@ -363,6 +364,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 	switch m := m.(type) {
 	case *model.KafkaSource:
 		return lowering.KafkaSource(m)
+	case *model.RedisSource:
+		return lowering.RedisSource(m)
 	case *model.NatsSource:
 		return lowering.NatsSource(m)
 	case *model.MQTTSource:
@@ -376,6 +379,7 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 // SinkLowering turns the model of each running sink into its plan.
 type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
+	RedisSink(*model.RedisSink) *revision.RedisSink
 	MQTTSink(*model.MQTTSink) *revision.MQTTSink
 	NatsSink(*model.NatsSink) *revision.NatsSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
@@ -387,6 +391,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 	switch m := m.(type) {
 	case *model.KafkaSink:
 		return lowering.KafkaSink(m)
+	case *model.RedisSink:
+		return lowering.RedisSink(m)
 	case *model.MQTTSink:
 		return lowering.MQTTSink(m)
 	case *model.NatsSink:

@@ -16,6 +16,7 @@ const (
 	MySQL    = "MYSQL"
 	Nats     = "NATS"
 	Postgres = "POSTGRES"
+	Redis    = "REDIS PUBSUB"
 )
 
 // Source describes a source that runs.
@@ -61,10 +62,12 @@ type SinkUse struct {
 // Set has a value for every source and sink that runs. An implementation that lacks one does not compile.
 type Set[ForSource, ForSink any] interface {
 	KafkaSource() ForSource
+	RedisSource() ForSource
 	NatsSource() ForSource
 	MQTTSource() ForSource
 	EndpointSource() ForSource
 	KafkaSink() ForSink
+	RedisSink() ForSink
 	MQTTSink() ForSink
 	NatsSink() ForSink
 	PostgresSink() ForSink
@@ -74,10 +77,12 @@ type Set[ForSource, ForSink any] interface {
 // Each passes every value of a set on with its description, which is shared and must not be changed.
 func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Source, ForSource), sink func(*Sink, ForSink)) {
 	source(&kafkaSource, set.KafkaSource())
+	source(&redisSource, set.RedisSource())
 	source(&natsSource, set.NatsSource())
 	source(&mQTTSource, set.MQTTSource())
 	source(&endpointSource, set.EndpointSource())
 	sink(&kafkaSink, set.KafkaSink())
+	sink(&redisSink, set.RedisSink())
 	sink(&mQTTSink, set.MQTTSink())
 	sink(&natsSink, set.NatsSink())
 	sink(&postgresSink, set.PostgresSink())
@@ -102,6 +107,17 @@ var kafkaSource = Source{
 // VisitKafkaSource describes a source.
 func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
 	return SourceUse{Source: &kafkaSource, Client: &p.Client, OwnsOffsets: p.ConsumerGroup == nil}
+}
+
+var redisSource = Source{
+	Name: "REDIS PUBSUB", Headers: false, Instanced: false, Backlog: true,
+	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Quiesce: []string{"OVERFLOW", "DROP"},
+}
+
+// VisitRedisSource describes a source.
+func (uses) VisitRedisSource(p *revision.RedisSource) SourceUse {
+	return SourceUse{Source: &redisSource, Client: &p.Client}
 }
 
 var natsSource = Source{
@@ -142,6 +158,13 @@ var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{
 // VisitKafkaSink describes a sink.
 func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
 	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
+}
+
+var redisSink = Sink{Name: "REDIS PUBSUB", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
+
+// VisitRedisSink describes a sink.
+func (uses) VisitRedisSink(p *revision.RedisSink) SinkUse {
+	return SinkUse{Sink: &redisSink, Client: &p.Client}
 }
 
 var mQTTSink = Sink{Name: "MQTT", Headers: false, Rows: false, Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"}}

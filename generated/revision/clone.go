@@ -764,6 +764,15 @@ func (v *NatsSource) Clone() *NatsSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *RedisSource) Clone() *RedisSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *MQTTSource) Clone() *MQTTSource {
 	if v == nil {
 		return nil
@@ -1017,6 +1026,15 @@ func (v *KafkaSink) Clone() *KafkaSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *RedisSink) Clone() *RedisSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *MQTTSink) Clone() *MQTTSink {
 	if v == nil {
 		return nil
@@ -1225,6 +1243,8 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *MQTTSource:
 		return v.Clone()
+	case *RedisSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1262,6 +1282,8 @@ func CloneSink(value Sink) Sink {
 	case *MySQLSink:
 		return v.Clone()
 	case *MQTTSink:
+		return v.Clone()
+	case *RedisSink:
 		return v.Clone()
 	}
 	return nil

@@ -1389,6 +1389,25 @@ func (v *NatsSource) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RedisSource) Encode() ([]byte, error) {
+	return canonical.Encode("RedisSource", revisionwire.NewRootRedisSource, v.ToWire)
+}
+
+// DecodeRedisSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRedisSource(data []byte) (*RedisSource, error) {
+	v := new(RedisSource)
+	if err := canonical.Decode("RedisSource", data, revisionwire.ReadRootRedisSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RedisSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *MQTTSource) Encode() ([]byte, error) {
 	return canonical.Encode("MQTTSource", revisionwire.NewRootMQTTSource, v.ToWire)
 }
@@ -1805,6 +1824,25 @@ func DecodeKafkaSink(data []byte) (*KafkaSink, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *KafkaSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RedisSink) Encode() ([]byte, error) {
+	return canonical.Encode("RedisSink", revisionwire.NewRootRedisSink, v.ToWire)
+}
+
+// DecodeRedisSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRedisSink(data []byte) (*RedisSink, error) {
+	v := new(RedisSink)
+	if err := canonical.Decode("RedisSink", data, revisionwire.ReadRootRedisSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RedisSink) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -631,6 +631,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.NatsSource).Equal,
 		})
 	})
+	t.Run("RedisSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisSource]{
+			Clone:  (*revision.RedisSource).Clone,
+			Decode: revision.DecodeRedisSource,
+			Draw:   revisiontest.RedisSource(),
+			Encode: (*revision.RedisSource).Encode,
+			Equal:  (*revision.RedisSource).Equal,
+		})
+	})
 	t.Run("MQTTSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MQTTSource]{
 			Clone:  (*revision.MQTTSource).Clone,
@@ -809,6 +818,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   revisiontest.KafkaSink(),
 			Encode: (*revision.KafkaSink).Encode,
 			Equal:  (*revision.KafkaSink).Equal,
+		})
+	})
+	t.Run("RedisSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisSink]{
+			Clone:  (*revision.RedisSink).Clone,
+			Decode: revision.DecodeRedisSink,
+			Draw:   revisiontest.RedisSink(),
+			Encode: (*revision.RedisSink).Encode,
+			Equal:  (*revision.RedisSink).Equal,
 		})
 	})
 	t.Run("MQTTSink", func(t *testing.T) {

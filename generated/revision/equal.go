@@ -717,6 +717,15 @@ func (a *NatsSource) Equal(b *NatsSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *RedisSource) Equal(b *RedisSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Channel == b.Channel
+}
+
+// Equal compares all fields deeply.
 func (a *MQTTSource) Equal(b *MQTTSource) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -954,6 +963,15 @@ func (a *KafkaSink) Equal(b *KafkaSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *RedisSink) Equal(b *RedisSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Channel == b.Channel
+}
+
+// Equal compares all fields deeply.
 func (a *MQTTSink) Equal(b *MQTTSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1184,6 +1202,9 @@ func EqualSource(a, b Source) bool {
 	case *MQTTSource:
 		y, same := b.(*MQTTSource)
 		return same && x.Equal(y)
+	case *RedisSource:
+		y, same := b.(*RedisSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1233,6 +1254,9 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *MQTTSink:
 		y, same := b.(*MQTTSink)
+		return same && x.Equal(y)
+	case *RedisSink:
+		y, same := b.(*RedisSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

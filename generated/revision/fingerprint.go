@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "8e286e8382eceb22f1ddabb936d487372369511dc08a3df4fe77e4693acfc0d9"
+const Fingerprint = "18a98debd8f2542d6cd32e318d22ca4d59371b92756a74aa31a91612d08acdb1"

@@ -661,6 +661,14 @@ type NatsSource struct {
 	Instances uint64
 }
 
+// RedisSource: Subscription to a Redis channel.
+type RedisSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Channel: Channel.
+	Channel string
+}
+
 // MQTTSource: MQTT subscription.
 type MQTTSource struct {
 	// Client: Index in Clients.
@@ -899,6 +907,14 @@ type KafkaSink struct {
 	Client uint32
 	// Topic: Topic.
 	Topic string
+}
+
+// RedisSink: Redis channel.
+type RedisSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Channel: Channel.
+	Channel string
 }
 
 // MQTTSink: MQTT topic.

@@ -201,6 +201,7 @@ func (*EndpointSource) isSource() {}
 func (*NatsSource) isSource()     {}
 func (*KafkaSource) isSource()    {}
 func (*MQTTSource) isSource()     {}
+func (*RedisSource) isSource()    {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -209,6 +210,7 @@ type SourceVisitor[R any] interface {
 	VisitNatsSource(*NatsSource) R
 	VisitKafkaSource(*KafkaSource) R
 	VisitMQTTSource(*MQTTSource) R
+	VisitRedisSource(*RedisSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -222,6 +224,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitKafkaSource(v)
 	case *MQTTSource:
 		return visitor.VisitMQTTSource(v)
+	case *RedisSource:
+		return visitor.VisitRedisSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -286,6 +290,7 @@ func (*NatsSink) isSink()     {}
 func (*PostgresSink) isSink() {}
 func (*MySQLSink) isSink()    {}
 func (*MQTTSink) isSink()     {}
+func (*RedisSink) isSink()    {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -295,6 +300,7 @@ type SinkVisitor[R any] interface {
 	VisitPostgresSink(*PostgresSink) R
 	VisitMySQLSink(*MySQLSink) R
 	VisitMQTTSink(*MQTTSink) R
+	VisitRedisSink(*RedisSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -310,6 +316,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitMySQLSink(v)
 	case *MQTTSink:
 		return visitor.VisitMQTTSink(v)
+	case *RedisSink:
+		return visitor.VisitRedisSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -1015,6 +1015,18 @@ func (v *NatsSource) FromWire(w revisionwire.NatsSource, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *RedisSource) ToWire(w revisionwire.RedisSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("channel", v.Channel, w.SetChannel)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RedisSource) FromWire(w revisionwire.RedisSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Channel = d.Text("channel", w.Channel)
+}
+
+// ToWire fills the wire form of the record.
 func (v *MQTTSource) ToWire(w revisionwire.MQTTSource, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("topic", v.Topic, w.SetTopic)
@@ -1387,6 +1399,18 @@ func (v *KafkaSink) ToWire(w revisionwire.KafkaSink, e *canonical.Encoder) {
 func (v *KafkaSink) FromWire(w revisionwire.KafkaSink, d *canonical.Decoder) {
 	v.Client = w.Client()
 	v.Topic = d.Text("topic", w.Topic)
+}
+
+// ToWire fills the wire form of the record.
+func (v *RedisSink) ToWire(w revisionwire.RedisSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("channel", v.Channel, w.SetChannel)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RedisSink) FromWire(w revisionwire.RedisSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Channel = d.Text("channel", w.Channel)
 }
 
 // ToWire fills the wire form of the record.
@@ -1775,6 +1799,8 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
 	case *MQTTSource:
 		canonical.PutVariant(e, w.NewMqttSource, v.ToWire)
+	case *RedisSource:
+		canonical.PutVariant(e, w.NewRedisSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1798,6 +1824,10 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_mqttSource:
 		v := new(MQTTSource)
 		canonical.Variant(d, w.MqttSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_redisSource:
+		v := new(RedisSource)
+		canonical.Variant(d, w.RedisSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -1875,6 +1905,8 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewMySqlSink, v.ToWire)
 	case *MQTTSink:
 		canonical.PutVariant(e, w.NewMqttSink, v.ToWire)
+	case *RedisSink:
+		canonical.PutVariant(e, w.NewRedisSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1902,6 +1934,10 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_mqttSink:
 		v := new(MQTTSink)
 		canonical.Variant(d, w.MqttSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_redisSink:
+		v := new(RedisSink)
+		canonical.Variant(d, w.RedisSink, v.FromWire)
 		return v
 	}
 	d.Missing()

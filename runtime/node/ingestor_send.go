@@ -53,6 +53,7 @@ func (p sourcePlace) VisitEndpointSource(s *revision.EndpointSource) string {
 func (sourcePlace) VisitKafkaSource(s *revision.KafkaSource) string { return s.Topic }
 func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string   { return s.Topic }
 func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string   { return s.Subject }
+func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string { return s.Channel }
 
 // send publishes a row for each record, with its share. A row that cannot be built is logged.
 func (o *refusalRoute) send(ctx context.Context, refused []refusedRecord) {

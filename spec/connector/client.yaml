@@ -68,7 +68,7 @@ clients:
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: Address and key of the project.}]}
   - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
   - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
-  - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://."}]}
+  - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://, with user:password@ for a login; TLS files make TLS obligatory too."}]}
   - type: MQTT
     groups: [tls]
     settings:

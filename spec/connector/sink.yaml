@@ -33,6 +33,7 @@ sinks:
     headers: true
   - variant: RedisSink
     name: REDIS PUBSUB
+    runs: true
     doc: A Redis channel.
     clients: [{field: Client, type: REDIS}]
     names: [{field: Channel, clause: CHANNEL}]

@@ -80,6 +80,8 @@ sources:
     placed: true
   - variant: RedisSource
     name: REDIS PUBSUB
+    runs: true
+    backlog: true
     doc: A Redis channel.
     clients: [{field: Client, type: REDIS}]
     names: [{field: Channel, clause: CHANNEL}]

@@ -7,6 +7,6 @@ groups:
   - title: What nodes use
     pages: [branches, codecs, hash-maps]
   - title: Brokers
-    pages: [mqtt]
+    pages: [mqtt, redis]
   - title: Recipes
     pages: [errors-per-minute, alert-once, enrich, join, dead-letters, fan-out, heartbeat, top-talkers, sessions, late-data]

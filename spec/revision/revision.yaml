@@ -231,6 +231,9 @@ structs:
   - name: NatsSource
     doc: Core NATS subscription.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}, {name: QueueGroup, type: string, doc: Queue group.}, {name: Instances, type: u64, doc: Subscriptions.}]
+  - name: RedisSource
+    doc: Subscription to a Redis channel.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Channel, type: string, doc: Channel.}]
   - name: MQTTSource
     doc: MQTT subscription.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic filter.}, {name: Instances, type: u64, doc: Subscribers.}, {name: Persistent, type: bool, doc: The broker keeps the session between connections.}, {name: QoS, type: u8, doc: 0 or 1.}]
@@ -327,6 +330,9 @@ structs:
   - name: KafkaSink
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}]
+  - name: RedisSink
+    doc: Redis channel.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Channel, type: string, doc: Channel.}]
   - name: MQTTSink
     doc: MQTT topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: QoS, type: u8, doc: "0, 1 or 2."}]
@@ -384,7 +390,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

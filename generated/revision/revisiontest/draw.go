@@ -1173,6 +1173,21 @@ func DrawNatsSource(t *rapid.T, _ int) *revision.NatsSource {
 	}
 }
 
+// RedisSource draws values of any shape.
+func RedisSource() *rapid.Generator[*revision.RedisSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.RedisSource {
+		return DrawRedisSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisSource draws a value that nests freely for depth levels.
+func DrawRedisSource(t *rapid.T, _ int) *revision.RedisSource {
+	return &revision.RedisSource{
+		Client:  rapid.Uint32().Draw(t, "Client"),
+		Channel: canonicaltest.Text().Draw(t, "Channel"),
+	}
+}
+
 // MQTTSource draws values of any shape.
 func MQTTSource() *rapid.Generator[*revision.MQTTSource] {
 	return rapid.Custom(func(t *rapid.T) *revision.MQTTSource {
@@ -1552,6 +1567,21 @@ func DrawKafkaSink(t *rapid.T, _ int) *revision.KafkaSink {
 	}
 }
 
+// RedisSink draws values of any shape.
+func RedisSink() *rapid.Generator[*revision.RedisSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.RedisSink {
+		return DrawRedisSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisSink draws a value that nests freely for depth levels.
+func DrawRedisSink(t *rapid.T, _ int) *revision.RedisSink {
+	return &revision.RedisSink{
+		Client:  rapid.Uint32().Draw(t, "Client"),
+		Channel: canonicaltest.Text().Draw(t, "Channel"),
+	}
+}
+
 // MQTTSink draws values of any shape.
 func MQTTSink() *rapid.Generator[*revision.MQTTSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.MQTTSink {
@@ -1828,7 +1858,7 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 4
+	variants := 5
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
 		return DrawEndpointSource(t, depth-1)
@@ -1836,8 +1866,10 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawNatsSource(t, depth-1)
 	case 2:
 		return DrawKafkaSource(t, depth-1)
-	default:
+	case 3:
 		return DrawMQTTSource(t, depth-1)
+	default:
+		return DrawRedisSource(t, depth-1)
 	}
 }
 
@@ -1881,7 +1913,7 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 5
+	variants := 6
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
 		return DrawKafkaSink(t, depth-1)
@@ -1891,8 +1923,10 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawPostgresSink(t, depth-1)
 	case 3:
 		return DrawMySQLSink(t, depth-1)
-	default:
+	case 4:
 		return DrawMQTTSink(t, depth-1)
+	default:
+		return DrawRedisSink(t, depth-1)
 	}
 }
 

@@ -941,6 +941,14 @@ struct NatsSource {
   # Subscriptions.
 }
 
+struct RedisSource {
+  # Subscription to a Redis channel.
+  client @0 :UInt32;
+  # Index in Clients.
+  channel @1 :Text;
+  # Channel.
+}
+
 struct MQTTSource {
   # MQTT subscription.
   client @0 :UInt32;
@@ -1187,6 +1195,14 @@ struct KafkaSink {
   # Topic.
 }
 
+struct RedisSink {
+  # Redis channel.
+  client @0 :UInt32;
+  # Index in Clients.
+  channel @1 :Text;
+  # Channel.
+}
+
 struct MQTTSink {
   # MQTT topic.
   client @0 :UInt32;
@@ -1365,6 +1381,7 @@ struct Source {
     natsSource @2 :NatsSource;
     kafkaSource @3 :KafkaSource;
     mqttSource @4 :MQTTSource;
+    redisSource @5 :RedisSource;
   }
 }
 
@@ -1393,6 +1410,7 @@ struct Sink {
     postgresSink @3 :PostgresSink;
     mySqlSink @4 :MySQLSink;
     mqttSink @5 :MQTTSink;
+    redisSink @6 :RedisSink;
   }
 }
 

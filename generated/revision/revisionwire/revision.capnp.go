@@ -7484,6 +7484,83 @@ func NewNatsSource_List(s *capnp.Segment, sz int32) (NatsSource_List, error) {
 	return capnp.StructList[NatsSource](l), err
 }
 
+type RedisSource capnp.Struct
+
+// RedisSource_TypeID is the unique identifier for the type RedisSource.
+const RedisSource_TypeID = 0xaae57af0d21f7c3f
+
+func NewRedisSource(s *capnp.Segment) (RedisSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RedisSource(st), err
+}
+
+func NewRootRedisSource(s *capnp.Segment) (RedisSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RedisSource(st), err
+}
+
+func ReadRootRedisSource(msg *capnp.Message) (RedisSource, error) {
+	root, err := msg.Root()
+	return RedisSource(root.Struct()), err
+}
+
+func (s RedisSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RedisSource) DecodeFromPtr(p capnp.Ptr) RedisSource {
+	return RedisSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RedisSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RedisSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RedisSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RedisSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RedisSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RedisSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RedisSource) Channel() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RedisSource) HasChannel() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RedisSource) ChannelBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RedisSource) SetChannel(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// RedisSource_List is a list of RedisSource.
+type RedisSource_List = capnp.StructList[RedisSource]
+
+// NewRedisSource creates a new list of RedisSource.
+func NewRedisSource_List(s *capnp.Segment, sz int32) (RedisSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[RedisSource](l), err
+}
+
 type MQTTSource capnp.Struct
 
 // MQTTSource_TypeID is the unique identifier for the type MQTTSource.
@@ -9679,6 +9756,83 @@ type KafkaSink_List = capnp.StructList[KafkaSink]
 func NewKafkaSink_List(s *capnp.Segment, sz int32) (KafkaSink_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[KafkaSink](l), err
+}
+
+type RedisSink capnp.Struct
+
+// RedisSink_TypeID is the unique identifier for the type RedisSink.
+const RedisSink_TypeID = 0x81bb22a0b93aaeaf
+
+func NewRedisSink(s *capnp.Segment) (RedisSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RedisSink(st), err
+}
+
+func NewRootRedisSink(s *capnp.Segment) (RedisSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RedisSink(st), err
+}
+
+func ReadRootRedisSink(msg *capnp.Message) (RedisSink, error) {
+	root, err := msg.Root()
+	return RedisSink(root.Struct()), err
+}
+
+func (s RedisSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RedisSink) DecodeFromPtr(p capnp.Ptr) RedisSink {
+	return RedisSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RedisSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RedisSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RedisSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RedisSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RedisSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RedisSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RedisSink) Channel() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RedisSink) HasChannel() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RedisSink) ChannelBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RedisSink) SetChannel(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// RedisSink_List is a list of RedisSink.
+type RedisSink_List = capnp.StructList[RedisSink]
+
+// NewRedisSink creates a new list of RedisSink.
+func NewRedisSink_List(s *capnp.Segment, sz int32) (RedisSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[RedisSink](l), err
 }
 
 type MQTTSink capnp.Struct
@@ -12013,10 +12167,11 @@ const (
 	Source_Which_natsSource     Source_Which = 2
 	Source_Which_kafkaSource    Source_Which = 3
 	Source_Which_mqttSource     Source_Which = 4
+	Source_Which_redisSource    Source_Which = 5
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -12028,6 +12183,8 @@ func (w Source_Which) String() string {
 		return s[28:39]
 	case Source_Which_mqttSource:
 		return s[39:49]
+	case Source_Which_redisSource:
+		return s[49:60]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12205,6 +12362,38 @@ func (s Source) NewMqttSource() (MQTTSource, error) {
 	ss, err := NewMQTTSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return MQTTSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) RedisSource() (RedisSource, error) {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		panic("Which() != redisSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RedisSource(p.Struct()), err
+}
+
+func (s Source) HasRedisSource() bool {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetRedisSource(v RedisSource) error {
+	capnp.Struct(s).SetUint16(0, 5)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRedisSource sets the redisSource field to a newly
+// allocated RedisSource struct, preferring placement in s's segment.
+func (s Source) NewRedisSource() (RedisSource, error) {
+	capnp.Struct(s).SetUint16(0, 5)
+	ss, err := NewRedisSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return RedisSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
@@ -12549,10 +12738,11 @@ const (
 	Sink_Which_postgresSink Sink_Which = 3
 	Sink_Which_mySqlSink    Sink_Which = 4
 	Sink_Which_mqttSink     Sink_Which = 5
+	Sink_Which_redisSink    Sink_Which = 6
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -12566,6 +12756,8 @@ func (w Sink_Which) String() string {
 		return s[33:42]
 	case Sink_Which_mqttSink:
 		return s[42:50]
+	case Sink_Which_redisSink:
+		return s[50:59]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12775,6 +12967,38 @@ func (s Sink) NewMqttSink() (MQTTSink, error) {
 	ss, err := NewMQTTSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return MQTTSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) RedisSink() (RedisSink, error) {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		panic("Which() != redisSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RedisSink(p.Struct()), err
+}
+
+func (s Sink) HasRedisSink() bool {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetRedisSink(v RedisSink) error {
+	capnp.Struct(s).SetUint16(0, 6)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRedisSink sets the redisSink field to a newly
+// allocated RedisSink struct, preferring placement in s's segment.
+func (s Sink) NewRedisSink() (RedisSink, error) {
+	capnp.Struct(s).SetUint16(0, 6)
+	ss, err := NewRedisSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return RedisSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

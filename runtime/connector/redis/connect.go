@@ -1,0 +1,131 @@
+package redis
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"net/url"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/gomodule/redigo/redis"
+
+	"nervix/generated/driver"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/clienttls"
+)
+
+// Name is the system under which the connector is registered.
+const Name = driver.Redis
+
+// silence is how long a server may take for a connection or an answer.
+const silence = 15 * time.Second
+
+// database is the path of an address. Channels belong to no database, so it is allowed and not used.
+var database = regexp.MustCompile(`^/?\d*$`)
+
+// System offers sources and sinks for Redis.
+func System() connector.System {
+	return connector.System{
+		OpenSource: func(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
+			return openSource(config, silence)
+		},
+		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+			return openSink(config, silence)
+		},
+	}
+}
+
+// dialer holds the checked settings of one client.
+type dialer struct {
+	address string
+	tls     *tls.Config // nil without TLS
+	login   []any       // the arguments of AUTH
+	silence time.Duration
+}
+
+// newDialer checks the settings of a client. What url.Parse says of a wrong address would show its password.
+func newDialer(client *revision.Client, silence time.Duration) (*dialer, error) {
+	if client == nil {
+		return nil, &failure.Internal{Detail: "a Redis connector has no client"}
+	}
+	settings := connector.SettingsOf(client)
+	address, err := settings.Require("addr")
+	if err != nil {
+		return nil, err
+	}
+	if !strings.Contains(address, "://") {
+		address = "redis://" + address
+	}
+	parsed, err := url.Parse(address)
+	switch {
+	case err != nil || parsed.Hostname() == "" || !database.MatchString(parsed.Path) || strings.ContainsAny(address, "?#"):
+		return nil, settings.Invalid("addr", "is no address such as redis://user:password@host:6379")
+	case parsed.Scheme != "redis" && parsed.Scheme != "rediss":
+		return nil, settings.Invalid("addr", "must begin with redis:// or rediss://")
+	}
+	d := &dialer{address: net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), "6379")), silence: silence}
+	// One word alone is the password of the default user, as for redis-cli.
+	password, _ := parsed.User.Password()
+	for _, word := range []string{parsed.User.Username(), password} {
+		if word != "" {
+			d.login = append(d.login, word)
+		}
+	}
+	if parsed.Scheme == "rediss" || clienttls.Given(settings, clienttls.Standard) {
+		d.tls, err = clienttls.Config(settings, clienttls.Standard)
+	}
+	return d, err
+}
+
+// connection is one that has logged in.
+type connection struct {
+	redis.Conn
+	// cut closes the socket, which ends every call. Any goroutine may call it, also twice.
+	cut func()
+}
+
+// dial connects and logs in. The context ends the attempt, not the connection.
+func (d *dialer) dial(ctx context.Context) (*connection, error) {
+	plain := &net.Dialer{Timeout: d.silence}
+	dial := plain.DialContext
+	if d.tls != nil {
+		dial = (&tls.Dialer{NetDialer: plain, Config: d.tls}).DialContext
+	}
+	socket, err := dial(ctx, "tcp", d.address)
+	if err != nil {
+		return nil, err
+	}
+	c := &connection{Conn: redis.NewConn(socket, d.silence, d.silence)}
+	if secure, is := socket.(*tls.Conn); is {
+		socket = secure.NetConn() // the farewell of TLS could wait
+	}
+	c.cut = func() { _ = socket.Close() }
+	defer context.AfterFunc(ctx, c.cut)()
+	if len(d.login) > 0 {
+		if _, err := c.Do("AUTH", d.login...); err != nil {
+			c.cut()
+			return nil, explain("the login", err)
+		}
+	}
+	return c, nil
+}
+
+// explain turns the error of a command into one for users. An answer ends before its first quotation, because the
+// server repeats arguments there: a password or a payload.
+func explain(request string, err error) error {
+	answer, refused := errors.AsType[redis.Error](err)
+	if !refused {
+		return err
+	}
+	reason := string(answer)
+	if at := strings.IndexAny(reason, "'`\""); at >= 0 {
+		reason = reason[:at] + "…"
+	}
+	return &failure.BrokerRefusal{Request: request, Reason: reason}
+}

@@ -1,0 +1,4 @@
+// Package redistest runs redis-server for a test, publishes to it and records a channel.
+//
+// Main type: Server.
+package redistest

@@ -1,0 +1,147 @@
+package redis
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"github.com/gomodule/redigo/redis"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+const (
+	// pipelined is how many commands wait for their answers.
+	pipelined = 1024
+	// idle is the pause after which a connection is tried before its use, because a server may close idle ones.
+	idle = time.Second
+	// slack is the room that the query buffer of the server needs beside a payload.
+	slack = 64 << 10
+	// Every server takes a payload of alwaysFits. One that does not tell its limits takes usuallyFits.
+	alwaysFits  = 1<<20 - slack
+	usuallyFits = 512 << 20
+)
+
+type sink struct {
+	dialer  *dialer
+	channel string
+	emitter string
+
+	mu      sync.Mutex  // Publish and Close exclude each other
+	conn    *connection // nil without one
+	used    time.Time
+	largest int // payload that the server of conn takes; 0 until it was asked
+}
+
+func openSink(config connector.SinkConfig, silence time.Duration) (connector.Sink, error) {
+	plan, ok := config.Sink.(*revision.RedisSink)
+	if !ok {
+		return nil, &failure.Internal{Detail: "a Redis sink has another plan"}
+	}
+	d, err := newDialer(config.Client, silence)
+	if err != nil {
+		return nil, err
+	}
+	return &sink{dialer: d, channel: plan.Channel, emitter: config.Emitter}, nil
+}
+
+// Publish sends the messages; a closed sink connects again.
+func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	err := s.connect(ctx)
+	if err == nil {
+		defer context.AfterFunc(ctx, s.conn.cut)()
+	}
+	for len(messages) > 0 && err == nil {
+		count := min(len(messages), pipelined)
+		err = s.pipeline(messages[:count], outcomes[:count])
+		messages, outcomes = messages[count:], outcomes[count:]
+	}
+	if s.used = time.Now(); err != nil {
+		connector.Fill(outcomes, s.unavailable(err))
+		s.disconnect()
+	}
+}
+
+func (s *sink) connect(ctx context.Context) (err error) {
+	if s.conn != nil && time.Since(s.used) > idle {
+		unwatch := context.AfterFunc(ctx, s.conn.cut)
+		_, _ = s.conn.Do("PING") // a refusal is an answer too
+		if unwatch(); s.conn.Err() != nil {
+			s.disconnect()
+		}
+	}
+	if s.conn == nil {
+		s.conn, err = s.dialer.dial(ctx)
+	}
+	return err
+}
+
+// pipeline sets the outcomes of some messages, and returns the first failure that is not that of a record.
+func (s *sink) pipeline(messages []connector.Message, outcomes []error) (broken error) {
+	for i := range messages {
+		if outcomes[i] = nil; !s.fits(len(messages[i].Payload)) {
+			outcomes[i] = &connector.RecordError{Cause: &failure.MessageTooLarge{}}
+		}
+	}
+	// A failed write closes the connection and stays as its Err.
+	arguments := []any{s.channel, nil}
+	for i := range messages {
+		if arguments[1] = messages[i].Payload; outcomes[i] == nil {
+			_ = s.conn.Send("PUBLISH", arguments...)
+		}
+	}
+	_ = s.conn.Flush()
+	for i := range outcomes {
+		if outcomes[i] != nil {
+			continue
+		}
+		err := s.conn.Err()
+		if err == nil {
+			_, err = s.conn.Receive()
+		}
+		if err != nil {
+			broken = cmp.Or(broken, explain("the publication", err))
+			outcomes[i] = s.unavailable(broken)
+		}
+	}
+	return broken
+}
+
+// fits reports whether the server takes a payload of a size. It answers a larger one by closing the connection,
+// which would blame no record.
+func (s *sink) fits(size int) bool {
+	if size > alwaysFits && s.largest == 0 {
+		s.largest = min(s.setting("proto-max-bulk-len", usuallyFits), s.setting("client-query-buffer-limit", 2*usuallyFits)-slack)
+	}
+	return size <= max(alwaysFits, s.largest)
+}
+
+// setting asks the server for a number of its configuration. Many users may not.
+func (s *sink) setting(name string, usual int) int {
+	values, _ := redis.IntMap(s.conn.Do("CONFIG", "GET", name))
+	return cmp.Or(values[name], usual)
+}
+
+func (s *sink) unavailable(err error) error {
+	return (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err)
+}
+
+func (s *sink) disconnect() {
+	if s.conn != nil {
+		s.conn.cut()
+	}
+	s.conn, s.largest = nil, 0
+}
+
+// Close disconnects. Nothing is left to flush after Publish.
+func (s *sink) Close(context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.disconnect()
+	return nil
+}
