@@ -45,6 +45,10 @@ type result struct {
 
 // measure makes all runs of a row, peer and product in turn.
 func (b *bench) measure(r *row, withPeer bool) {
+	if r.out == byPostgres && postgresPrograms() == "" {
+		fmt.Fprintf(os.Stderr, "%-10s is left out: PostgreSQL is not installed\n", r.name)
+		return
+	}
 	d := b.dataset(b.records(r), r.repeats)
 	defer d.close()
 	for range b.runs {
@@ -87,12 +91,16 @@ func (b *bench) set(d *dataset) *setting {
 	s.environment = []string{
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
+		"POSTGRES_URL=" + postgresURL,
 	}
 	return s
 }
 
 // openBroker starts the broker of a row; Kafka gets its records before the run.
 func (b *bench) openBroker(r *row, d *dataset, s *setting) {
+	if r.out == byPostgres {
+		s.broker = b.startPostgres()
+	}
 	program := filepath.Join(b.bin, "broker")
 	switch r.in {
 	case byNATS:
@@ -106,8 +114,10 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 	}
 }
 
-func openSink(r *row, s *setting) *sink {
+func openSink(r *row, d *dataset, s *setting) *sink {
 	switch r.out {
+	case byPostgres:
+		return watchTable(s.broker, d)
 	case byNATS:
 		return subscribe("nats://"+natsAddress, s.topicOut)
 	case byKafka:
@@ -120,7 +130,7 @@ func (b *bench) run(r *row, d *dataset, p *product) result {
 	s := b.set(d)
 	b.openBroker(r, d, s)
 	defer s.broker.stop()
-	out := openSink(r, s)
+	out := openSink(r, d, s)
 	from := usageNow(nil, s.broker)
 	process := p.start(s)
 	defer process.stop()

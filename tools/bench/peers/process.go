@@ -24,6 +24,7 @@ type child struct {
 	exited  chan struct{}
 	err     error
 	log     string // file of what it printed
+	forks   bool   // its children do the work
 }
 
 // programs are those of Nervix that are measured.
@@ -41,19 +42,26 @@ func coolDown(program string) {
 
 // start runs a program; what it prints goes to NAME.log in the folder.
 func (b *bench) start(name string, environment []string, program string, arguments ...string) *child {
+	command := exec.Command(program, arguments...)
+	command.Env, command.Dir = append(os.Environ(), environment...), b.dir
+	command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	return b.launch(name, command, func() {})
+}
+
+// launch runs a command that ends with its parent, and calls after when it has ended.
+func (b *bench) launch(name string, command *exec.Cmd, after func()) *child {
 	log := filepath.Join(b.dir, name+".log")
 	output, err := os.Create(log)
 	check(err)
 	defer output.Close()
-	c := &child{command: exec.Command(program, arguments...), exited: make(chan struct{}), log: log}
-	c.command.Env = append(os.Environ(), environment...)
-	c.command.Stdout, c.command.Stderr, c.command.Dir = output, output, b.dir
-	c.command.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	c := &child{command: command, exited: make(chan struct{}), log: log}
+	c.command.Stdout, c.command.Stderr = output, output
 	// The signal follows the thread that forked, so that thread is kept.
 	runtime.LockOSThread()
 	check(c.command.Start())
 	go func() {
 		c.err = c.command.Wait()
+		after()
 		close(c.exited)
 	}()
 	return c
@@ -96,6 +104,14 @@ func (c *child) cpu() time.Duration {
 		<-c.exited
 		return c.cpu()
 	}
+	if c.forks {
+		return spent(text) + forked(c.command.Process.Pid)
+	}
+	return spent(text)
+}
+
+// spent reads the processor time from the text of /proc/PID/stat.
+func spent(text []byte) time.Duration {
 	fields := strings.Fields(string(text[bytes.LastIndexByte(text, ')')+2:]))
 	user, err := strconv.ParseInt(fields[11], 10, 64)
 	check(err)

@@ -56,8 +56,12 @@ const sessionAddress = "127.0.0.1:14391"
 func (b *bench) server(r *row, s *setting, bin string) *child {
 	store := filepath.Join(b.dir, "store")
 	check(os.RemoveAll(store))
+	intake := ""
+	if r.in == byHTTP {
+		intake = intakeAddress
+	}
 	process := b.start("nervix", s.environment, filepath.Join(bin, "nervix-server"),
-		"--db-path", store, "--grpc-listen", sessionAddress, "--http-listen", "", "--https-listen", "", "--observability-listen", "")
+		"--db-path", store, "--grpc-listen", sessionAddress, "--http-listen", intake, "--https-listen", "", "--observability-listen", "")
 	awaitPort(process, sessionAddress)
 	text, err := os.ReadFile(b.config("graphs", r.graph))
 	check(err)

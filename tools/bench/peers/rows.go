@@ -52,6 +52,10 @@ var rows = []row{
 		name: "w3", work: "drop repeated ids within 10 minutes, 1,000 tenants", in: byFile, out: byFile, repeats: true,
 		records: 10_000_000, expect: unique, each: countLine, graph: "dedup.nspl", peer: "w3.yaml", recorded: benthosDedup, target: 8,
 	},
+	{
+		name: "postgres", work: "as w1b-lines, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
+		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+	},
 }
 
 func kept(f *facts) int   { return f.kept }

@@ -88,7 +88,7 @@ func (b *bench) speed() (factor float64, all string) {
 	for i := range rows {
 		r := &rows[i]
 		now, live := b.median(r, "benthos", cpuOf)
-		if !live {
+		if !live || r.recorded.cpu == 0 {
 			continue
 		}
 		if ratio := now / r.recorded.cpu; len(each) == 0 || ratio < factor {
