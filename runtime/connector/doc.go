@@ -27,7 +27,8 @@
 //  1. Set "runs: true" on its entry in spec/connector, add a variant of the same name to Source or Sink in
 //     spec/revision, and run "make generate". A system that the language lacks first needs its variant in
 //     spec/model and its rule in spec/nspl.
-//  2. Write a package below this one with a SourceOpener or a SinkOpener.
+//  2. Write a package below this one with a SourceOpener or a SinkOpener. A sink with VALUES gets a Row in
+//     each message; it implements table.Database and leaves the rest to table.NewSink.
 //  3. Add the three methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the
 //     opener in cmd/nervix-server/connectors.go, and the fixture in the tests of package connectortest.
 //  4. Pass the conformance suite: go test ./runtime/connector/connectortest. It runs every mode and every form of

@@ -8,5 +8,7 @@ groups:
     pages: [branches, codecs, hash-maps]
   - title: Brokers
     pages: [mqtt, redis]
+  - title: Databases
+    pages: [postgres, mysql]
   - title: Recipes
     pages: [errors-per-minute, alert-once, enrich, join, dead-letters, fan-out, heartbeat, top-talkers, sessions, late-data]

@@ -9,6 +9,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -92,7 +93,7 @@ CREATE CLIENT db TYPE %[1]s CONFIG {'addr' = '%[2]s'};
 CREATE VHOST site localhost;
 CREATE ENDPOINT rows ON site PATH '/rows' TYPE HTTP;
 CREATE RELAY rows SCHEMA row UNBRANCHED;
-CREATE INGESTOR rows FROM ENDPOINT rows MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10s ON QUIESCE REJECT RETRY AFTER 1s DECODE USING json
+CREATE INGESTOR rows FROM ENDPOINT rows MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10m ON QUIESCE REJECT RETRY AFTER 1s DECODE USING json
     TO rows INHERIT ALL UNBRANCHED FLUSH EACH 2ms MAX BATCH SIZE 1MiB ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
 CREATE EMITTER out FROM rows TO %[1]s db INSERT TO TABLE %[3]s VALUES {'id' = input.id} ON CONFLICT DO NOTHING WITH MAX BATCH 7
     MODE ACK RETRY POLICY BACKOFF 10ms MAX 50ms FLUSH EACH 5ms MAX BATCH SIZE 1MiB ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
@@ -132,9 +133,15 @@ func (d dialect) kills(t *testing.T, database *tabletest.Database) {
 // emitter goes on by itself.
 func crashAmongSenders(t *testing.T, ctx context.Context, p *process, database *tabletest.Database, senders []confirmedSender) {
 	var running sync.WaitGroup
+	var ending atomic.Bool
+	defer ending.Store(true)
 	answered := make(chan struct{}, 1)
 	for i := range senders {
-		running.Go(func() { senders[i].run(t, "http://"+p.intake+"/rows", answered) })
+		running.Go(func() {
+			for !ending.Load() { // a request may time out while the database recovers
+				senders[i].run(t, "http://"+p.intake+"/rows", answered)
+			}
+		})
 	}
 	work := func() {
 		for range 2*len(senders) + rand.IntN(10) {
@@ -149,6 +156,7 @@ func crashAmongSenders(t *testing.T, ctx context.Context, p *process, database *
 	database.Crash()
 	database.Start()
 	work()
+	ending.Store(true)
 	require.NoError(t, p.kill())
 	running.Wait()
 	require.NoError(t, ctx.Err())

@@ -59,6 +59,7 @@ func (s subject) types(t *testing.T) {
 	add("timestamptz", instant, `"2026-12-31T23:59:59.999999999Z"`, "2026-12-31 23:59:59.999999+00")
 	add("timestamp", instant, `"1969-12-31T23:59:59.0000019Z"`, "1969-12-31 23:59:59.000001")
 	add("text", instant, `"2026-12-31T23:59:59.999999999Z"`, "2026-12-31T23:59:59.999999999Z")
+	add("date", instant, `"2026-12-31T23:59:59.999999999Z"`, "2026-12-31")
 	add("varchar(3)", text, `"private"`, tooLong)
 	add("char(3)", text, `"abc"`, "abc")
 	add("code", text, `"private"`, tooLong)

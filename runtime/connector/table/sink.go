@@ -3,7 +3,6 @@ package table
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strconv"
 	"strings"
 	"sync"
@@ -140,10 +139,11 @@ func (s *sink) prepare(ctx context.Context) error {
 
 // bounded makes a call that ends with the timeout.
 func (s *sink) bounded(ctx context.Context, call func(context.Context) error) error {
-	ctx, cancel := context.WithTimeout(ctx, s.timeout)
+	deadline := time.Now().Add(s.timeout) // a dialer may see it pass before the context does
+	ctx, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
 	err := call(ctx)
-	if err != nil && !connector.IsRecordError(err) && errors.Is(ctx.Err(), context.DeadlineExceeded) {
+	if err != nil && !connector.IsRecordError(err) && !time.Now().Before(deadline) {
 		return &failure.Unconfirmed{Waited: s.timeout}
 	}
 	return err

@@ -86,7 +86,7 @@ func (s *Sink) Rows(columns ...string) []connector.Message {
 	arrays := make([]arrow.Array, len(columns))
 	for i, text := range columns {
 		var err error
-		arrays[i], _, err = array.FromJSON(memory.DefaultAllocator, columnar.ArrowType(s.columns[i].Type), strings.NewReader(text), array.WithUseNumber())
+		arrays[i], _, err = array.FromJSON(memory.DefaultAllocator, columnar.ArrowType(s.columns[i].Type), strings.NewReader(text))
 		require.NoError(s.t, err)
 	}
 	messages := make([]connector.Message, arrays[0].Len())
