@@ -37,6 +37,9 @@ func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext
 	if construction := tree.Construction(); construction != nil {
 		result.Construction = b.construction("construction", construction)
 	}
+	if batch := tree.ClientBatch(); batch != nil {
+		result.Batch = b.clientBatch(batch)
+	}
 }
 
 // emitTargets builds the sink of an emitter, and the clauses that only this sink has.
@@ -64,9 +67,7 @@ func (b emitTargets) VisitHttpSinkWithoutBody(tree nspl.IEmitTargetContext) mode
 }
 
 func (b emitTargets) VisitClientSink(tree nspl.IEmitTargetContext) model.Sink {
-	sink := b.clientSink("sink", tree.ClientSink())
-	b.result.Batch = b.clientBatch(tree.ClientBatch())
-	return sink
+	return b.clientSink("sink", tree.ClientSink())
 }
 
 // codecSink builds a sink whose payloads a codec encodes.

@@ -132,7 +132,7 @@ func expressSink(m *model.Emitter) {
 			m.Batch = &model.ClientBatch{MaxMessages: 1, MaxSize: model.ByteSize{Text: "1B", Bytes: 1}}
 		}
 	case *model.HTTPSink:
-		m.Codec, m.Construction = codec, construction
+		m.Codec, m.Construction, m.Batch = codec, construction, batch
 	case *model.MQTTSink:
 		m.Codec, m.Construction = codec, construction
 		_, plain := sink.Mode.(*model.SinkNoAck)

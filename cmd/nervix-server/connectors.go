@@ -9,10 +9,15 @@ import (
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
 	"nervix/runtime/connector/redis"
+	"nervix/runtime/connector/web"
 )
 
 // connectors binds every source and sink that spec/connector marks as running to its package.
 type connectors struct{ table *intake.Table }
+
+func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
+func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }
+func (connectors) WebsocketsSource() connector.SourceOpener { return web.OpenSocket }
 
 func (c connectors) EndpointSource() connector.SourceOpener { return intake.System(c.table).OpenSource }
 func (connectors) KafkaSource() connector.SourceOpener      { return kafka.System().OpenSource }

@@ -71,6 +71,11 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 		if wire, is := m.Wire.(*model.WireProtobuf); is && !binds(base, m.ModelKey(), wire) {
 			c.message(graph, m, report)
 		}
+	case *model.SignalingProtocol:
+		stored, _ := base.Find(m.ModelKey())
+		if before, is := stored.(*model.SignalingProtocol); m.Protobuf != nil && !(is && before.Protobuf.Equal(m.Protobuf)) {
+			c.frames(graph, m, report)
+		}
 	case *model.Vhost:
 		if m.TLS != nil {
 			c.bundle(graph, m, report)
@@ -141,6 +146,16 @@ func (c *Checks) message(graph *registry.Graph, m *model.Codec, report *violatio
 		return
 	}
 	c.remember(identity)
+}
+
+// frames compiles the proto files of a signaling protocol and finds its two messages.
+func (c *Checks) frames(graph *registry.Graph, m *model.SignalingProtocol, report *violation.Report) {
+	plan, files := planner.Signaling(m), content.Files{Library: c.Library, Domain: graph.Domain()}
+	if err := protobuf.Admit(plan.Sent, files); err != nil {
+		report.Add("protobuf.send_message", placed(report.Key, err))
+	} else if err := protobuf.Admit(plan.Awaited, files); err != nil {
+		report.Add("protobuf.wait_message", placed(report.Key, err))
+	}
 }
 
 // bundle reads the certificate of a virtual host. It is read for every check: bundles are small, and

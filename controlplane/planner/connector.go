@@ -12,6 +12,18 @@ func (l connectorLowering) EndpointSource(m *model.EndpointSource) *revision.End
 	return &revision.EndpointSource{Endpoint: l.endpoint(m.Endpoint)}
 }
 
+func (l connectorLowering) HTTPSource(m *model.HTTPSource) *revision.HTTPSource {
+	return &revision.HTTPSource{Client: l.client(m.Client), Every: m.Every.Nanoseconds}
+}
+
+func (l connectorLowering) HTTPSink(m *model.HTTPSink) *revision.HTTPSink {
+	return &revision.HTTPSink{Client: l.client(m.Client)}
+}
+
+func (l connectorLowering) WebsocketsSource(m *model.WebsocketsSource) *revision.WebsocketsSource {
+	return &revision.WebsocketsSource{Client: l.client(m.Client)}
+}
+
 func (l connectorLowering) KafkaSource(m *model.KafkaSource) *revision.KafkaSource {
 	tombstones, _ := revision.ParseTombstones(m.Tombstones.String())
 	return &revision.KafkaSource{Client: l.client(m.Client), Topic: m.Topic, ConsumerGroup: m.ConsumerGroup, Instances: m.Instances, Tombstones: tombstones}

@@ -59,7 +59,7 @@ func missingEngines(graph *registry.Graph, key model.Key) []string {
 		return nil
 	}
 	m, _ := graph.Find(key)
-	n := &need{graph: graph}
+	n := &need{}
 	n.kind(key.Kind)
 	n.parts(m)
 	n.calls(m)
@@ -68,7 +68,6 @@ func missingEngines(graph *registry.Graph, key model.Key) []string {
 
 // need collects the missing engines of one node without repetition.
 type need struct {
-	graph   *registry.Graph
 	engines []string
 }
 
@@ -126,25 +125,10 @@ func (n *need) call(call *model.Call, window bool) {
 	}
 }
 
-// source looks at the connector of an ingestor and at how it is used.
+// source looks at the connector of an ingestor.
 func (n *need) source(m model.Source) {
 	if use := connector.UseSource(m); !use.Runs {
 		n.add("the " + use.Name + " source")
-	}
-	if endpoint, ok := m.(*model.EndpointSource); ok {
-		n.endpoint(endpoint.Endpoint)
-	}
-}
-
-// endpoint looks at what an endpoint speaks.
-func (n *need) endpoint(name string) {
-	found, _ := n.graph.Find(model.Key{Kind: model.KindEndpoint, Name: name})
-	endpoint, ok := found.(*model.Endpoint)
-	if !ok {
-		return
-	}
-	if endpoint.Type == model.EndpointTypeWebsockets {
-		n.add("the WEBSOCKETS endpoint")
 	}
 }
 

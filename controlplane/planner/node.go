@@ -163,10 +163,14 @@ func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 	}
 	lowered := &revision.Emitter{
 		Detached: m.Model.Detached, Inputs: t.inputs(m.Inputs, m.Model.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema),
-		States: t.states(m.States), Codec: t.codec(m.Codec.Model.Name), Construction: t.construction(&m.Construction, nil), Flush: *flush(m.Model.Flush),
+		States: t.states(m.States), Codec: t.body(m.Codec), Construction: t.construction(published(m), nil), Flush: *flush(m.Model.Flush),
 		OnError: t.policy(&m.OnError), GeneralError: errorAction(m.Model.GeneralError),
 	}
 	lowered.Sink = connector.LowerSink(m.Model.Sink, connectorLowering{t})
 	lowered.Delivery = sinkDelivery(connector.UseSink(m.Model.Sink).Mode)
+	if request, is := m.Model.Sink.(*model.HTTPSink); is {
+		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(request.Retry)}
+		lowerBody(m, lowered.Sink.(*revision.HTTPSink))
+	}
 	return lowered
 }

@@ -20,7 +20,7 @@ func Subscription(graph *registry.Graph, relay string, where model.Expression) (
 	if err != nil {
 		return nil, err
 	}
-	n := &need{graph: graph}
+	n := &need{}
 	n.expression(where, false)
 	var missing []error
 	for _, engine := range n.engines {

@@ -125,7 +125,7 @@ func version(m model.ResourceBinding) revision.ResourceVersion {
 func (t *tables) client(name string) uint32 {
 	return t.place(model.KindClient, name, func() uint32 {
 		m := find[*model.Client](t, model.KindClient, name)
-		lowered := revision.Client{Name: m.Name, System: m.Type.String()}
+		lowered := revision.Client{Name: m.Name, System: m.Type.String(), Signaling: t.signaling(m.Signaling)}
 		if m.Mount != nil {
 			lowered.Mount = new(version(*m.Mount))
 		}
@@ -147,6 +147,7 @@ func (t *tables) endpoint(name string) uint32 {
 		}
 		t.endpoints = append(t.endpoints, revision.Endpoint{
 			Name: m.Name, Vhost: vhost.Name, Hosts: slices.Clone(vhost.Hosts), Path: m.Path, Secure: vhost.TLS != nil, Senders: senders,
+			Sockets: m.Type == model.EndpointTypeWebsockets, Signaling: t.signaling(m.Signaling),
 		})
 		return uint32(len(t.endpoints) - 1)
 	})

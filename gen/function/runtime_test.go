@@ -146,7 +146,7 @@ func TestBuiltIns(t *testing.T) {
 		"read_headers regexp_like regexp_replace regexp_substr repeat replace reverse right round rpad rtrim split_part sqrt starts_with strpos " +
 		"substr substring sum tan to_hex translate trim upper uuid_v4 uuid_v7 write_header write_key write_key_base64 write_timestamp write_tombstone " +
 		"parse_time strptime try_parse_time try_strptime format_time strftime time_floor time_add time_sub time_diff to_epoch to_epoch_ms " +
-		"from_epoch from_epoch_ms"
+		"from_epoch from_epoch_ms url_encode"
 	known := map[string]bool{}
 	for _, each := range function.All() {
 		if !each.Aggregate {

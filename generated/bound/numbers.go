@@ -42,7 +42,7 @@ var TimeRate = Bound{"TIME RATE", "1000000000000000000", 1000000000000000000}
 // SampleRate bounds SAMPLE RATE. The share of batches that a subscription keeps.
 var SampleRate = Bound{"SAMPLE RATE", "1", 1}
 
-// ClientBatch bounds MAX MESSAGES. The records of a batch to clients.
+// ClientBatch bounds MAX MESSAGES. The records of a BATCH.
 var ClientBatch = Bound{"MAX MESSAGES", "65536", 65536}
 
 // GuestMemory bounds MAX MEMORY. What a WASM module can address.

@@ -155,7 +155,7 @@ type SinkUse struct {
 
 var (
 	hTTPSource = Source{
-		Name: "HTTP", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "HTTP", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityHTTPPoll},
 		Modes:    []string{},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
@@ -230,7 +230,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceReject, QuiesceBuffer},
 	}
 	websocketsSource = Source{
-		Name: "WEBSOCKETS", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "WEBSOCKETS", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityWebsocketsConnection},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
@@ -311,7 +311,7 @@ var (
 		Modes: []string{"ACK"},
 	}
 	hTTPSink = Sink{
-		Name: "HTTP", Runs: false, Codec: CodecOptional, Values: false, Headers: true, Batched: false,
+		Name: "HTTP", Runs: true, Codec: CodecOptional, Values: false, Headers: true, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	clientSink = Sink{
@@ -352,16 +352,20 @@ func UseSink(m model.Sink) *SinkUse {
 
 // SourceLowering turns the model of each running source into its plan.
 type SourceLowering interface {
+	HTTPSource(*model.HTTPSource) *revision.HTTPSource
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
 	RedisSource(*model.RedisSource) *revision.RedisSource
 	NatsSource(*model.NatsSource) *revision.NatsSource
 	MQTTSource(*model.MQTTSource) *revision.MQTTSource
 	EndpointSource(*model.EndpointSource) *revision.EndpointSource
+	WebsocketsSource(*model.WebsocketsSource) *revision.WebsocketsSource
 }
 
 // LowerSource returns the plan of a source; nil for one that does not run.
 func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 	switch m := m.(type) {
+	case *model.HTTPSource:
+		return lowering.HTTPSource(m)
 	case *model.KafkaSource:
 		return lowering.KafkaSource(m)
 	case *model.RedisSource:
@@ -372,6 +376,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.MQTTSource(m)
 	case *model.EndpointSource:
 		return lowering.EndpointSource(m)
+	case *model.WebsocketsSource:
+		return lowering.WebsocketsSource(m)
 	}
 	return nil
 }
@@ -384,6 +390,7 @@ type SinkLowering interface {
 	NatsSink(*model.NatsSink) *revision.NatsSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
+	HTTPSink(*model.HTTPSink) *revision.HTTPSink
 }
 
 // LowerSink returns the plan of a sink; nil for one that does not run.
@@ -401,6 +408,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.PostgresSink(m)
 	case *model.MySQLSink:
 		return lowering.MySQLSink(m)
+	case *model.HTTPSink:
+		return lowering.HTTPSink(m)
 	}
 	return nil
 }
@@ -729,6 +738,7 @@ var Most = map[Setting]uint64{
 	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,
 	{model.ClientTypeMysql, "timeout_ms"}:                         2147483647,
 	{model.ClientTypeSyslog, "max_message_size"}:                  2147483647,
+	{model.ClientTypeWebsockets, "timeout_ms"}:                    2147483647,
 }
 
 // Files has the settings that name a local file or directory.
@@ -790,6 +800,7 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeKafka, "schema.registry.basic.auth.user.info"}: true,
 	{model.ClientTypeKafka, "basic.auth.user.info"}:                 true,
 	{model.ClientTypeKafka, "schema.registry.bearer.auth.token"}:    true,
+	{model.ClientTypeHTTP, "authorization"}:                         true,
 	{model.ClientTypeSentry, "dsn"}:                                 true,
 	{model.ClientTypeSqs, "access_key_id"}:                          true,
 	{model.ClientTypeSqs, "secret_access_key"}:                      true,
@@ -802,6 +813,7 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeAzureBlob, "sas_token"}:                        true,
 	{model.ClientTypeClickhouse, "user"}:                            true,
 	{model.ClientTypeClickhouse, "password"}:                        true,
+	{model.ClientTypeWebsockets, "authorization"}:                   true,
 }
 
 // URLs has the settings whose URLs may have secrets as their login.

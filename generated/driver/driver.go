@@ -10,13 +10,15 @@ import "nervix/generated/revision"
 
 // Names of the systems.
 const (
-	Endpoint = "ENDPOINT"
-	Kafka    = "KAFKA"
-	MQTT     = "MQTT"
-	MySQL    = "MYSQL"
-	Nats     = "NATS"
-	Postgres = "POSTGRES"
-	Redis    = "REDIS PUBSUB"
+	Endpoint   = "ENDPOINT"
+	HTTP       = "HTTP"
+	Kafka      = "KAFKA"
+	MQTT       = "MQTT"
+	MySQL      = "MYSQL"
+	Nats       = "NATS"
+	Postgres   = "POSTGRES"
+	Redis      = "REDIS PUBSUB"
+	Websockets = "WEBSOCKETS"
 )
 
 // Source describes a source that runs.
@@ -61,32 +63,38 @@ type SinkUse struct {
 
 // Set has a value for every source and sink that runs. An implementation that lacks one does not compile.
 type Set[ForSource, ForSink any] interface {
+	HTTPSource() ForSource
 	KafkaSource() ForSource
 	RedisSource() ForSource
 	NatsSource() ForSource
 	MQTTSource() ForSource
 	EndpointSource() ForSource
+	WebsocketsSource() ForSource
 	KafkaSink() ForSink
 	RedisSink() ForSink
 	MQTTSink() ForSink
 	NatsSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
+	HTTPSink() ForSink
 }
 
 // Each passes every value of a set on with its description, which is shared and must not be changed.
 func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Source, ForSource), sink func(*Sink, ForSink)) {
+	source(&hTTPSource, set.HTTPSource())
 	source(&kafkaSource, set.KafkaSource())
 	source(&redisSource, set.RedisSource())
 	source(&natsSource, set.NatsSource())
 	source(&mQTTSource, set.MQTTSource())
 	source(&endpointSource, set.EndpointSource())
+	source(&websocketsSource, set.WebsocketsSource())
 	sink(&kafkaSink, set.KafkaSink())
 	sink(&redisSink, set.RedisSink())
 	sink(&mQTTSink, set.MQTTSink())
 	sink(&natsSink, set.NatsSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
+	sink(&hTTPSink, set.HTTPSink())
 }
 
 // UseSource describes the plan of a source, which must not be nil.
@@ -97,6 +105,17 @@ func UseSink(plan revision.Sink) SinkUse { return revision.VisitSink[SinkUse](pl
 
 // uses compiles only while the variants of revisions are exactly the connectors that run.
 type uses struct{}
+
+var hTTPSource = Source{
+	Name: "HTTP", Headers: true, Instanced: false, Backlog: true,
+	Modes:   []string{},
+	Quiesce: []string{"SUSPEND", "OVERFLOW"},
+}
+
+// VisitHTTPSource describes a source.
+func (uses) VisitHTTPSource(p *revision.HTTPSource) SourceUse {
+	return SourceUse{Source: &hTTPSource, Client: &p.Client}
+}
 
 var kafkaSource = Source{
 	Name: "KAFKA", Headers: true, Instanced: true, Backlog: false,
@@ -153,6 +172,17 @@ func (uses) VisitEndpointSource(p *revision.EndpointSource) SourceUse {
 	return SourceUse{Source: &endpointSource, Endpoint: &p.Endpoint}
 }
 
+var websocketsSource = Source{
+	Name: "WEBSOCKETS", Headers: false, Instanced: false, Backlog: true,
+	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Quiesce: []string{"OVERFLOW", "DROP"},
+}
+
+// VisitWebsocketsSource describes a source.
+func (uses) VisitWebsocketsSource(p *revision.WebsocketsSource) SourceUse {
+	return SourceUse{Source: &websocketsSource, Client: &p.Client}
+}
+
 var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitKafkaSink describes a sink.
@@ -193,4 +223,11 @@ var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{
 // VisitMySQLSink describes a sink.
 func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
 	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
+}
+
+var hTTPSink = Sink{Name: "HTTP", Headers: true, Rows: false, Modes: []string{"ACK"}}
+
+// VisitHTTPSink describes a sink.
+func (uses) VisitHTTPSink(p *revision.HTTPSink) SinkUse {
+	return SinkUse{Sink: &hTTPSink, Client: &p.Client}
 }

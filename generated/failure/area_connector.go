@@ -820,6 +820,239 @@ func (f *InvalidHeader) WithCause(cause error) *InvalidHeader {
 	return f
 }
 
+// InvalidRequest reports: a record gives a method or a path that HTTP cannot carry.
+//
+// Code invalid_request, class Row.
+type InvalidRequest struct {
+	// Part: method or path.
+	Part string
+	// Requirement: the rule as a predicate, without the value.
+	Requirement string
+	cause       error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidRequest) Message() string {
+	return "the " + f.Part + " of the request " + f.Requirement
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidRequest) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_request.
+func (f *InvalidRequest) Code() Code {
+	return CodeInvalidRequest
+}
+
+// Class gives Row.
+func (f *InvalidRequest) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *InvalidRequest) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidRequest) Fields() []Field {
+	return []Field{
+		{"Part", f.Part},
+		{"Requirement", f.Requirement},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidRequest) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidRequest) Is(target error) bool {
+	return target == CodeInvalidRequest || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidRequest) WithCause(cause error) *InvalidRequest {
+	f.cause = cause
+	return f
+}
+
+// RequestRefused reports: an HTTP server gave an answer that a repetition would not change.
+//
+// Code request_refused, class Row.
+type RequestRefused struct {
+	// Status: number and standard name.
+	Status string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *RequestRefused) Message() string {
+	return "the server refused the request with status " + f.Status
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *RequestRefused) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives request_refused.
+func (f *RequestRefused) Code() Code {
+	return CodeRequestRefused
+}
+
+// Class gives Row.
+func (f *RequestRefused) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *RequestRefused) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *RequestRefused) Fields() []Field {
+	return []Field{
+		{"Status", f.Status},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *RequestRefused) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *RequestRefused) Is(target error) bool {
+	return target == CodeRequestRefused || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *RequestRefused) WithCause(cause error) *RequestRefused {
+	f.cause = cause
+	return f
+}
+
+// UnwantedStatus reports: an HTTP server gave an answer after which it is asked again.
+//
+// Code unwanted_status, class External.
+type UnwantedStatus struct {
+	// Status: number and standard name.
+	Status string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnwantedStatus) Message() string {
+	return "the server answered with status " + f.Status
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnwantedStatus) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unwanted_status.
+func (f *UnwantedStatus) Code() Code {
+	return CodeUnwantedStatus
+}
+
+// Class gives External.
+func (f *UnwantedStatus) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnwantedStatus) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnwantedStatus) Fields() []Field {
+	return []Field{
+		{"Status", f.Status},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnwantedStatus) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnwantedStatus) Is(target error) bool {
+	return target == CodeUnwantedStatus || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnwantedStatus) WithCause(cause error) *UnwantedStatus {
+	f.cause = cause
+	return f
+}
+
+// SignalingFailed reports: the handshake of a WebSocket ended before its last step, and the
+// socket was closed.
+//
+// Code signaling_failed, class External.
+type SignalingFailed struct {
+	Protocol string
+	Reason   string
+	cause    error
+}
+
+// Message gives the text of the failure itself.
+func (f *SignalingFailed) Message() string {
+	return "signaling protocol '" + f.Protocol + "' failed: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *SignalingFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives signaling_failed.
+func (f *SignalingFailed) Code() Code {
+	return CodeSignalingFailed
+}
+
+// Class gives External.
+func (f *SignalingFailed) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *SignalingFailed) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *SignalingFailed) Fields() []Field {
+	return []Field{
+		{"Protocol", f.Protocol},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *SignalingFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *SignalingFailed) Is(target error) bool {
+	return target == CodeSignalingFailed || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *SignalingFailed) WithCause(cause error) *SignalingFailed {
+	f.cause = cause
+	return f
+}
+
 // MessageTooLarge reports: the size of one record was refused definitively.
 //
 // Code message_too_large, class Row.

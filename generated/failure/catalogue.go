@@ -109,6 +109,10 @@ const (
 	CodeMessageDeclined           Code = "message_declined"
 	CodeNoStream                  Code = "no_stream"
 	CodeInvalidHeader             Code = "invalid_header"
+	CodeInvalidRequest            Code = "invalid_request"
+	CodeRequestRefused            Code = "request_refused"
+	CodeUnwantedStatus            Code = "unwanted_status"
+	CodeSignalingFailed           Code = "signaling_failed"
 	CodeMessageTooLarge           Code = "message_too_large"
 	CodeRowRefused                Code = "row_refused"
 	CodeUnconfirmed               Code = "unconfirmed"
@@ -1456,6 +1460,50 @@ func All() []Description {
 			Name:    "InvalidHeader",
 			New: func() Failure {
 				return &InvalidHeader{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeInvalidRequest,
+			Meaning: "A record gives a method or a path that HTTP cannot carry.",
+			Message: "the {Part} of the request {Requirement}",
+			Name:    "InvalidRequest",
+			New: func() Failure {
+				return &InvalidRequest{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeRequestRefused,
+			Meaning: "An HTTP server gave an answer that a repetition would not change.",
+			Message: "the server refused the request with status {Status}",
+			Name:    "RequestRefused",
+			New: func() Failure {
+				return &RequestRefused{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeUnwantedStatus,
+			Meaning: "An HTTP server gave an answer after which it is asked again.",
+			Message: "the server answered with status {Status}",
+			Name:    "UnwantedStatus",
+			New: func() Failure {
+				return &UnwantedStatus{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeSignalingFailed,
+			Meaning: "The handshake of a WebSocket ended before its last step, and the socket was closed.",
+			Message: "signaling protocol '{Protocol}' failed: {Reason}",
+			Name:    "SignalingFailed",
+			New: func() Failure {
+				return &SignalingFailed{}
 			},
 		},
 		{

@@ -140,6 +140,9 @@ const (
 	Translate
 	// ToHex: lower-case hexadecimal digits in two's complement at the width of the argument.
 	ToHex
+	// URLEncode: every UTF-8 byte but ASCII letters, digits and -._~ as % and two hexadecimal digits,
+	// so that the text is one segment of a path or one value of a query.
+	URLEncode
 	// MD5: MD5 of the UTF-8 bytes as 32 lower-case hexadecimal digits.
 	MD5
 	// Contains: whether the second text occurs in the first; true for an empty one.
@@ -1403,6 +1406,22 @@ var functions = []Function{
 	{
 		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
 		Group:    "strings",
+		ID:       URLEncode,
+		Name:     "url_encode",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING) -> STRING",
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Group:    "strings",
 		ID:       MD5,
 		Name:     "md5",
 		Null:     NullStrict,
@@ -1920,6 +1939,7 @@ var scalarNames = map[string]ID{
 	"try_parse_time":   TryParseTime,
 	"try_strptime":     TryParseTime,
 	"upper":            Upper,
+	"url_encode":       URLEncode,
 	"uuid_v4":          UUIDV4,
 	"uuid_v7":          UUIDV7,
 	"write_header":     WriteHeader,

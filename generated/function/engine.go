@@ -121,6 +121,9 @@ type Engine[C any] interface {
 	Translate(arguments []C) (C, error)
 	// ToHex: lower-case hexadecimal digits in two's complement at the width of the argument.
 	ToHex(arguments []C) (C, error)
+	// URLEncode: every UTF-8 byte but ASCII letters, digits and -._~ as % and two hexadecimal digits,
+	// so that the text is one segment of a path or one value of a query.
+	URLEncode(arguments []C) (C, error)
 	// MD5: MD5 of the UTF-8 bytes as 32 lower-case hexadecimal digits.
 	MD5(arguments []C) (C, error)
 	// Contains: whether the second text occurs in the first; true for an empty one.
@@ -318,6 +321,9 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 		return result, true, err
 	case ToHex:
 		result, err = engine.ToHex(arguments)
+		return result, true, err
+	case URLEncode:
+		result, err = engine.URLEncode(arguments)
 		return result, true, err
 	case MD5:
 		result, err = engine.MD5(arguments)

@@ -444,7 +444,7 @@ type SignalingSend struct {
 
 // SignalingWait: A frame to await.
 type SignalingWait struct {
-	// Matchers: Programs of which one must hold.
+	// Matchers: Programs that each need a frame.
 	Matchers []string
 	// Fail: Programs that end the protocol.
 	Fail []string
@@ -1581,7 +1581,7 @@ type ClientSink struct {
 	Mode SinkMode
 }
 
-// ClientBatch: BATCH of an emitter to clients.
+// ClientBatch: BATCH of an emitter to clients or to an HTTP server.
 type ClientBatch struct {
 	// MaxMessages: Most records of a batch.
 	MaxMessages uint64
@@ -1607,7 +1607,7 @@ type Emitter struct {
 	Codec string
 	// Construction: The output row; row sinks have WHERE only.
 	Construction Construction
-	// Batch: Present exactly for TO CLIENT.
+	// Batch: Required for TO CLIENT and optional for TO HTTP.
 	Batch *ClientBatch
 	// Flush: When buffered rows are published.
 	Flush Flush

@@ -1254,165 +1254,165 @@ var states = [...]State{
 	{Rule: 269, Stop: true},                                          // 539 ingestorOperation
 	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3578}}},           // 540 createEmitter
 	{Rule: 270, Stop: true},                                          // 541 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3620}}},           // 542 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3622}}},           // 542 emitTarget
 	{Rule: 271, Stop: true},                                          // 543 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3632}}},           // 544 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3634}}},           // 544 codecSink
 	{Rule: 272, Stop: true},                                          // 545 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3634}}},           // 546 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3636}}},           // 546 kafkaSink
 	{Rule: 273, Stop: true},                                          // 547 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3641}}},           // 548 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3643}}},           // 548 natsSink
 	{Rule: 274, Stop: true},                                          // 549 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3648}}},           // 550 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3650}}},           // 550 pulsarSink
 	{Rule: 275, Stop: true},                                          // 551 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3655}}},           // 552 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3657}}},           // 552 rabbitmqSink
 	{Rule: 276, Stop: true},                                          // 553 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3662}}},           // 554 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3664}}},           // 554 redisSink
 	{Rule: 277, Stop: true},                                          // 555 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3670}}},           // 556 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3672}}},           // 556 mqttSink
 	{Rule: 278, Stop: true},                                          // 557 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3677}}},           // 558 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3679}}},           // 558 zeromqSink
 	{Rule: 279, Stop: true},                                          // 559 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3682}}},           // 560 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3684}}},           // 560 sqsSink
 	{Rule: 280, Stop: true},                                          // 561 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3692}}},           // 562 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3694}}},           // 562 fifoGroup
 	{Rule: 281, Stop: true},                                          // 563 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3699}}},           // 564 sqsSinkMode
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3701}}},           // 564 sqsSinkMode
 	{Rule: 282, Stop: true},                                          // 565 sqsSinkMode
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3715}}},           // 566 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3717}}},           // 566 sqsQueue
 	{Rule: 283, Stop: true},                                          // 567 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3717}}},           // 568 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3719}}},           // 568 sentrySink
 	{Rule: 284, Stop: true},                                          // 569 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3722}}},           // 570 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3724}}},           // 570 syslogSink
 	{Rule: 285, Stop: true},                                          // 571 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3727}}},           // 572 noAckMode
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3729}}},           // 572 noAckMode
 	{Rule: 286, Stop: true},                                          // 573 noAckMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3730}}},           // 574 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3732}}},           // 574 ackMode
 	{Rule: 287, Stop: true},                                          // 575 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3737}}},           // 576 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3739}}},           // 576 brokerMode
 	{Rule: 288, Stop: true},                                          // 577 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3739}}},           // 578 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3741}}},           // 578 mqttSinkMode
 	{Rule: 289, Stop: true},                                          // 579 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3748}}},           // 580 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3750}}},           // 580 natsSinkMode
 	{Rule: 290, Stop: true},                                          // 581 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3755}}},           // 582 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3757}}},           // 582 rowSink
 	{Rule: 291, Stop: true},                                          // 583 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3757}}},           // 584 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3759}}},           // 584 clickhouseSink
 	{Rule: 292, Stop: true},                                          // 585 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3766}}},           // 586 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3768}}},           // 586 postgresSink
 	{Rule: 293, Stop: true},                                          // 587 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3783}}},           // 588 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3785}}},           // 588 mysqlSink
 	{Rule: 294, Stop: true},                                          // 589 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3797}}},           // 590 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3799}}},           // 590 mongodbSink
 	{Rule: 295, Stop: true},                                          // 591 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3813}}},           // 592 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3815}}},           // 592 icebergSink
 	{Rule: 296, Stop: true},                                          // 593 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3826}}},           // 594 conflictAction
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3828}}},           // 594 conflictAction
 	{Rule: 297, Stop: true},                                          // 595 conflictAction
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3829}}},           // 596 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3831}}},           // 596 valuesMap
 	{Rule: 298, Stop: true},                                          // 597 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3844}}},           // 598 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3846}}},           // 598 valueItem
 	{Rule: 299, Stop: true},                                          // 599 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3848}}},           // 600 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3850}}},           // 600 conflictTarget
 	{Rule: 300, Stop: true},                                          // 601 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3862}}},           // 602 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3864}}},           // 602 maxBatch
 	{Rule: 301, Stop: true},                                          // 603 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3867}}},           // 604 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3869}}},           // 604 commitPolicy
 	{Rule: 302, Stop: true},                                          // 605 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3874}}},           // 606 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3876}}},           // 606 httpSink
 	{Rule: 303, Stop: true},                                          // 607 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3883}}},           // 608 requestMode
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3885}}},           // 608 requestMode
 	{Rule: 304, Stop: true},                                          // 609 requestMode
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3886}}},           // 610 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3888}}},           // 610 clientSink
 	{Rule: 305, Stop: true},                                          // 611 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3892}}},           // 612 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3894}}},           // 612 clientBatch
 	{Rule: 306, Stop: true},                                          // 613 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3900}}},           // 614 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3902}}},           // 614 alterEmitter
 	{Rule: 307, Stop: true},                                          // 615 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3941}}},           // 616 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3943}}},           // 616 emitterOperation
 	{Rule: 308, Stop: true},                                          // 617 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3949}}},           // 618 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3951}}},           // 618 anySinkMode
 	{Rule: 309, Stop: true},                                          // 619 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3951}}},           // 620 word
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3953}}},           // 620 word
 	{Rule: 310, Stop: true},                                          // 621 word
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3953}}},           // 622 name
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3955}}},           // 622 name
 	{Rule: 311, Stop: true},                                          // 623 name
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3955}}},           // 624 relayName
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3957}}},           // 624 relayName
 	{Rule: 312, Stop: true},                                          // 625 relayName
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3957}}},           // 626 ident
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3959}}},           // 626 ident
 	{Rule: 313, Stop: true},                                          // 627 ident
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3959}}},           // 628 instantWord
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3961}}},           // 628 instantWord
 	{Rule: 314, Stop: true},                                          // 629 instantWord
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3961}}},           // 630 freshName
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3963}}},           // 630 freshName
 	{Rule: 315, Stop: true},                                          // 631 freshName
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3963}}},           // 632 freshRelay
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3965}}},           // 632 freshRelay
 	{Rule: 316, Stop: true},                                          // 633 freshRelay
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3965}}},           // 634 freshField
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3967}}},           // 634 freshField
 	{Rule: 317, Stop: true},                                          // 635 freshField
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3967}}},           // 636 field
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3969}}},           // 636 field
 	{Rule: 318, Stop: true},                                          // 637 field
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3969}}},           // 638 schemaRef
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3971}}},           // 638 schemaRef
 	{Rule: 319, Stop: true},                                          // 639 schemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3971}}},           // 640 jsonWireSchemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3973}}},           // 640 jsonWireSchemaRef
 	{Rule: 320, Stop: true},                                          // 641 jsonWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3973}}},           // 642 cborWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3975}}},           // 642 cborWireSchemaRef
 	{Rule: 321, Stop: true},                                          // 643 cborWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3975}}},           // 644 avroWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3977}}},           // 644 avroWireSchemaRef
 	{Rule: 322, Stop: true},                                          // 645 avroWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3977}}},           // 646 codecRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3979}}},           // 646 codecRef
 	{Rule: 323, Stop: true},                                          // 647 codecRef
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 3979}}},           // 648 resourceRef
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 3981}}},           // 648 resourceRef
 	{Rule: 324, Stop: true},                                          // 649 resourceRef
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 3981}}},           // 650 clientRef
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 3983}}},           // 650 clientRef
 	{Rule: 325, Stop: true},                                          // 651 clientRef
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 3983}}},           // 652 vhostRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 3985}}},           // 652 vhostRef
 	{Rule: 326, Stop: true},                                          // 653 vhostRef
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 3985}}},           // 654 endpointRef
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 3987}}},           // 654 endpointRef
 	{Rule: 327, Stop: true},                                          // 655 endpointRef
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 3987}}},           // 656 signalingRef
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 3989}}},           // 656 signalingRef
 	{Rule: 328, Stop: true},                                          // 657 signalingRef
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 3989}}},           // 658 branchRef
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 658 branchRef
 	{Rule: 329, Stop: true},                                          // 659 branchRef
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 660 relayRef
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 3993}}},           // 660 relayRef
 	{Rule: 330, Stop: true},                                          // 661 relayRef
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 3993}}},           // 662 ingestorRef
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 3995}}},           // 662 ingestorRef
 	{Rule: 331, Stop: true},                                          // 663 ingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 3995}}},           // 664 reingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 3997}}},           // 664 reingestorRef
 	{Rule: 332, Stop: true},                                          // 665 reingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 3997}}},           // 666 junctionRef
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 3999}}},           // 666 junctionRef
 	{Rule: 333, Stop: true},                                          // 667 junctionRef
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 3999}}},           // 668 deduplicatorRef
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4001}}},           // 668 deduplicatorRef
 	{Rule: 334, Stop: true},                                          // 669 deduplicatorRef
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4001}}},           // 670 reordererRef
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4003}}},           // 670 reordererRef
 	{Rule: 335, Stop: true},                                          // 671 reordererRef
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4003}}},           // 672 windowRef
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4005}}},           // 672 windowRef
 	{Rule: 336, Stop: true},                                          // 673 windowRef
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4005}}},           // 674 correlatorRef
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4007}}},           // 674 correlatorRef
 	{Rule: 337, Stop: true},                                          // 675 correlatorRef
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4007}}},           // 676 inferencerRef
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4009}}},           // 676 inferencerRef
 	{Rule: 338, Stop: true},                                          // 677 inferencerRef
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4009}}},           // 678 wasmRef
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4011}}},           // 678 wasmRef
 	{Rule: 339, Stop: true},                                          // 679 wasmRef
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4011}}},           // 680 generatorRef
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4013}}},           // 680 generatorRef
 	{Rule: 340, Stop: true},                                          // 681 generatorRef
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4013}}},           // 682 emitterRef
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4015}}},           // 682 emitterRef
 	{Rule: 341, Stop: true},                                          // 683 emitterRef
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4015}}},           // 684 placementRef
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4017}}},           // 684 placementRef
 	{Rule: 342, Stop: true},                                          // 685 placementRef
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4017}}},           // 686 hashMapRef
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4019}}},           // 686 hashMapRef
 	{Rule: 343, Stop: true},                                          // 687 hashMapRef
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4019}}},           // 688 udfRef
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4021}}},           // 688 udfRef
 	{Rule: 344, Stop: true},                                          // 689 udfRef
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4021}}},           // 690 nodeMember
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4023}}},           // 690 nodeMember
 	{Rule: 345, Stop: true},                                          // 691 nodeMember
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4023}}},           // 692 domainRef
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4025}}},           // 692 domainRef
 	{Rule: 346, Stop: true},                                          // 693 domainRef
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4025}}},           // 694 userRef
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4027}}},           // 694 userRef
 	{Rule: 347, Stop: true},                                          // 695 userRef
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4027}}},           // 696 tokenRef
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4029}}},           // 696 tokenRef
 	{Rule: 348, Stop: true},                                          // 697 tokenRef
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4029}}},           // 698 subscriptionRef
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4031}}},           // 698 subscriptionRef
 	{Rule: 349, Stop: true},                                          // 699 subscriptionRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4031}}},           // 700 nodeRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4033}}},           // 700 nodeRef
 	{Rule: 350, Stop: true},                                          // 701 nodeRef
 	{Rule: 0, Edges: []Edge{{Kind: Call, Target: 703, Callee: 2}}},   // 702 statementText
 	{Rule: 0, Edges: []Edge{{Kind: Accept, Target: 704, Set: 0}}},    // 703 statementText
@@ -4311,13 +4311,13 @@ var states = [...]State{
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3597, Set: 70}}},                                                                          // 3596 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3598, Callee: 323}}},                                                                        // 3597 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3599, Callee: 173}}},                                                                        // 3598 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3621}}},                                                                                     // 3599 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3599 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3601, Callee: 291}}},                                                                        // 3600 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3602, Set: 60}}},                                                                          // 3601 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3604, Callee: 304}}},                                                                        // 3602 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3605, Callee: 168}}},                                                                        // 3603 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3603}, {Kind: Step, Target: 3605}}},                                                         // 3604 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3621}}},                                                                                     // 3605 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3605 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3612, Callee: 303}}},                                                                        // 3606 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3608, Set: 79}}},                                                                          // 3607 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3609, Set: 70}}},                                                                          // 3608 emitTarget
@@ -4326,424 +4326,426 @@ var states = [...]State{
 	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3613, Set: 329}}},                                                                         // 3611 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3607}, {Kind: Step, Target: 3610}}},                                                         // 3612 emitTarget
 	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3614}}},                                                                                     // 3613 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 173}}},                                                                        // 3614 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3621}}},                                                                                     // 3615 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3617, Callee: 305}}},                                                                        // 3616 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3618, Callee: 173}}},                                                                        // 3617 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3619, Callee: 306}}},                                                                        // 3618 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3621}}},                                                                                     // 3619 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3594}, {Kind: Step, Target: 3600}, {Kind: Step, Target: 3606}, {Kind: Step, Target: 3616}}}, // 3620 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3621 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 273}}},                                                                        // 3622 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 274}}},                                                                        // 3623 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 275}}},                                                                        // 3624 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 276}}},                                                                        // 3625 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 277}}},                                                                        // 3626 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 278}}},                                                                        // 3627 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 279}}},                                                                        // 3628 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 280}}},                                                                        // 3629 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 284}}},                                                                        // 3630 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 285}}},                                                                        // 3631 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3622}, {Kind: Step, Target: 3623}, {Kind: Step, Target: 3624}, {Kind: Step, Target: 3625}, {Kind: Step, Target: 3626}, {Kind: Step, Target: 3627}, {Kind: Step, Target: 3628}, {Kind: Step, Target: 3629}, {Kind: Step, Target: 3630}, {Kind: Step, Target: 3631}}}, // 3632 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                              // 3633 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3635, Set: 126}}},                 // 3634 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3636, Callee: 325}}},                // 3635 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3637, Set: 301}}},                 // 3636 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 154}}},                // 3637 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3639, Set: 60}}},                  // 3638 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3640, Callee: 288}}},                // 3639 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                              // 3640 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3642, Set: 127}}},                 // 3641 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3643, Callee: 325}}},                // 3642 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3644, Set: 306}}},                 // 3643 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3645, Callee: 154}}},                // 3644 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3646, Set: 60}}},                  // 3645 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 290}}},                // 3646 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                              // 3647 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3649, Set: 128}}},                 // 3648 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3650, Callee: 325}}},                // 3649 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3651, Set: 301}}},                 // 3650 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3652, Callee: 154}}},                // 3651 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3653, Set: 60}}},                  // 3652 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3654, Callee: 288}}},                // 3653 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                              // 3654 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3656, Set: 131}}},                 // 3655 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3657, Callee: 325}}},                // 3656 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3658, Set: 307}}},                 // 3657 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 154}}},                // 3658 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3660, Set: 60}}},                  // 3659 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3661, Callee: 288}}},                // 3660 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                              // 3661 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3663, Set: 132}}},                 // 3662 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3664, Set: 310}}},                 // 3663 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3665, Callee: 325}}},                // 3664 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3666, Set: 311}}},                 // 3665 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3667, Callee: 154}}},                // 3666 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3668, Set: 60}}},                  // 3667 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3669, Callee: 286}}},                // 3668 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                              // 3669 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3671, Set: 133}}},                 // 3670 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3672, Callee: 325}}},                // 3671 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3673, Set: 301}}},                 // 3672 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3674, Callee: 154}}},                // 3673 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3675, Set: 60}}},                  // 3674 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3676, Callee: 289}}},                // 3675 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                              // 3676 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3678, Set: 134}}},                 // 3677 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3679, Callee: 325}}},                // 3678 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3680, Set: 60}}},                  // 3679 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3681, Callee: 286}}},                // 3680 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                              // 3681 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3683, Set: 135}}},                 // 3682 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3684, Callee: 325}}},                // 3683 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3685, Set: 307}}},                 // 3684 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3687, Callee: 283}}},                // 3685 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3688, Callee: 281}}},                // 3686 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3686}, {Kind: Step, Target: 3688}}}, // 3687 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3689}}},                             // 3688 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3690, Set: 60}}},                  // 3689 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3691, Callee: 282}}},                // 3690 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                              // 3691 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3693, Set: 330}}},                 // 3692 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3697, Set: 305}}},                 // 3693 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3695, Set: 30}}},                  // 3694 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3698, Set: 114}}},                 // 3695 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3698, Callee: 127}}},                // 3696 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3694}, {Kind: Step, Target: 3696}}}, // 3697 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                              // 3698 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3700, Set: 331}}},                 // 3699 sqsSinkMode
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3701, Callee: 182}}},                // 3700 sqsSinkMode
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                              // 3701 sqsSinkMode
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3707, Callee: 160}}},                // 3702 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3704, Set: 240}}},                 // 3703 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3706, Callee: 160}}},                // 3704 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3703}}},                             // 3705 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3709}}},                             // 3706 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3705}, {Kind: Step, Target: 3708}}}, // 3707 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3712}}},                             // 3708 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3707}}},                             // 3709 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3711, Set: 228}}},                 // 3710 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3713, Set: 330}}},                 // 3711 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3710}, {Kind: Step, Target: 3713}}}, // 3712 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3716}}},                             // 3713 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3716, Set: 20}}},                  // 3714 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3702}, {Kind: Step, Target: 3714}}}, // 3715 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                              // 3716 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 129}}},                 // 3717 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3719, Callee: 325}}},                // 3718 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3720, Set: 60}}},                  // 3719 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3721, Callee: 304}}},                // 3720 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                              // 3721 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3723, Set: 72}}},                  // 3722 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3724, Callee: 325}}},                // 3723 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3725, Set: 60}}},                  // 3724 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3726, Callee: 286}}},                // 3725 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                              // 3726 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3728, Set: 315}}},                 // 3727 noAckMode
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3729, Callee: 182}}},                // 3728 noAckMode
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                              // 3729 noAckMode
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 3731, Set: 263}}},                 // 3730 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3732, Callee: 184}}},                // 3731 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3733, Callee: 183}}},                // 3732 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3734, Callee: 182}}},                // 3733 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                              // 3734 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3738, Callee: 286}}},                // 3735 brokerMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3738, Callee: 287}}},                // 3736 brokerMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3735}, {Kind: Step, Target: 3736}}}, // 3737 brokerMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                              // 3738 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 3740, Set: 314}}},                 // 3739 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3743, Callee: 149}}},                // 3740 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3744, Callee: 182}}},                // 3741 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3744, Callee: 287}}},                // 3742 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3741}, {Kind: Step, Target: 3742}}}, // 3743 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                              // 3744 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3749, Callee: 286}}},                // 3745 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3747, Set: 332}}},                 // 3746 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3749, Callee: 287}}},                // 3747 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3745}, {Kind: Step, Target: 3746}}}, // 3748 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                              // 3749 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3756, Callee: 292}}},                // 3750 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3756, Callee: 293}}},                // 3751 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3756, Callee: 294}}},                // 3752 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3756, Callee: 295}}},                // 3753 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3756, Callee: 296}}},                // 3754 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3750}, {Kind: Step, Target: 3751}, {Kind: Step, Target: 3752}, {Kind: Step, Target: 3753}, {Kind: Step, Target: 3754}}}, // 3755 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 3756 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3758, Set: 140}}},                                                                         // 3757 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3759, Callee: 325}}},                                                                        // 3758 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3760, Set: 333}}},                                                                         // 3759 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3761, Set: 28}}},                                                                          // 3760 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3762, Set: 334}}},                                                                         // 3761 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3763, Callee: 154}}},                                                                        // 3762 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3764, Callee: 298}}},                                                                        // 3763 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3765, Callee: 301}}},                                                                        // 3764 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3765 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3767, Set: 141}}},                                                                         // 3766 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3768, Callee: 325}}},                                                                        // 3767 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3769, Set: 333}}},                                                                         // 3768 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3770, Set: 28}}},                                                                          // 3769 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3771, Set: 334}}},                                                                         // 3770 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 154}}},                                                                        // 3771 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3779, Callee: 298}}},                                                                        // 3772 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3774, Set: 32}}},                                                                          // 3773 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 335}}},                                                                         // 3774 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3777, Callee: 300}}},                                                                        // 3775 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3775}, {Kind: Step, Target: 3777}}},                                                         // 3776 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3778}}},                                                                                     // 3777 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3780, Callee: 297}}},                                                                        // 3778 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3773}, {Kind: Step, Target: 3780}}},                                                         // 3779 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3781}}},                                                                                     // 3780 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3782, Callee: 301}}},                                                                        // 3781 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3782 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3784, Set: 142}}},                                                                         // 3783 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3785, Callee: 325}}},                                                                        // 3784 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3786, Set: 333}}},                                                                         // 3785 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3787, Set: 28}}},                                                                          // 3786 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3788, Set: 334}}},                                                                         // 3787 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3789, Callee: 154}}},                                                                        // 3788 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3793, Callee: 298}}},                                                                        // 3789 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3791, Set: 32}}},                                                                          // 3790 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3792, Set: 335}}},                                                                         // 3791 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3794, Callee: 297}}},                                                                        // 3792 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3790}, {Kind: Step, Target: 3794}}},                                                         // 3793 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3795}}},                                                                                     // 3794 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 301}}},                                                                        // 3795 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3796 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3798, Set: 143}}},                                                                         // 3797 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3799, Callee: 325}}},                                                                        // 3798 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3800, Set: 333}}},                                                                         // 3799 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3801, Set: 28}}},                                                                          // 3800 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3802, Set: 336}}},                                                                         // 3801 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3803, Callee: 154}}},                                                                        // 3802 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3809, Callee: 298}}},                                                                        // 3803 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3805, Set: 32}}},                                                                          // 3804 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3806, Set: 335}}},                                                                         // 3805 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3807, Callee: 300}}},                                                                        // 3806 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3808, Callee: 297}}},                                                                        // 3807 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3810}}},                                                                                     // 3808 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3804}, {Kind: Step, Target: 3810}}},                                                         // 3809 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3811}}},                                                                                     // 3810 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3812, Callee: 301}}},                                                                        // 3811 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 3812 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3814, Set: 337}}},                                                                         // 3813 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3815, Set: 32}}},                                                                          // 3814 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3816, Set: 338}}},                                                                         // 3815 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3817, Callee: 325}}},                                                                        // 3816 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3818, Set: 334}}},                                                                         // 3817 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3819, Callee: 154}}},                                                                        // 3818 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3820, Callee: 298}}},                                                                        // 3819 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3821, Set: 339}}},                                                                         // 3820 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3822, Set: 20}}},                                                                          // 3821 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3823, Set: 340}}},                                                                         // 3822 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3824, Callee: 325}}},                                                                        // 3823 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3825, Callee: 302}}},                                                                        // 3824 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 3825 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3827, Set: 341}}},                                                                         // 3826 conflictAction
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3828, Set: 342}}},                                                                         // 3827 conflictAction
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 3828 conflictAction
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3830, Set: 300}}},                                                                         // 3829 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3831, Set: 242}}},                                                                         // 3830 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3836, Callee: 299}}},                                                                        // 3831 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3833, Set: 41}}},                                                                          // 3832 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3835, Callee: 299}}},                                                                        // 3833 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3832}}},                                                                                     // 3834 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3838}}},                                                                                     // 3835 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3834}, {Kind: Step, Target: 3837}}},                                                         // 3836 valuesMap
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3616, Callee: 173}}},                                                                        // 3614 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3617, Callee: 306}}},                                                                        // 3615 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3615}, {Kind: Step, Target: 3617}}},                                                         // 3616 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3617 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3619, Callee: 305}}},                                                                        // 3618 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3620, Callee: 173}}},                                                                        // 3619 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3621, Callee: 306}}},                                                                        // 3620 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3621 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3594}, {Kind: Step, Target: 3600}, {Kind: Step, Target: 3606}, {Kind: Step, Target: 3618}}}, // 3622 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3623 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 273}}},                                                                        // 3624 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 274}}},                                                                        // 3625 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 275}}},                                                                        // 3626 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 276}}},                                                                        // 3627 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 277}}},                                                                        // 3628 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 278}}},                                                                        // 3629 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 279}}},                                                                        // 3630 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 280}}},                                                                        // 3631 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 284}}},                                                                        // 3632 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 285}}},                                                                        // 3633 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3624}, {Kind: Step, Target: 3625}, {Kind: Step, Target: 3626}, {Kind: Step, Target: 3627}, {Kind: Step, Target: 3628}, {Kind: Step, Target: 3629}, {Kind: Step, Target: 3630}, {Kind: Step, Target: 3631}, {Kind: Step, Target: 3632}, {Kind: Step, Target: 3633}}}, // 3634 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                              // 3635 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3637, Set: 126}}},                 // 3636 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 325}}},                // 3637 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3639, Set: 301}}},                 // 3638 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3640, Callee: 154}}},                // 3639 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3641, Set: 60}}},                  // 3640 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3642, Callee: 288}}},                // 3641 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                              // 3642 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3644, Set: 127}}},                 // 3643 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3645, Callee: 325}}},                // 3644 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3646, Set: 306}}},                 // 3645 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 154}}},                // 3646 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3648, Set: 60}}},                  // 3647 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3649, Callee: 290}}},                // 3648 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                              // 3649 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3651, Set: 128}}},                 // 3650 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3652, Callee: 325}}},                // 3651 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3653, Set: 301}}},                 // 3652 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3654, Callee: 154}}},                // 3653 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3655, Set: 60}}},                  // 3654 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3656, Callee: 288}}},                // 3655 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                              // 3656 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3658, Set: 131}}},                 // 3657 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 325}}},                // 3658 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3660, Set: 307}}},                 // 3659 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3661, Callee: 154}}},                // 3660 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3662, Set: 60}}},                  // 3661 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3663, Callee: 288}}},                // 3662 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                              // 3663 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3665, Set: 132}}},                 // 3664 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3666, Set: 310}}},                 // 3665 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3667, Callee: 325}}},                // 3666 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3668, Set: 311}}},                 // 3667 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3669, Callee: 154}}},                // 3668 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3670, Set: 60}}},                  // 3669 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3671, Callee: 286}}},                // 3670 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                              // 3671 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3673, Set: 133}}},                 // 3672 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3674, Callee: 325}}},                // 3673 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3675, Set: 301}}},                 // 3674 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3676, Callee: 154}}},                // 3675 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3677, Set: 60}}},                  // 3676 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3678, Callee: 289}}},                // 3677 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                              // 3678 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3680, Set: 134}}},                 // 3679 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3681, Callee: 325}}},                // 3680 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3682, Set: 60}}},                  // 3681 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3683, Callee: 286}}},                // 3682 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                              // 3683 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3685, Set: 135}}},                 // 3684 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3686, Callee: 325}}},                // 3685 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3687, Set: 307}}},                 // 3686 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3689, Callee: 283}}},                // 3687 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3690, Callee: 281}}},                // 3688 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3688}, {Kind: Step, Target: 3690}}}, // 3689 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3691}}},                             // 3690 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3692, Set: 60}}},                  // 3691 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3693, Callee: 282}}},                // 3692 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                              // 3693 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3695, Set: 330}}},                 // 3694 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3699, Set: 305}}},                 // 3695 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3697, Set: 30}}},                  // 3696 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3700, Set: 114}}},                 // 3697 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3700, Callee: 127}}},                // 3698 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3696}, {Kind: Step, Target: 3698}}}, // 3699 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                              // 3700 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3702, Set: 331}}},                 // 3701 sqsSinkMode
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3703, Callee: 182}}},                // 3702 sqsSinkMode
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                              // 3703 sqsSinkMode
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3709, Callee: 160}}},                // 3704 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3706, Set: 240}}},                 // 3705 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3708, Callee: 160}}},                // 3706 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3705}}},                             // 3707 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3711}}},                             // 3708 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3707}, {Kind: Step, Target: 3710}}}, // 3709 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3714}}},                             // 3710 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3709}}},                             // 3711 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3713, Set: 228}}},                 // 3712 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3715, Set: 330}}},                 // 3713 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3712}, {Kind: Step, Target: 3715}}}, // 3714 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3718}}},                             // 3715 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 20}}},                  // 3716 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3704}, {Kind: Step, Target: 3716}}}, // 3717 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                              // 3718 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3720, Set: 129}}},                 // 3719 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3721, Callee: 325}}},                // 3720 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3722, Set: 60}}},                  // 3721 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3723, Callee: 304}}},                // 3722 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                              // 3723 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3725, Set: 72}}},                  // 3724 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3726, Callee: 325}}},                // 3725 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3727, Set: 60}}},                  // 3726 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3728, Callee: 286}}},                // 3727 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                              // 3728 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3730, Set: 315}}},                 // 3729 noAckMode
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3731, Callee: 182}}},                // 3730 noAckMode
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                              // 3731 noAckMode
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 3733, Set: 263}}},                 // 3732 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3734, Callee: 184}}},                // 3733 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3735, Callee: 183}}},                // 3734 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3736, Callee: 182}}},                // 3735 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                              // 3736 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3740, Callee: 286}}},                // 3737 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3740, Callee: 287}}},                // 3738 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3737}, {Kind: Step, Target: 3738}}}, // 3739 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                              // 3740 brokerMode
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 3742, Set: 314}}},                 // 3741 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3745, Callee: 149}}},                // 3742 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3746, Callee: 182}}},                // 3743 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3746, Callee: 287}}},                // 3744 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3743}, {Kind: Step, Target: 3744}}}, // 3745 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                              // 3746 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3751, Callee: 286}}},                // 3747 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3749, Set: 332}}},                 // 3748 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3751, Callee: 287}}},                // 3749 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3747}, {Kind: Step, Target: 3748}}}, // 3750 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                              // 3751 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 292}}},                // 3752 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 293}}},                // 3753 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 294}}},                // 3754 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 295}}},                // 3755 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 296}}},                // 3756 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3752}, {Kind: Step, Target: 3753}, {Kind: Step, Target: 3754}, {Kind: Step, Target: 3755}, {Kind: Step, Target: 3756}}}, // 3757 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 3758 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3760, Set: 140}}},                                                                         // 3759 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 325}}},                                                                        // 3760 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3762, Set: 333}}},                                                                         // 3761 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3763, Set: 28}}},                                                                          // 3762 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3764, Set: 334}}},                                                                         // 3763 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3765, Callee: 154}}},                                                                        // 3764 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3766, Callee: 298}}},                                                                        // 3765 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3767, Callee: 301}}},                                                                        // 3766 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3767 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3769, Set: 141}}},                                                                         // 3768 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 325}}},                                                                        // 3769 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3771, Set: 333}}},                                                                         // 3770 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3772, Set: 28}}},                                                                          // 3771 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3773, Set: 334}}},                                                                         // 3772 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3774, Callee: 154}}},                                                                        // 3773 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3781, Callee: 298}}},                                                                        // 3774 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 32}}},                                                                          // 3775 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3778, Set: 335}}},                                                                         // 3776 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3779, Callee: 300}}},                                                                        // 3777 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3777}, {Kind: Step, Target: 3779}}},                                                         // 3778 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3780}}},                                                                                     // 3779 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3782, Callee: 297}}},                                                                        // 3780 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3775}, {Kind: Step, Target: 3782}}},                                                         // 3781 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3783}}},                                                                                     // 3782 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3784, Callee: 301}}},                                                                        // 3783 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3784 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3786, Set: 142}}},                                                                         // 3785 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3787, Callee: 325}}},                                                                        // 3786 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3788, Set: 333}}},                                                                         // 3787 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3789, Set: 28}}},                                                                          // 3788 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3790, Set: 334}}},                                                                         // 3789 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3791, Callee: 154}}},                                                                        // 3790 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3795, Callee: 298}}},                                                                        // 3791 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3793, Set: 32}}},                                                                          // 3792 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3794, Set: 335}}},                                                                         // 3793 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 297}}},                                                                        // 3794 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3792}, {Kind: Step, Target: 3796}}},                                                         // 3795 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3797}}},                                                                                     // 3796 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3798, Callee: 301}}},                                                                        // 3797 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3798 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3800, Set: 143}}},                                                                         // 3799 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3801, Callee: 325}}},                                                                        // 3800 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3802, Set: 333}}},                                                                         // 3801 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3803, Set: 28}}},                                                                          // 3802 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3804, Set: 336}}},                                                                         // 3803 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3805, Callee: 154}}},                                                                        // 3804 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3811, Callee: 298}}},                                                                        // 3805 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3807, Set: 32}}},                                                                          // 3806 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3808, Set: 335}}},                                                                         // 3807 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3809, Callee: 300}}},                                                                        // 3808 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3810, Callee: 297}}},                                                                        // 3809 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3812}}},                                                                                     // 3810 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3806}, {Kind: Step, Target: 3812}}},                                                         // 3811 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3813}}},                                                                                     // 3812 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3814, Callee: 301}}},                                                                        // 3813 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 3814 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3816, Set: 337}}},                                                                         // 3815 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3817, Set: 32}}},                                                                          // 3816 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3818, Set: 338}}},                                                                         // 3817 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3819, Callee: 325}}},                                                                        // 3818 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3820, Set: 334}}},                                                                         // 3819 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3821, Callee: 154}}},                                                                        // 3820 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3822, Callee: 298}}},                                                                        // 3821 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3823, Set: 339}}},                                                                         // 3822 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3824, Set: 20}}},                                                                          // 3823 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3825, Set: 340}}},                                                                         // 3824 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3826, Callee: 325}}},                                                                        // 3825 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3827, Callee: 302}}},                                                                        // 3826 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 3827 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3829, Set: 341}}},                                                                         // 3828 conflictAction
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3830, Set: 342}}},                                                                         // 3829 conflictAction
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 3830 conflictAction
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3832, Set: 300}}},                                                                         // 3831 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3833, Set: 242}}},                                                                         // 3832 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3838, Callee: 299}}},                                                                        // 3833 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3835, Set: 41}}},                                                                          // 3834 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3837, Callee: 299}}},                                                                        // 3835 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3834}}},                                                                                     // 3836 valuesMap
 	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3840}}},                                                                                     // 3837 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3836}}},                                                                                     // 3838 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3841, Set: 41}}},                                                                          // 3839 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3839}, {Kind: Step, Target: 3841}}},                                                         // 3840 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3842}}},                                                                                     // 3841 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3843, Set: 243}}},                                                                         // 3842 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 3843 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3845, Set: 20}}},                                                                          // 3844 valueItem
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3846, Set: 182}}},                                                                         // 3845 valueItem
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3847, Callee: 127}}},                                                                        // 3846 valueItem
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 3847 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3849, Set: 40}}},                                                                          // 3848 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3854, Set: 20}}},                                                                          // 3849 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3851, Set: 41}}},                                                                          // 3850 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3853, Set: 20}}},                                                                          // 3851 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3850}}},                                                                                     // 3852 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3856}}},                                                                                     // 3853 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3852}, {Kind: Step, Target: 3855}}},                                                         // 3854 conflictTarget
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3836}, {Kind: Step, Target: 3839}}},                                                         // 3838 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3842}}},                                                                                     // 3839 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3838}}},                                                                                     // 3840 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3843, Set: 41}}},                                                                          // 3841 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3841}, {Kind: Step, Target: 3843}}},                                                         // 3842 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3844}}},                                                                                     // 3843 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3845, Set: 243}}},                                                                         // 3844 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 3845 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3847, Set: 20}}},                                                                          // 3846 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3848, Set: 182}}},                                                                         // 3847 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3849, Callee: 127}}},                                                                        // 3848 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 3849 valueItem
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3851, Set: 40}}},                                                                          // 3850 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3856, Set: 20}}},                                                                          // 3851 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3853, Set: 41}}},                                                                          // 3852 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3855, Set: 20}}},                                                                          // 3853 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3852}}},                                                                                     // 3854 conflictTarget
 	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3858}}},                                                                                     // 3855 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3854}}},                                                                                     // 3856 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3859, Set: 41}}},                                                                          // 3857 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3857}, {Kind: Step, Target: 3859}}},                                                         // 3858 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3860}}},                                                                                     // 3859 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3861, Set: 42}}},                                                                          // 3860 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 3861 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3863, Set: 6}}},                                                                           // 3862 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3864, Set: 77}}},                                                                          // 3863 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3865, Set: 158}}},                                                                         // 3864 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 3866, Callee: 148}}},                                                                        // 3865 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 3866 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3868, Set: 198}}},                                                                         // 3867 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3869, Set: 259}}},                                                                         // 3868 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3870, Callee: 150}}},                                                                        // 3869 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 77}}},                                                                          // 3870 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3872, Set: 245}}},                                                                         // 3871 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3873, Callee: 152}}},                                                                        // 3872 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 3873 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3875, Set: 98}}},                                                                          // 3874 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3876, Callee: 325}}},                                                                        // 3875 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3877, Set: 343}}},                                                                         // 3876 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3878, Callee: 127}}},                                                                        // 3877 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3879, Set: 97}}},                                                                          // 3878 httpSink
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3854}, {Kind: Step, Target: 3857}}},                                                         // 3856 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3860}}},                                                                                     // 3857 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3856}}},                                                                                     // 3858 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3861, Set: 41}}},                                                                          // 3859 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3859}, {Kind: Step, Target: 3861}}},                                                         // 3860 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3862}}},                                                                                     // 3861 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3863, Set: 42}}},                                                                          // 3862 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 3863 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3865, Set: 6}}},                                                                           // 3864 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3866, Set: 77}}},                                                                          // 3865 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 158}}},                                                                         // 3866 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 3868, Callee: 148}}},                                                                        // 3867 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 3868 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3870, Set: 198}}},                                                                         // 3869 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 259}}},                                                                         // 3870 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3872, Callee: 150}}},                                                                        // 3871 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3873, Set: 77}}},                                                                          // 3872 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3874, Set: 245}}},                                                                         // 3873 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3875, Callee: 152}}},                                                                        // 3874 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 3875 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3877, Set: 98}}},                                                                          // 3876 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3878, Callee: 325}}},                                                                        // 3877 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3879, Set: 343}}},                                                                         // 3878 httpSink
 	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3880, Callee: 127}}},                                                                        // 3879 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3881, Set: 60}}},                                                                          // 3880 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3882, Callee: 304}}},                                                                        // 3881 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 3882 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3884, Set: 263}}},                                                                         // 3883 requestMode
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3885, Callee: 182}}},                                                                        // 3884 requestMode
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 3885 requestMode
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3887, Set: 94}}},                                                                          // 3886 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3888, Set: 39}}},                                                                          // 3887 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3889, Callee: 319}}},                                                                        // 3888 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3890, Set: 60}}},                                                                          // 3889 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3891, Callee: 287}}},                                                                        // 3890 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 3891 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3893, Set: 158}}},                                                                         // 3892 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3894, Set: 77}}},                                                                          // 3893 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3895, Set: 280}}},                                                                         // 3894 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3896, Callee: 148}}},                                                                        // 3895 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3897, Set: 77}}},                                                                          // 3896 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3898, Set: 245}}},                                                                         // 3897 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3899, Callee: 152}}},                                                                        // 3898 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 3899 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3901, Set: 165}}},                                                                         // 3900 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3902, Callee: 341}}},                                                                        // 3901 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3907, Callee: 308}}},                                                                        // 3902 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3904, Set: 41}}},                                                                          // 3903 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3906, Callee: 308}}},                                                                        // 3904 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3903}}},                                                                                     // 3905 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3909}}},                                                                                     // 3906 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3905}, {Kind: Step, Target: 3908}}},                                                         // 3907 alterEmitter
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3881, Set: 97}}},                                                                          // 3880 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3882, Callee: 127}}},                                                                        // 3881 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3883, Set: 60}}},                                                                          // 3882 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3884, Callee: 304}}},                                                                        // 3883 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 3884 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3886, Set: 263}}},                                                                         // 3885 requestMode
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3887, Callee: 182}}},                                                                        // 3886 requestMode
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 3887 requestMode
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3889, Set: 94}}},                                                                          // 3888 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3890, Set: 39}}},                                                                          // 3889 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3891, Callee: 319}}},                                                                        // 3890 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3892, Set: 60}}},                                                                          // 3891 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3893, Callee: 287}}},                                                                        // 3892 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 3893 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3895, Set: 158}}},                                                                         // 3894 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3896, Set: 77}}},                                                                          // 3895 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3897, Set: 280}}},                                                                         // 3896 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3898, Callee: 148}}},                                                                        // 3897 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3899, Set: 77}}},                                                                          // 3898 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3900, Set: 245}}},                                                                         // 3899 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3901, Callee: 152}}},                                                                        // 3900 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 3901 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3903, Set: 165}}},                                                                         // 3902 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3904, Callee: 341}}},                                                                        // 3903 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3909, Callee: 308}}},                                                                        // 3904 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3906, Set: 41}}},                                                                          // 3905 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3908, Callee: 308}}},                                                                        // 3906 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3905}}},                                                                                     // 3907 alterEmitter
 	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3911}}},                                                                                     // 3908 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3907}}},                                                                                     // 3909 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3912, Set: 344}}},                                                                         // 3910 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3910}, {Kind: Step, Target: 3912}}},                                                         // 3911 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                                                      // 3912 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 199}}},                                                                        // 3913 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3915, Set: 16}}},                                                                          // 3914 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3923, Set: 28}}},                                                                          // 3915 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3924, Callee: 272}}},                                                                        // 3916 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3918, Callee: 291}}},                                                                        // 3917 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3919, Set: 60}}},                                                                          // 3918 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 304}}},                                                                        // 3919 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3924}}},                                                                                     // 3920 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3924, Callee: 303}}},                                                                        // 3921 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3924, Callee: 305}}},                                                                        // 3922 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3916}, {Kind: Step, Target: 3917}, {Kind: Step, Target: 3921}, {Kind: Step, Target: 3922}}}, // 3923 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3942}}},                                                                                     // 3924 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3926, Set: 16}}},                                                                          // 3925 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3927, Set: 60}}},                                                                          // 3926 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 309}}},                                                                        // 3927 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 16}}},                                                                          // 3928 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3930, Set: 94}}},                                                                          // 3929 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 325}}},                                                                        // 3930 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3932, Set: 16}}},                                                                          // 3931 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3933, Set: 79}}},                                                                          // 3932 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3934, Set: 70}}},                                                                          // 3933 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 323}}},                                                                        // 3934 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3936, Set: 52}}},                                                                          // 3935 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3942, Set: 79}}},                                                                          // 3936 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 16}}},                                                                          // 3937 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 181}}},                                                                        // 3938 emitterOperation
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3907}, {Kind: Step, Target: 3910}}},                                                         // 3909 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3913}}},                                                                                     // 3910 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3909}}},                                                                                     // 3911 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3914, Set: 344}}},                                                                         // 3912 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3912}, {Kind: Step, Target: 3914}}},                                                         // 3913 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                                                      // 3914 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 199}}},                                                                        // 3915 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3917, Set: 16}}},                                                                          // 3916 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3925, Set: 28}}},                                                                          // 3917 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3926, Callee: 272}}},                                                                        // 3918 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 291}}},                                                                        // 3919 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3921, Set: 60}}},                                                                          // 3920 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3922, Callee: 304}}},                                                                        // 3921 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3926}}},                                                                                     // 3922 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3926, Callee: 303}}},                                                                        // 3923 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3926, Callee: 305}}},                                                                        // 3924 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3918}, {Kind: Step, Target: 3919}, {Kind: Step, Target: 3923}, {Kind: Step, Target: 3924}}}, // 3925 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3944}}},                                                                                     // 3926 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3928, Set: 16}}},                                                                          // 3927 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 60}}},                                                                          // 3928 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 309}}},                                                                        // 3929 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3931, Set: 16}}},                                                                          // 3930 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3932, Set: 94}}},                                                                          // 3931 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 325}}},                                                                        // 3932 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3934, Set: 16}}},                                                                          // 3933 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 79}}},                                                                          // 3934 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3936, Set: 70}}},                                                                          // 3935 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 323}}},                                                                        // 3936 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 52}}},                                                                          // 3937 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3944, Set: 79}}},                                                                          // 3938 emitterOperation
 	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3940, Set: 16}}},                                                                          // 3939 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 302}}},                                                                        // 3940 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3913}, {Kind: Step, Target: 3914}, {Kind: Step, Target: 3925}, {Kind: Step, Target: 3928}, {Kind: Step, Target: 3931}, {Kind: Step, Target: 3935}, {Kind: Step, Target: 3937}, {Kind: Step, Target: 3939}}}, // 3941 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},               // 3942 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3950, Callee: 288}}}, // 3943 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3950, Callee: 289}}}, // 3944 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3946, Set: 332}}},  // 3945 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3950, Callee: 287}}}, // 3946 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3950, Callee: 282}}}, // 3947 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3950, Callee: 304}}}, // 3948 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3943}, {Kind: Step, Target: 3944}, {Kind: Step, Target: 3945}, {Kind: Step, Target: 3947}, {Kind: Step, Target: 3948}}}, // 3949 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3950 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Refuse, Target: 3952, Set: 345}}},  // 3951 word
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3952 word
-	{Rule: 311, Edges: []Edge{{Kind: Refuse, Target: 3954, Set: 345}}},  // 3953 name
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3954 name
-	{Rule: 312, Edges: []Edge{{Kind: Refuse, Target: 3956, Set: 346}}},  // 3955 relayName
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3956 relayName
-	{Rule: 313, Edges: []Edge{{Kind: Refuse, Target: 3958, Set: 347}}},  // 3957 ident
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3958 ident
-	{Rule: 314, Edges: []Edge{{Kind: Refuse, Target: 3960, Set: 348}}},  // 3959 instantWord
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3960 instantWord
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 3962, Callee: 311}}}, // 3961 freshName
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3962 freshName
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 312}}}, // 3963 freshRelay
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3964 freshRelay
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3966, Callee: 311}}}, // 3965 freshField
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3966 freshField
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3968, Callee: 311}}}, // 3967 field
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3968 field
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3970, Callee: 311}}}, // 3969 schemaRef
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3970 schemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3972, Callee: 311}}}, // 3971 jsonWireSchemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3972 jsonWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3974, Callee: 311}}}, // 3973 cborWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3974 cborWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3976, Callee: 311}}}, // 3975 avroWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3976 avroWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3978, Callee: 311}}}, // 3977 codecRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3978 codecRef
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 3980, Callee: 311}}}, // 3979 resourceRef
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},               // 3980 resourceRef
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 311}}}, // 3981 clientRef
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},               // 3982 clientRef
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 3984, Callee: 311}}}, // 3983 vhostRef
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},               // 3984 vhostRef
-	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 3986, Callee: 311}}}, // 3985 endpointRef
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},               // 3986 endpointRef
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 3988, Callee: 311}}}, // 3987 signalingRef
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},               // 3988 signalingRef
-	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 311}}}, // 3989 branchRef
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},               // 3990 branchRef
-	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 3992, Callee: 312}}}, // 3991 relayRef
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},               // 3992 relayRef
-	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 311}}}, // 3993 ingestorRef
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},               // 3994 ingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 3996, Callee: 311}}}, // 3995 reingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},               // 3996 reingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 3998, Callee: 311}}}, // 3997 junctionRef
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},               // 3998 junctionRef
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4000, Callee: 311}}}, // 3999 deduplicatorRef
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},               // 4000 deduplicatorRef
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 311}}}, // 4001 reordererRef
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},               // 4002 reordererRef
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4004, Callee: 311}}}, // 4003 windowRef
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},               // 4004 windowRef
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 311}}}, // 4005 correlatorRef
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},               // 4006 correlatorRef
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4008, Callee: 311}}}, // 4007 inferencerRef
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},               // 4008 inferencerRef
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4010, Callee: 311}}}, // 4009 wasmRef
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},               // 4010 wasmRef
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 311}}}, // 4011 generatorRef
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},               // 4012 generatorRef
-	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4014, Callee: 311}}}, // 4013 emitterRef
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},               // 4014 emitterRef
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4016, Callee: 311}}}, // 4015 placementRef
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},               // 4016 placementRef
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4018, Callee: 311}}}, // 4017 hashMapRef
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},               // 4018 hashMapRef
-	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4020, Callee: 311}}}, // 4019 udfRef
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},               // 4020 udfRef
-	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 311}}}, // 4021 nodeMember
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},               // 4022 nodeMember
-	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4024, Callee: 311}}}, // 4023 domainRef
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},               // 4024 domainRef
-	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 311}}}, // 4025 userRef
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},               // 4026 userRef
-	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4028, Callee: 311}}}, // 4027 tokenRef
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},               // 4028 tokenRef
-	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 311}}}, // 4029 subscriptionRef
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},               // 4030 subscriptionRef
-	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4032, Callee: 158}}}, // 4031 nodeRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},               // 4032 nodeRef
-	{Rule: 350}, // 4033 nodeRef
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 181}}},                                                                        // 3940 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3942, Set: 16}}},                                                                          // 3941 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 302}}},                                                                        // 3942 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3915}, {Kind: Step, Target: 3916}, {Kind: Step, Target: 3927}, {Kind: Step, Target: 3930}, {Kind: Step, Target: 3933}, {Kind: Step, Target: 3937}, {Kind: Step, Target: 3939}, {Kind: Step, Target: 3941}}}, // 3943 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},               // 3944 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 288}}}, // 3945 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 289}}}, // 3946 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3948, Set: 332}}},  // 3947 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 287}}}, // 3948 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 282}}}, // 3949 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 304}}}, // 3950 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3945}, {Kind: Step, Target: 3946}, {Kind: Step, Target: 3947}, {Kind: Step, Target: 3949}, {Kind: Step, Target: 3950}}}, // 3951 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3952 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Refuse, Target: 3954, Set: 345}}},  // 3953 word
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3954 word
+	{Rule: 311, Edges: []Edge{{Kind: Refuse, Target: 3956, Set: 345}}},  // 3955 name
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3956 name
+	{Rule: 312, Edges: []Edge{{Kind: Refuse, Target: 3958, Set: 346}}},  // 3957 relayName
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3958 relayName
+	{Rule: 313, Edges: []Edge{{Kind: Refuse, Target: 3960, Set: 347}}},  // 3959 ident
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3960 ident
+	{Rule: 314, Edges: []Edge{{Kind: Refuse, Target: 3962, Set: 348}}},  // 3961 instantWord
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3962 instantWord
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 311}}}, // 3963 freshName
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3964 freshName
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3966, Callee: 312}}}, // 3965 freshRelay
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3966 freshRelay
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3968, Callee: 311}}}, // 3967 freshField
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3968 freshField
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3970, Callee: 311}}}, // 3969 field
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3970 field
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3972, Callee: 311}}}, // 3971 schemaRef
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3972 schemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3974, Callee: 311}}}, // 3973 jsonWireSchemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3974 jsonWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3976, Callee: 311}}}, // 3975 cborWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3976 cborWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3978, Callee: 311}}}, // 3977 avroWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3978 avroWireSchemaRef
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3980, Callee: 311}}}, // 3979 codecRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3980 codecRef
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 311}}}, // 3981 resourceRef
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},               // 3982 resourceRef
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 3984, Callee: 311}}}, // 3983 clientRef
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},               // 3984 clientRef
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 3986, Callee: 311}}}, // 3985 vhostRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},               // 3986 vhostRef
+	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 3988, Callee: 311}}}, // 3987 endpointRef
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},               // 3988 endpointRef
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 311}}}, // 3989 signalingRef
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},               // 3990 signalingRef
+	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 3992, Callee: 311}}}, // 3991 branchRef
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},               // 3992 branchRef
+	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 312}}}, // 3993 relayRef
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},               // 3994 relayRef
+	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 3996, Callee: 311}}}, // 3995 ingestorRef
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},               // 3996 ingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 3998, Callee: 311}}}, // 3997 reingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},               // 3998 reingestorRef
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4000, Callee: 311}}}, // 3999 junctionRef
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},               // 4000 junctionRef
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 311}}}, // 4001 deduplicatorRef
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},               // 4002 deduplicatorRef
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4004, Callee: 311}}}, // 4003 reordererRef
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},               // 4004 reordererRef
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 311}}}, // 4005 windowRef
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},               // 4006 windowRef
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4008, Callee: 311}}}, // 4007 correlatorRef
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},               // 4008 correlatorRef
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4010, Callee: 311}}}, // 4009 inferencerRef
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},               // 4010 inferencerRef
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 311}}}, // 4011 wasmRef
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},               // 4012 wasmRef
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4014, Callee: 311}}}, // 4013 generatorRef
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},               // 4014 generatorRef
+	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4016, Callee: 311}}}, // 4015 emitterRef
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},               // 4016 emitterRef
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4018, Callee: 311}}}, // 4017 placementRef
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},               // 4018 placementRef
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4020, Callee: 311}}}, // 4019 hashMapRef
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},               // 4020 hashMapRef
+	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 311}}}, // 4021 udfRef
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},               // 4022 udfRef
+	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4024, Callee: 311}}}, // 4023 nodeMember
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},               // 4024 nodeMember
+	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 311}}}, // 4025 domainRef
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},               // 4026 domainRef
+	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4028, Callee: 311}}}, // 4027 userRef
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},               // 4028 userRef
+	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 311}}}, // 4029 tokenRef
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},               // 4030 tokenRef
+	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4032, Callee: 311}}}, // 4031 subscriptionRef
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},               // 4032 subscriptionRef
+	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4034, Callee: 158}}}, // 4033 nodeRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},               // 4034 nodeRef
+	{Rule: 350}, // 4035 nodeRef
 }

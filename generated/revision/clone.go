@@ -590,6 +590,7 @@ func (v *Client) Clone() *Client {
 	for i := range c.Settings {
 		c.Settings[i] = *v.Settings[i].Clone()
 	}
+	c.Signaling = v.Signaling.Clone()
 	return &c
 }
 
@@ -601,6 +602,43 @@ func (v *Endpoint) Clone() *Endpoint {
 	c := *v
 	c.Hosts = slices.Clone(v.Hosts)
 	c.Senders = v.Senders.Clone()
+	c.Signaling = v.Signaling.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Signaling) Clone() *Signaling {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Document != nil {
+		copied := *v.Document
+		c.Document = &copied
+	}
+	c.Sent = v.Sent.Clone()
+	c.Awaited = v.Awaited.Clone()
+	c.Fail = slices.Clone(v.Fail)
+	c.Steps = slices.Clone(v.Steps)
+	for i := range c.Steps {
+		c.Steps[i] = *v.Steps[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SignalingStep) Clone() *SignalingStep {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Send = slices.Clone(v.Send)
+	c.Matchers = slices.Clone(v.Matchers)
+	c.Fail = slices.Clone(v.Fail)
+	if v.Capture != nil {
+		copied := *v.Capture
+		c.Capture = &copied
+	}
 	return &c
 }
 
@@ -742,6 +780,33 @@ func (v *Delivery) Clone() *Delivery {
 	}
 	c := *v
 	c.Retry = *v.Retry.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HTTPSource) Clone() *HTTPSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *WebsocketsSource) Clone() *WebsocketsSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HTTPSink) Clone() *HTTPSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -1245,6 +1310,10 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *RedisSource:
 		return v.Clone()
+	case *HTTPSource:
+		return v.Clone()
+	case *WebsocketsSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1284,6 +1353,8 @@ func CloneSink(value Sink) Sink {
 	case *MQTTSink:
 		return v.Clone()
 	case *RedisSink:
+		return v.Clone()
+	case *HTTPSink:
 		return v.Clone()
 	}
 	return nil

@@ -1026,9 +1026,19 @@ func (v *Setting) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Client) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 4)
+	if v.Signaling != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Client) Encode() ([]byte, error) {
-	return canonical.Encode("Client", revisionwire.NewRootClient, v.ToWire)
+	return canonical.Encode("Client", canonical.Root[revisionwire.Client](v.WireSize()), v.ToWire)
 }
 
 // DecodeClient reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1052,6 +1062,12 @@ func (v *Endpoint) WireSize() canonical.Size {
 	if v.Senders != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if v.Sockets {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if v.Signaling != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
 	return size
 }
 
@@ -1071,6 +1087,44 @@ func DecodeEndpoint(data []byte) (*Endpoint, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Endpoint) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Signaling) Encode() ([]byte, error) {
+	return canonical.Encode("Signaling", revisionwire.NewRootSignaling, v.ToWire)
+}
+
+// DecodeSignaling reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSignaling(data []byte) (*Signaling, error) {
+	v := new(Signaling)
+	if err := canonical.Decode("Signaling", data, revisionwire.ReadRootSignaling, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Signaling) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SignalingStep) Encode() ([]byte, error) {
+	return canonical.Encode("SignalingStep", revisionwire.NewRootSignalingStep, v.ToWire)
+}
+
+// DecodeSignalingStep reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSignalingStep(data []byte) (*SignalingStep, error) {
+	v := new(SignalingStep)
+	if err := canonical.Decode("SignalingStep", data, revisionwire.ReadRootSignalingStep, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SignalingStep) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -1347,6 +1401,63 @@ func DecodeDelivery(data []byte) (*Delivery, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Delivery) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HTTPSource) Encode() ([]byte, error) {
+	return canonical.Encode("HTTPSource", revisionwire.NewRootHTTPSource, v.ToWire)
+}
+
+// DecodeHTTPSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHTTPSource(data []byte) (*HTTPSource, error) {
+	v := new(HTTPSource)
+	if err := canonical.Decode("HTTPSource", data, revisionwire.ReadRootHTTPSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HTTPSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *WebsocketsSource) Encode() ([]byte, error) {
+	return canonical.Encode("WebsocketsSource", revisionwire.NewRootWebsocketsSource, v.ToWire)
+}
+
+// DecodeWebsocketsSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeWebsocketsSource(data []byte) (*WebsocketsSource, error) {
+	v := new(WebsocketsSource)
+	if err := canonical.Decode("WebsocketsSource", data, revisionwire.ReadRootWebsocketsSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *WebsocketsSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HTTPSink) Encode() ([]byte, error) {
+	return canonical.Encode("HTTPSink", revisionwire.NewRootHTTPSink, v.ToWire)
+}
+
+// DecodeHTTPSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHTTPSink(data []byte) (*HTTPSink, error) {
+	v := new(HTTPSink)
+	if err := canonical.Decode("HTTPSink", data, revisionwire.ReadRootHTTPSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HTTPSink) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -487,6 +487,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Endpoint).Equal,
 		})
 	})
+	t.Run("Signaling", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Signaling]{
+			Clone:  (*revision.Signaling).Clone,
+			Decode: revision.DecodeSignaling,
+			Draw:   revisiontest.Signaling(),
+			Encode: (*revision.Signaling).Encode,
+			Equal:  (*revision.Signaling).Equal,
+		})
+	})
+	t.Run("SignalingStep", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SignalingStep]{
+			Clone:  (*revision.SignalingStep).Clone,
+			Decode: revision.DecodeSignalingStep,
+			Draw:   revisiontest.SignalingStep(),
+			Encode: (*revision.SignalingStep).Encode,
+			Equal:  (*revision.SignalingStep).Equal,
+		})
+	})
 	t.Run("Senders", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Senders]{
 			Clone:  (*revision.Senders).Clone,
@@ -611,6 +629,33 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   revisiontest.Delivery(),
 			Encode: (*revision.Delivery).Encode,
 			Equal:  (*revision.Delivery).Equal,
+		})
+	})
+	t.Run("HTTPSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HTTPSource]{
+			Clone:  (*revision.HTTPSource).Clone,
+			Decode: revision.DecodeHTTPSource,
+			Draw:   revisiontest.HTTPSource(),
+			Encode: (*revision.HTTPSource).Encode,
+			Equal:  (*revision.HTTPSource).Equal,
+		})
+	})
+	t.Run("WebsocketsSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WebsocketsSource]{
+			Clone:  (*revision.WebsocketsSource).Clone,
+			Decode: revision.DecodeWebsocketsSource,
+			Draw:   revisiontest.WebsocketsSource(),
+			Encode: (*revision.WebsocketsSource).Encode,
+			Equal:  (*revision.WebsocketsSource).Equal,
+		})
+	})
+	t.Run("HTTPSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HTTPSink]{
+			Clone:  (*revision.HTTPSink).Clone,
+			Decode: revision.DecodeHTTPSink,
+			Draw:   revisiontest.HTTPSink(),
+			Encode: (*revision.HTTPSink).Encode,
+			Equal:  (*revision.HTTPSink).Equal,
 		})
 	})
 	t.Run("EndpointSource", func(t *testing.T) {

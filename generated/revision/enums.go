@@ -17,22 +17,30 @@ const (
 	RecordAttributeTombstone
 	// A STRING in Base64.
 	RecordAttributeKeyBase64
+	// A STRING; of a request.
+	RecordAttributeMethod
+	// A STRING; of a request.
+	RecordAttributePath
 )
 
 // recordAttributeTotal is the number of values of RecordAttribute.
-const recordAttributeTotal = 4
+const recordAttributeTotal = 6
 
 var recordAttributeNames = [recordAttributeTotal]string{
 	"KEY",
 	"TIMESTAMP",
 	"TOMBSTONE",
 	"KEY_BASE64",
+	"METHOD",
+	"PATH",
 }
 var recordAttributeTexts = [recordAttributeTotal]string{
 	"KEY",
 	"TIMESTAMP",
 	"TOMBSTONE",
 	"KEY_BASE64",
+	"METHOD",
+	"PATH",
 }
 
 // Valid tells whether v is a declared value.

@@ -540,7 +540,8 @@ func (a *Client) Equal(b *Client) bool {
 		a.Mount.Equal(b.Mount) &&
 		slices.EqualFunc(a.Settings, b.Settings, func(x, y Setting) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Signaling.Equal(b.Signaling)
 }
 
 // Equal compares all fields deeply.
@@ -553,7 +554,38 @@ func (a *Endpoint) Equal(b *Endpoint) bool {
 		slices.Equal(a.Hosts, b.Hosts) &&
 		a.Path == b.Path &&
 		a.Secure == b.Secure &&
-		a.Senders.Equal(b.Senders)
+		a.Senders.Equal(b.Senders) &&
+		a.Sockets == b.Sockets &&
+		a.Signaling.Equal(b.Signaling)
+}
+
+// Equal compares all fields deeply.
+func (a *Signaling) Equal(b *Signaling) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		(a.Document == nil) == (b.Document == nil) && (a.Document == nil || *a.Document == *b.Document) &&
+		a.Sent.Equal(b.Sent) &&
+		a.Awaited.Equal(b.Awaited) &&
+		slices.Equal(a.Fail, b.Fail) &&
+		a.AcceptData == b.AcceptData &&
+		slices.EqualFunc(a.Steps, b.Steps, func(x, y SignalingStep) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Timeout == b.Timeout
+}
+
+// Equal compares all fields deeply.
+func (a *SignalingStep) Equal(b *SignalingStep) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.Equal(a.Send, b.Send) &&
+		slices.Equal(a.Matchers, b.Matchers) &&
+		slices.Equal(a.Fail, b.Fail) &&
+		(a.Capture == nil) == (b.Capture == nil) && (a.Capture == nil || *a.Capture == *b.Capture) &&
+		a.AcceptData == b.AcceptData
 }
 
 // Equal compares all fields deeply.
@@ -695,6 +727,34 @@ func (a *Delivery) Equal(b *Delivery) bool {
 		a.BatchTimeout == b.BatchTimeout &&
 		a.AckTimeout == b.AckTimeout &&
 		a.Retry.Equal(&b.Retry)
+}
+
+// Equal compares all fields deeply.
+func (a *HTTPSource) Equal(b *HTTPSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Every == b.Every
+}
+
+// Equal compares all fields deeply.
+func (a *WebsocketsSource) Equal(b *WebsocketsSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client
+}
+
+// Equal compares all fields deeply.
+func (a *HTTPSink) Equal(b *HTTPSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.MediaType == b.MediaType &&
+		a.MaxMessages == b.MaxMessages &&
+		a.MaxBytes == b.MaxBytes
 }
 
 // Equal compares all fields deeply.
@@ -1205,6 +1265,12 @@ func EqualSource(a, b Source) bool {
 	case *RedisSource:
 		y, same := b.(*RedisSource)
 		return same && x.Equal(y)
+	case *HTTPSource:
+		y, same := b.(*HTTPSource)
+		return same && x.Equal(y)
+	case *WebsocketsSource:
+		y, same := b.(*WebsocketsSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1257,6 +1323,9 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *RedisSink:
 		y, same := b.(*RedisSink)
+		return same && x.Equal(y)
+	case *HTTPSink:
+		y, same := b.(*HTTPSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "18a98debd8f2542d6cd32e318d22ca4d59371b92756a74aa31a91612d08acdb1"
+const Fingerprint = "a05db976ec348003dc2340c7ea43c792d9255f21d1e4af35f840802f8c4119ba"

@@ -478,6 +478,8 @@ type Client struct {
 	Mount *ResourceVersion
 	// Settings: In written order.
 	Settings []Setting
+	// Signaling: Handshake of a WebSocket.
+	Signaling *Signaling
 }
 
 // Endpoint: An intake route.
@@ -494,6 +496,45 @@ type Endpoint struct {
 	Secure bool
 	// Senders: Absent when anybody may post.
 	Senders *Senders
+	// Sockets: It speaks WebSocket.
+	Sockets bool
+	// Signaling: Handshake of a WebSocket.
+	Signaling *Signaling
+}
+
+// Signaling: The handshake of a WebSocket before its data. Without Document and Sent its frames
+// are plain text.
+type Signaling struct {
+	// Name: Protocol name.
+	Name string
+	// Document: Format of frames that are documents.
+	Document *DocumentFormat
+	// Sent: Message of sent frames.
+	Sent *ProtobufWire
+	// Awaited: Message of awaited frames; present with Sent.
+	Awaited *ProtobufWire
+	// Fail: Programs that end the handshake on any frame.
+	Fail []string
+	// AcceptData: Data counts before the first step.
+	AcceptData bool
+	// Steps: In order.
+	Steps []SignalingStep
+	// Timeout: Nanoseconds for all steps.
+	Timeout int64
+}
+
+// SignalingStep: A SEND or a WAIT.
+type SignalingStep struct {
+	// Send: Programs that make one frame each.
+	Send []string
+	// Matchers: Programs that each need a frame.
+	Matchers []string
+	// Fail: Programs that end the handshake during this step.
+	Fail []string
+	// Capture: Program that makes an object for $state of the matched frame.
+	Capture *string
+	// AcceptData: Data counts after this step.
+	AcceptData bool
 }
 
 // Senders: Who may post to an endpoint.
@@ -641,6 +682,33 @@ type Delivery struct {
 	AckTimeout int64
 	// Retry: Delays between attempts.
 	Retry Retry
+}
+
+// HTTPSource: Polls of an HTTP server.
+type HTTPSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Every: Nanoseconds from one poll to the next.
+	Every int64
+}
+
+// WebsocketsSource: A WebSocket that the node opens.
+type WebsocketsSource struct {
+	// Client: Index in Clients.
+	Client uint32
+}
+
+// HTTPSink: Requests to an HTTP server. Method and path are the last attributes of the
+// construction.
+type HTTPSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// MediaType: Of one record; empty for WITHOUT BODY.
+	MediaType string
+	// MaxMessages: Most records of a request; 0 without BATCH.
+	MaxMessages uint64
+	// MaxBytes: Most bytes of the body of a BATCH.
+	MaxBytes uint64
 }
 
 // EndpointSource: Records posted to an endpoint.

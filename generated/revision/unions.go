@@ -197,11 +197,13 @@ type Source interface {
 	isSource()
 }
 
-func (*EndpointSource) isSource() {}
-func (*NatsSource) isSource()     {}
-func (*KafkaSource) isSource()    {}
-func (*MQTTSource) isSource()     {}
-func (*RedisSource) isSource()    {}
+func (*EndpointSource) isSource()   {}
+func (*NatsSource) isSource()       {}
+func (*KafkaSource) isSource()      {}
+func (*MQTTSource) isSource()       {}
+func (*RedisSource) isSource()      {}
+func (*HTTPSource) isSource()       {}
+func (*WebsocketsSource) isSource() {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -211,6 +213,8 @@ type SourceVisitor[R any] interface {
 	VisitKafkaSource(*KafkaSource) R
 	VisitMQTTSource(*MQTTSource) R
 	VisitRedisSource(*RedisSource) R
+	VisitHTTPSource(*HTTPSource) R
+	VisitWebsocketsSource(*WebsocketsSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -226,6 +230,10 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitMQTTSource(v)
 	case *RedisSource:
 		return visitor.VisitRedisSource(v)
+	case *HTTPSource:
+		return visitor.VisitHTTPSource(v)
+	case *WebsocketsSource:
+		return visitor.VisitWebsocketsSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -291,6 +299,7 @@ func (*PostgresSink) isSink() {}
 func (*MySQLSink) isSink()    {}
 func (*MQTTSink) isSink()     {}
 func (*RedisSink) isSink()    {}
+func (*HTTPSink) isSink()     {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -301,6 +310,7 @@ type SinkVisitor[R any] interface {
 	VisitMySQLSink(*MySQLSink) R
 	VisitMQTTSink(*MQTTSink) R
 	VisitRedisSink(*RedisSink) R
+	VisitHTTPSink(*HTTPSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -318,6 +328,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitMQTTSink(v)
 	case *RedisSink:
 		return visitor.VisitRedisSink(v)
+	case *HTTPSink:
+		return visitor.VisitHTTPSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -717,6 +717,9 @@ func (v *Client) ToWire(w revisionwire.Client, e *canonical.Encoder) {
 		canonical.PutStruct(e, "mount", w.NewMount, v.Mount.ToWire)
 	}
 	canonical.PutStructs(e, "settings", v.Settings, w.NewSettings, (*Setting).ToWire)
+	if v.Signaling != nil {
+		canonical.PutStruct(e, "signaling", w.NewSignaling, v.Signaling.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -728,6 +731,10 @@ func (v *Client) FromWire(w revisionwire.Client, d *canonical.Decoder) {
 		canonical.Struct(d, "mount", w.Mount, v.Mount.FromWire)
 	}
 	v.Settings = canonical.Structs(d, "settings", w.Settings, (*Setting).FromWire)
+	if w.HasSignaling() {
+		v.Signaling = new(Signaling)
+		canonical.Struct(d, "signaling", w.Signaling, v.Signaling.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -739,6 +746,12 @@ func (v *Endpoint) ToWire(w revisionwire.Endpoint, e *canonical.Encoder) {
 	w.SetSecure(v.Secure)
 	if v.Senders != nil {
 		canonical.PutStruct(e, "senders", w.NewSenders, v.Senders.ToWire)
+	}
+	if v.Sockets {
+		w.SetSockets(v.Sockets)
+	}
+	if v.Signaling != nil {
+		canonical.PutStruct(e, "signaling", w.NewSignaling, v.Signaling.ToWire)
 	}
 }
 
@@ -753,6 +766,75 @@ func (v *Endpoint) FromWire(w revisionwire.Endpoint, d *canonical.Decoder) {
 		v.Senders = new(Senders)
 		canonical.Struct(d, "senders", w.Senders, v.Senders.FromWire)
 	}
+	v.Sockets = w.Sockets()
+	if w.HasSignaling() {
+		v.Signaling = new(Signaling)
+		canonical.Struct(d, "signaling", w.Signaling, v.Signaling.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Signaling) ToWire(w revisionwire.Signaling, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	if v.Document != nil {
+		w.SetDocumentPresent(true)
+		canonical.PutEnum(e, "document", *v.Document, w.SetDocument)
+	}
+	if v.Sent != nil {
+		canonical.PutStruct(e, "sent", canonical.Sized(w.Segment(), v.Sent.WireSize(), w.SetSent), v.Sent.ToWire)
+	}
+	if v.Awaited != nil {
+		canonical.PutStruct(e, "awaited", canonical.Sized(w.Segment(), v.Awaited.WireSize(), w.SetAwaited), v.Awaited.ToWire)
+	}
+	canonical.PutTexts(e, "fail", v.Fail, w.NewFail)
+	w.SetAcceptData(v.AcceptData)
+	canonical.PutStructs(e, "steps", v.Steps, w.NewSteps, (*SignalingStep).ToWire)
+	w.SetTimeout(v.Timeout)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Signaling) FromWire(w revisionwire.Signaling, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	if w.DocumentPresent() {
+		value := canonical.Enum[DocumentFormat](d, "document", w.Document())
+		v.Document = &value
+	}
+	if w.HasSent() {
+		v.Sent = new(ProtobufWire)
+		canonical.Struct(d, "sent", w.Sent, v.Sent.FromWire)
+	}
+	if w.HasAwaited() {
+		v.Awaited = new(ProtobufWire)
+		canonical.Struct(d, "awaited", w.Awaited, v.Awaited.FromWire)
+	}
+	v.Fail = canonical.Texts(d, "fail", w.Fail)
+	v.AcceptData = w.AcceptData()
+	v.Steps = canonical.Structs(d, "steps", w.Steps, (*SignalingStep).FromWire)
+	v.Timeout = w.Timeout()
+}
+
+// ToWire fills the wire form of the record.
+func (v *SignalingStep) ToWire(w revisionwire.SignalingStep, e *canonical.Encoder) {
+	canonical.PutTexts(e, "send", v.Send, w.NewSend)
+	canonical.PutTexts(e, "matchers", v.Matchers, w.NewMatchers)
+	canonical.PutTexts(e, "fail", v.Fail, w.NewFail)
+	if v.Capture != nil {
+		w.SetCapturePresent(true)
+		e.Text("capture", *v.Capture, w.SetCapture)
+	}
+	w.SetAcceptData(v.AcceptData)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SignalingStep) FromWire(w revisionwire.SignalingStep, d *canonical.Decoder) {
+	v.Send = canonical.Texts(d, "send", w.Send)
+	v.Matchers = canonical.Texts(d, "matchers", w.Matchers)
+	v.Fail = canonical.Texts(d, "fail", w.Fail)
+	if w.CapturePresent() {
+		value := d.Text("capture", w.Capture)
+		v.Capture = &value
+	}
+	v.AcceptData = w.AcceptData()
 }
 
 // ToWire fills the wire form of the record.
@@ -986,6 +1068,44 @@ func (v *Delivery) FromWire(w revisionwire.Delivery, d *canonical.Decoder) {
 	v.BatchTimeout = w.BatchTimeout()
 	v.AckTimeout = w.AckTimeout()
 	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *HTTPSource) ToWire(w revisionwire.HTTPSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	w.SetEvery(v.Every)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HTTPSource) FromWire(w revisionwire.HTTPSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Every = w.Every()
+}
+
+// ToWire fills the wire form of the record.
+func (v *WebsocketsSource) ToWire(w revisionwire.WebsocketsSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+}
+
+// FromWire reads the wire form of the record.
+func (v *WebsocketsSource) FromWire(w revisionwire.WebsocketsSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HTTPSink) ToWire(w revisionwire.HTTPSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("media_type", v.MediaType, w.SetMediaType)
+	w.SetMaxMessages(v.MaxMessages)
+	w.SetMaxBytes(v.MaxBytes)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HTTPSink) FromWire(w revisionwire.HTTPSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.MediaType = d.Text("media_type", w.MediaType)
+	v.MaxMessages = w.MaxMessages()
+	v.MaxBytes = w.MaxBytes()
 }
 
 // ToWire fills the wire form of the record.
@@ -1528,7 +1648,7 @@ func (v *ExecutionRevision) ToWire(w revisionwire.ExecutionRevision, e *canonica
 	canonical.PutStructs(e, "relays", v.Relays, canonical.SizedList(w.Segment(), v.Relays, (*Relay).WireSize, w.SetRelays), (*Relay).ToWire)
 	canonical.PutStructs(e, "codecs", v.Codecs, canonical.SizedList(w.Segment(), v.Codecs, (*Codec).WireSize, w.SetCodecs), (*Codec).ToWire)
 	canonical.PutStructs(e, "hash_maps", v.HashMaps, w.NewHashMaps, (*HashMap).ToWire)
-	canonical.PutStructs(e, "clients", v.Clients, w.NewClients, (*Client).ToWire)
+	canonical.PutStructs(e, "clients", v.Clients, canonical.SizedList(w.Segment(), v.Clients, (*Client).WireSize, w.SetClients), (*Client).ToWire)
 	canonical.PutStructs(e, "endpoints", v.Endpoints, canonical.SizedList(w.Segment(), v.Endpoints, (*Endpoint).WireSize, w.SetEndpoints), (*Endpoint).ToWire)
 	canonical.PutStructs(e, "certificates", v.Certificates, w.NewCertificates, (*Certificate).ToWire)
 	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*Node).WireSize, w.SetNodes), (*Node).ToWire)
@@ -1801,6 +1921,10 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewMqttSource, v.ToWire)
 	case *RedisSource:
 		canonical.PutVariant(e, w.NewRedisSource, v.ToWire)
+	case *HTTPSource:
+		canonical.PutVariant(e, w.NewHttpSource, v.ToWire)
+	case *WebsocketsSource:
+		canonical.PutVariant(e, w.NewWebsocketsSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1828,6 +1952,14 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_redisSource:
 		v := new(RedisSource)
 		canonical.Variant(d, w.RedisSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_httpSource:
+		v := new(HTTPSource)
+		canonical.Variant(d, w.HttpSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_websocketsSource:
+		v := new(WebsocketsSource)
+		canonical.Variant(d, w.WebsocketsSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -1907,6 +2039,8 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewMqttSink, v.ToWire)
 	case *RedisSink:
 		canonical.PutVariant(e, w.NewRedisSink, v.ToWire)
+	case *HTTPSink:
+		canonical.PutVariant(e, w.NewHttpSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1938,6 +2072,10 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_redisSink:
 		v := new(RedisSink)
 		canonical.Variant(d, w.RedisSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_httpSink:
+		v := new(HTTPSink)
+		canonical.Variant(d, w.HttpSink, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -9,6 +9,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
 	"nervix/runtime/header"
+	"nervix/runtime/socket"
 	"nervix/runtime/watermark"
 )
 
@@ -103,6 +104,8 @@ type SourceConfig struct {
 	Headers bool
 	// Framing is what the codec allows.
 	Framing Framing
+	// Signaling is the protocol of the endpoint or the client; nil without one.
+	Signaling *socket.Protocol
 	// Clock is that of the domain and Origin where its sources begin; nil without a START AT.
 	Clock  clock.Clock
 	Origin *revision.SourceOrigin
@@ -141,7 +144,7 @@ type Message struct {
 	Row *Row
 }
 
-// Attributes are what a record of a keyed log has beside its payload and headers.
+// Attributes are what a record of a keyed log or a request has beside its payload and headers.
 type Attributes struct {
 	Key                  string
 	Timestamp            int64 // nanoseconds since the Unix epoch
@@ -150,6 +153,8 @@ type Attributes struct {
 	Base64 bool
 	// Tombstone tells that the record has no value, whatever the payload is.
 	Tombstone bool
+	// Method and Path are those of a request.
+	Method, Path string
 }
 
 // Sink publishes records to one destination.
@@ -201,3 +206,15 @@ func IsRecordError(outcome error) bool {
 	_, is := errors.AsType[*RecordError](outcome)
 	return is
 }
+
+// Postponed is the outcome of a message whose system has said when to send it again.
+type Postponed struct {
+	Cause error
+	// For is the least delay; the retry policy may ask for a longer one.
+	For time.Duration
+}
+
+func (e *Postponed) Error() string { return e.Cause.Error() }
+
+// Unwrap returns the cause.
+func (e *Postponed) Unwrap() error { return e.Cause }

@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
+	"nervix/runtime/codec/document"
 	"nervix/runtime/connector"
 	"nervix/runtime/content"
 	"nervix/runtime/node"
@@ -273,7 +274,11 @@ func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Regis
 		// The source of an ingestor is never run.
 		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return nil, nil },
 		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
-			return replaySink{r, r.config.Emitters[config.Emitter]}, nil
+			take := r.config.Emitters[config.Emitter]
+			if request, is := config.Sink.(*revision.HTTPSink); is && request.MediaType == "" && take != nil {
+				take = showingTargets(take)
+			}
+			return replaySink{r, take}, nil
 		},
 	}
 	systems := connector.Registry{}
@@ -286,6 +291,20 @@ func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Regis
 		}
 	}
 	return systems
+}
+
+// showingTargets gives requests without a body their method and path as a payload of JSON.
+func showingTargets(take func([]connector.Message) error) func([]connector.Message) error {
+	return func(messages []connector.Message) (err error) {
+		shown := slices.Clone(messages)
+		for i := range shown {
+			target := map[string]any{"method": shown[i].Attributes.Method, "path": shown[i].Attributes.Path}
+			if shown[i].Payload, err = document.Append(nil, revision.DocumentFormatJson, target); err != nil {
+				return err
+			}
+		}
+		return take(shown)
+	}
 }
 
 // replaySink confirms every message: an emitter would try a failed one again for ever.

@@ -253,6 +253,9 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 			e.ready()
 			return failed
 		}
+		if len(e.times) > 0 {
+			backoff = e.plan.Delivery.Retry.Backoff // the delay grows only while nothing gets through
+		}
 		if sending.Err() != nil || !e.await(sending, transient, backoff, kept) {
 			e.leave(ctx, b.Split(open)[0])
 			return failed
@@ -283,6 +286,9 @@ func payloadBytes(messages []connector.Message) int {
 
 // await reports an infrastructure failure and waits for the next try; false when the context ends.
 func (e *emitter) await(ctx context.Context, err error, backoff int64, count int) bool {
+	if postponed, is := errors.AsType[*connector.Postponed](err); is {
+		err, backoff = postponed.Cause, max(backoff, int64(postponed.For))
+	}
 	e.unready(err, time.Duration(backoff), count)
 	timer := time.NewTimer(time.Duration(backoff))
 	defer timer.Stop()
@@ -345,6 +351,16 @@ func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
 			times := column.(*array.Timestamp)
 			for row := range all {
 				all[row].Timestamp, all[row].HasTimestamp = int64(times.Value(row)), times.IsValid(row)
+			}
+		case revision.RecordAttributeMethod:
+			methods := column.(*array.String)
+			for row := range all {
+				all[row].Method = methods.Value(row)
+			}
+		case revision.RecordAttributePath:
+			paths := column.(*array.String)
+			for row := range all {
+				all[row].Path = paths.Value(row)
 			}
 		case revision.RecordAttributeTombstone:
 			marks := column.(*array.Boolean)

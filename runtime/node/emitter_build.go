@@ -44,7 +44,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	work.construct = builder.construction(&plan.Construction, schemas, work.target(env, output))
 	work.failed = builder.errorRoute(&plan.OnError, metric.None, schemas, output, &plan.Flush)
 	work.keepsInput, work.inputs = work.failed.send != nil, len(builder.input.Fields)
-	encoder, err := format.Encoder(external, output, env.files())
+	encoder, err := encoderOf(plan.Sink, external, output, env.files())
 	if err != nil {
 		builder.fault(err)
 	}

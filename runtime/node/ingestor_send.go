@@ -55,6 +55,13 @@ func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string   { return s.T
 func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string   { return s.Subject }
 func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string { return s.Channel }
 
+// A URL may hold a login, so a web source is named by its client.
+func (p sourcePlace) VisitHTTPSource(s *revision.HTTPSource) string { return p.Clients[s.Client].Name }
+
+func (p sourcePlace) VisitWebsocketsSource(s *revision.WebsocketsSource) string {
+	return p.Clients[s.Client].Name
+}
+
 // send publishes a row for each record, with its share. A row that cannot be built is logged.
 func (o *refusalRoute) send(ctx context.Context, refused []refusedRecord) {
 	count := len(refused)

@@ -11,6 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
+	"nervix/runtime/socket"
 	"nervix/runtime/watermark"
 )
 
@@ -58,8 +59,15 @@ func makeSource(ctx context.Context, env *Environment, identity revision.Identit
 	if config.Client, err = env.instantiate(use.Client); err != nil {
 		return nil, err
 	}
+	config.Framing = framing(&env.Revision.Codecs[plan.Codec])
 	if use.Endpoint != nil {
-		config.Endpoint, config.Framing = &env.Revision.Endpoints[*use.Endpoint], framing(&env.Revision.Codecs[plan.Codec])
+		config.Endpoint = &env.Revision.Endpoints[*use.Endpoint]
+		config.Signaling, err = socket.Compile(config.Endpoint.Signaling, env.files())
+	} else if use.Client != nil {
+		config.Signaling, err = socket.Compile(env.Revision.Clients[*use.Client].Signaling, env.files())
+	}
+	if err != nil {
+		return nil, err
 	}
 	if use.OwnsOffsets {
 		config.Offsets = env.Offsets(identity)

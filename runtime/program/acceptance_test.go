@@ -208,6 +208,7 @@ func TestBuiltinMatrix(t *testing.T) {
 		{"contains", call("contains", hello, text("ell")), true, ""},
 		{"contains empty", call("contains", empty, empty), true, ""},
 		{"contains null", call("contains", hello, null(kText)), nil, ""},
+		{"url_encode", call("url_encode", text("a-Z.0_~ /?&=+%é")), "a-Z.0_~%20%2F%3F%26%3D%2B%25%C3%A9", ""},
 		{"initcap unicode", call("initcap", text("ßtraße élan ǆ x1Y")), "SStraße Élan Ǆ X1y", ""},
 		{"nullif", call("nullif", text("keepme"), text("keepme")), nil, ""},
 		{"nullif other", call("nullif", text("a"), null(kText)), "a", ""},

@@ -4,6 +4,7 @@ import (
 	"crypto/md5"
 	"encoding/hex"
 	"math"
+	"net/url"
 	"regexp"
 	"strconv"
 	"strings"
@@ -122,6 +123,7 @@ func textBenchmarks() map[function.ID]measured {
 		function.Length:        counted(utf8.RuneCountInString),
 		function.BitLength:     counted(func(s string) int { return 8 * len(s) }),
 		function.ASCII:         counted(func(s string) int { r, _ := utf8.DecodeRuneInString(s); return int(r) }),
+		function.URLEncode:     mapped(func(s string) string { return strings.ReplaceAll(url.QueryEscape(s), "+", "%20") }),
 		function.InitCap:       mapped(cases.Title(language.Und).String),
 		function.Left:          mapped(func(s string) string { return runes(s, 0, 9) }, i64(9)),
 		function.Right:         mapped(func(s string) string { n := utf8.RuneCountInString(s); return runes(s, n-9, n) }, i64(9)),

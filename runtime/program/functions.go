@@ -130,6 +130,7 @@ func written(a []term, write func(m *Machine, operands []*vector) writer) (term,
 func (functions) Trim(a []term) (term, error)      { return written(a, trim) }
 func (functions) LTrim(a []term) (term, error)     { return written(a, trimLeft) }
 func (functions) RTrim(a []term) (term, error)     { return written(a, trimRight) }
+func (functions) URLEncode(a []term) (term, error) { return written(a, urlEncode) }
 func (functions) InitCap(a []term) (term, error)   { return written(a, initCap) }
 func (functions) Left(a []term) (term, error)      { return written(a, left) }
 func (functions) Right(a []term) (term, error)     { return written(a, right) }

@@ -24,6 +24,8 @@ var attributeTypes = map[revision.RecordAttribute]datatype.Type{
 	revision.RecordAttributeKeyBase64: {Kind: datatype.KindString},
 	revision.RecordAttributeTimestamp: {Kind: datatype.KindDatetime},
 	revision.RecordAttributeTombstone: {Kind: datatype.KindBool},
+	revision.RecordAttributeMethod:    {Kind: datatype.KindString},
+	revision.RecordAttributePath:      {Kind: datatype.KindString},
 }
 
 // compileInvocations restores the order of the INVOKE list: a row fails with its first error.

@@ -392,6 +392,22 @@ func md5Text(_ *Machine, operands []*vector) writer {
 	}
 }
 
+// urlEncode keeps the unreserved characters of RFC 3986, 2.3.
+func urlEncode(_ *Machine, operands []*vector) writer {
+	const digits = "0123456789ABCDEF"
+	x := index(operands[0])
+	return func(text []byte, row int) ([]byte, failure.Failure) {
+		for _, c := range x.at(row) {
+			if c|0x20-'a' < 26 || c-'0' < 10 || c == '-' || c == '.' || c == '_' || c == '~' {
+				text = append(text, c)
+			} else {
+				text = append(text, '%', digits[c>>4], digits[c&15])
+			}
+		}
+		return text, nil
+	}
+}
+
 // concat joins texts; null counts as empty.
 type concat struct{ operands []uint32 }
 

@@ -64,7 +64,7 @@ clients:
       - {name: use.schema.id, doc: "Emitters write the Confluent header with this id."}
       - {name: use.latest.version, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
-  - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}]}
+  - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}, {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}, {name: batch_format, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}]}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: Address and key of the project.}]}
   - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
   - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
@@ -89,4 +89,4 @@ clients:
   - {type: MYSQL, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
   - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
-  - {type: WEBSOCKETS, groups: [tls], settings: [{name: endpoint, url: true, required: true, doc: "URL, ws:// or wss://."}]}
+  - {type: WEBSOCKETS, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: "URL, ws:// or wss://."}, {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}]}

@@ -144,7 +144,8 @@ sinks:
     construction: VALUES
   - variant: HTTPSink
     name: HTTP
-    doc: Requests to an HTTP server. Without a body only WHERE and INVOKE remain of the construction.
+    runs: true
+    doc: Requests to an HTTP server, one for each record or BATCH. Without a body only WHERE and INVOKE remain of the construction.
     clients: [{field: Client, type: HTTP}]
     mode: {offered: [ACK]}
     retry: true

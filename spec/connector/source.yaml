@@ -12,6 +12,8 @@ quiesce:
 sources:
   - variant: HTTPSource
     name: HTTP
+    runs: true
+    backlog: true
     doc: A poll of an HTTP server.
     clients: [{field: Client, type: HTTP}]
     entities: [HTTP_POLL]
@@ -139,6 +141,8 @@ sources:
     codec: true
   - variant: WebsocketsSource
     name: WEBSOCKETS
+    runs: true
+    backlog: true
     doc: A WebSocket that the cluster opens.
     clients: [{field: Client, type: WEBSOCKETS}]
     entities: [WEBSOCKETS_CONNECTION]

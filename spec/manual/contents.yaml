@@ -10,5 +10,7 @@ groups:
     pages: [mqtt, redis]
   - title: Databases
     pages: [postgres, mysql]
+  - title: Web
+    pages: [http, websockets]
   - title: Recipes
     pages: [errors-per-minute, alert-once, enrich, join, dead-letters, fan-out, heartbeat, top-talkers, sessions, late-data]

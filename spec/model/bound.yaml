@@ -12,7 +12,7 @@ bounds:
   - {name: Overlap, subject: the ALIGNED windows that cover one row, most: 100000, doc: "WIDTH divided by STEP. A single row is emitted in so many windows."}
   - {name: TimeRate, subject: TIME RATE, most: 1000000000000000000, doc: The speed of a paced clock.}
   - {name: SampleRate, subject: SAMPLE RATE, most: 1, doc: The share of batches that a subscription keeps.}
-  - {name: ClientBatch, subject: MAX MESSAGES, most: 65536, doc: The records of a batch to clients.}
+  - {name: ClientBatch, subject: MAX MESSAGES, most: 65536, doc: The records of a BATCH.}
   - {name: GuestMemory, subject: MAX MEMORY, most: 4294967296, text: 4GiB, doc: What a WASM module can address.}
   - {name: SourceQuality, subject: QOS of a source, most: 1, doc: MQTT sources take no exactly-once delivery.}
   - {name: SinkQuality, subject: QOS of a sink, most: 2, doc: The highest level of MQTT.}

@@ -163,7 +163,7 @@ structs:
   - name: SignalingWait
     doc: A frame to await.
     fields:
-      - {name: Matchers, type: "[]string", min: 1, doc: Programs of which one must hold.}
+      - {name: Matchers, type: "[]string", min: 1, doc: Programs that each need a frame.}
       - {name: Fail, type: "[]string", doc: Programs that end the protocol.}
       - {name: Capture, type: "?string", doc: Program that keeps state for later steps; only with one matcher.}
       - {name: AcceptData, type: bool, doc: Whether data counts from here on.}

@@ -100,7 +100,7 @@ structs:
     doc: TO CLIENT, records that client programs consume.
     fields: [{name: Schema, type: string, ref: SCHEMA, role: schema, doc: Fields of the records.}, {name: Mode, type: SinkMode, only: [SinkAckSequential, SinkAckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}]
   - name: ClientBatch
-    doc: BATCH of an emitter to clients.
+    doc: BATCH of an emitter to clients or to an HTTP server.
     fields: [{name: MaxMessages, type: u64, bound: ClientBatch, min: 1, max: 65536, doc: Most records of a batch.}, {name: MaxSize, type: ByteSize, doc: Most bytes of a batch.}]
   - name: Emitter
     kind: EMITTER
@@ -114,7 +114,7 @@ structs:
       - {name: Sink, type: Sink, quiesce: ENTITY_PAUSE, aspect: sink, doc: Where records go.}
       - {name: Codec, type: string, ref: CODEC, role: codec, pattern: "(name)?", quiesce: ENTITY_PAUSE, aspect: codec, doc: "Encodes the payloads; empty for row sinks, TO CLIENT and WITHOUT BODY."}
       - {name: Construction, type: Construction, quiesce: ENTITY_PAUSE, aspect: construction, doc: "The output row; row sinks have WHERE only."}
-      - {name: Batch, type: "?ClientBatch", quiesce: ENTITY_PAUSE, aspect: batching, doc: Present exactly for TO CLIENT.}
+      - {name: Batch, type: "?ClientBatch", quiesce: ENTITY_PAUSE, aspect: batching, doc: Required for TO CLIENT and optional for TO HTTP.}
       - {name: Flush, type: Flush, quiesce: DYNAMIC, aspect: flush, doc: When buffered rows are published.}
       - {name: MessageError, type: MessageError, quiesce: ENTITY_PAUSE, aspect: error policy, doc: Policy for failed rows.}
       - {name: GeneralError, type: ErrorAction, quiesce: ENTITY_PAUSE, aspect: error policy, doc: Policy for sink failures.}

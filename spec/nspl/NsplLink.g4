@@ -98,7 +98,7 @@ createEmitter
 emitTarget
     : codecSink ENCODE USING codecRef construction
     | rowSink MODE requestMode whereClause?
-    | httpSink ( ENCODE USING codecRef | WITHOUT BODY ) construction
+    | httpSink ( ENCODE USING codecRef | WITHOUT BODY ) construction clientBatch?
     | clientSink construction clientBatch
     ;
 

@@ -6,7 +6,7 @@ doc: |
 enums:
   - name: RecordAttribute
     doc: What a record of a keyed log has beside its payload and headers.
-    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}, {name: KEY_BASE64, doc: A STRING in Base64.}]
+    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}, {name: KEY_BASE64, doc: A STRING in Base64.}, {name: METHOD, doc: A STRING; of a request.}, {name: PATH, doc: A STRING; of a request.}]
   - name: ColumnSource
     doc: Where a program reads a column from.
     values:

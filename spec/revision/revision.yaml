@@ -163,10 +163,29 @@ structs:
     fields: [{name: Key, type: string, doc: As written.}, {name: Value, type: string, sensitive: true, doc: Verbatim.}]
   - name: Client
     doc: Connection settings of an external system.
-    fields: [{name: Name, type: string, doc: Client name.}, {name: System, type: string, doc: "KAFKA or NATS; selects the registered connector."}, {name: Mount, type: "?ResourceVersion", doc: Version whose directory the templates of Settings can name.}, {name: Settings, type: "[]Setting", doc: In written order.}]
+    fields: [{name: Name, type: string, doc: Client name.}, {name: System, type: string, doc: "KAFKA or NATS; selects the registered connector."}, {name: Mount, type: "?ResourceVersion", doc: Version whose directory the templates of Settings can name.}, {name: Settings, type: "[]Setting", doc: In written order.}, {name: Signaling, type: "?Signaling", doc: Handshake of a WebSocket.}]
   - name: Endpoint
     doc: An intake route.
-    fields: [{name: Name, type: string, doc: Endpoint name.}, {name: Vhost, type: string, doc: Vhost name.}, {name: Hosts, type: "[]string", doc: Lower-case host names.}, {name: Path, type: string, doc: Exact path.}, {name: Secure, type: bool, doc: Requests arrive on the HTTPS listener.}, {name: Senders, type: "?Senders", doc: Absent when anybody may post.}]
+    fields: [{name: Name, type: string, doc: Endpoint name.}, {name: Vhost, type: string, doc: Vhost name.}, {name: Hosts, type: "[]string", doc: Lower-case host names.}, {name: Path, type: string, doc: Exact path.}, {name: Secure, type: bool, doc: Requests arrive on the HTTPS listener.}, {name: Senders, type: "?Senders", doc: Absent when anybody may post.}, {name: Sockets, type: bool, doc: It speaks WebSocket.}, {name: Signaling, type: "?Signaling", doc: Handshake of a WebSocket.}]
+  - name: Signaling
+    doc: The handshake of a WebSocket before its data. Without Document and Sent its frames are plain text.
+    fields:
+      - {name: Name, type: string, doc: Protocol name.}
+      - {name: Document, type: "?DocumentFormat", doc: Format of frames that are documents.}
+      - {name: Sent, type: "?ProtobufWire", doc: Message of sent frames.}
+      - {name: Awaited, type: "?ProtobufWire", doc: Message of awaited frames; present with Sent.}
+      - {name: Fail, type: "[]string", doc: Programs that end the handshake on any frame.}
+      - {name: AcceptData, type: bool, doc: Data counts before the first step.}
+      - {name: Steps, type: "[]SignalingStep", doc: In order.}
+      - {name: Timeout, type: i64, doc: Nanoseconds for all steps.}
+  - name: SignalingStep
+    doc: A SEND or a WAIT.
+    fields:
+      - {name: Send, type: "[]string", doc: Programs that make one frame each.}
+      - {name: Matchers, type: "[]string", doc: Programs that each need a frame.}
+      - {name: Fail, type: "[]string", doc: Programs that end the handshake during this step.}
+      - {name: Capture, type: "?string", doc: Program that makes an object for $state of the matched frame.}
+      - {name: AcceptData, type: bool, doc: Data counts after this step.}
   - name: Senders
     doc: Who may post to an endpoint.
     fields: [{name: Certificate, type: bool, doc: They present a client certificate instead of a token.}, {name: Users, type: "[]string", doc: Whose tokens count; empty for all who may change the domain.}]
@@ -225,6 +244,19 @@ structs:
       - {name: BatchTimeout, type: i64, doc: Nanoseconds that a partial group waits; sources only.}
       - {name: AckTimeout, type: i64, doc: Nanoseconds without progress that fail an attempt.}
       - {name: Retry, type: Retry, doc: Delays between attempts.}
+  - name: HTTPSource
+    doc: Polls of an HTTP server.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Every, type: i64, doc: Nanoseconds from one poll to the next.}]
+  - name: WebsocketsSource
+    doc: A WebSocket that the node opens.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}]
+  - name: HTTPSink
+    doc: Requests to an HTTP server. Method and path are the last attributes of the construction.
+    fields:
+      - {name: Client, type: u32, doc: Index in Clients.}
+      - {name: MediaType, type: string, doc: Of one record; empty for WITHOUT BODY.}
+      - {name: MaxMessages, type: u64, doc: Most records of a request; 0 without BATCH.}
+      - {name: MaxBytes, type: u64, doc: Most bytes of the body of a BATCH.}
   - name: EndpointSource
     doc: Records posted to an endpoint.
     fields: [{name: Endpoint, type: u32, doc: Index in Endpoints.}]
@@ -390,7 +422,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

@@ -6,6 +6,8 @@
 // The files cluster*_test.go run several nodes through startCluster and package trio. -cluster-kills lengthens
 // their crash test. -timed-commands and -timed-failovers turn their measurements on.
 //
+// web_test.go runs HTTP emitters and WebSocket endpoints. -web-kills lengthens its crash test.
+//
 // pages_test.go runs the blocks of the README and of the manual; spec/manual/development.md has their rules.
 //
 // A scenario is a testscript file (*.txtar) with these commands beside the built-in ones. All

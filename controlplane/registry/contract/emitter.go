@@ -78,15 +78,16 @@ func (r *resolver) sameSchema(relays []*Relay) *typing.Shape {
 	return first.Shape
 }
 
-// clientBatch checks that BATCH stands exactly with TO CLIENT.
+// clientBatch checks that BATCH stands with TO CLIENT, and else only with TO HTTP.
 func (r *resolver) clientBatch(m *model.Emitter) {
 	_, client := m.Sink.(*model.ClientSink)
+	_, request := m.Sink.(*model.HTTPSink)
 	switch {
 	case client && m.Batch == nil:
 		r.report.Add("sink", &failure.MisplacedClause{Clause: "BATCH", Requirement: "is required for TO CLIENT"})
-	case !client && m.Batch != nil:
-		r.report.Add("batch", &failure.MisplacedClause{Clause: "BATCH", Requirement: "needs TO CLIENT"})
-	case client:
+	case !client && !request && m.Batch != nil:
+		r.report.Add("batch", &failure.MisplacedClause{Clause: "BATCH", Requirement: "needs TO CLIENT or TO HTTP"})
+	case m.Batch != nil:
 		if m.Batch.MaxMessages == 0 || m.Batch.MaxMessages > bound.ClientBatch.Most {
 			r.report.Add("batch.max_messages", &failure.OutOfRange{Subject: "MAX MESSAGES", Requirement: "must be 1 to " + bound.ClientBatch.Text})
 		}

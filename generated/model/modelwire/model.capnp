@@ -646,7 +646,7 @@ struct SignalingSend {
 struct SignalingWait {
   # A frame to await.
   matchers @0 :List(Text);
-  # Programs of which one must hold.
+  # Programs that each need a frame.
   fail @1 :List(Text);
   # Programs that end the protocol.
   capturePresent @2 :Bool;
@@ -1577,7 +1577,7 @@ struct ClientSink {
 }
 
 struct ClientBatch {
-  # BATCH of an emitter to clients.
+  # BATCH of an emitter to clients or to an HTTP server.
   maxMessages @0 :UInt64;
   # Most records of a batch.
   maxSize @1 :ByteSize;
@@ -1603,7 +1603,7 @@ struct Emitter {
   construction @7 :Construction;
   # The output row; row sinks have WHERE only.
   batch @8 :ClientBatch;
-  # Present exactly for TO CLIENT.
+  # Required for TO CLIENT and optional for TO HTTP.
   flush @9 :Flush;
   # When buffered rows are published.
   messageError @10 :MessageError;

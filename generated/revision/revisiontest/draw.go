@@ -476,7 +476,7 @@ func AttributeWrite() *rapid.Generator[*revision.AttributeWrite] {
 // DrawAttributeWrite draws a value that nests freely for depth levels.
 func DrawAttributeWrite(t *rapid.T, depth int) *revision.AttributeWrite {
 	return &revision.AttributeWrite{
-		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 3).Draw(t, "Attribute")),
+		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 5).Draw(t, "Attribute")),
 		Position:  rapid.Uint32().Draw(t, "Position"),
 		Value:     *DrawBlock(t, depth-1),
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {
@@ -871,6 +871,9 @@ func DrawClient(t *rapid.T, depth int) *revision.Client {
 		Settings: canonicaltest.List(t, "Settings", 0, max(0, min(3, depth)), func() revision.Setting {
 			return *DrawSetting(t, depth-1)
 		}),
+		Signaling: canonicaltest.Maybe(t, "Signaling", depth > 0, func() *revision.Signaling {
+			return DrawSignaling(t, depth-1)
+		}),
 	}
 }
 
@@ -894,6 +897,67 @@ func DrawEndpoint(t *rapid.T, depth int) *revision.Endpoint {
 		Senders: canonicaltest.Maybe(t, "Senders", depth > 0, func() *revision.Senders {
 			return DrawSenders(t, depth-1)
 		}),
+		Sockets: rapid.Bool().Draw(t, "Sockets"),
+		Signaling: canonicaltest.Maybe(t, "Signaling", depth > 0, func() *revision.Signaling {
+			return DrawSignaling(t, depth-1)
+		}),
+	}
+}
+
+// Signaling draws values of any shape.
+func Signaling() *rapid.Generator[*revision.Signaling] {
+	return rapid.Custom(func(t *rapid.T) *revision.Signaling {
+		return DrawSignaling(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSignaling draws a value that nests freely for depth levels.
+func DrawSignaling(t *rapid.T, depth int) *revision.Signaling {
+	return &revision.Signaling{
+		Name: canonicaltest.Text().Draw(t, "Name"),
+		Document: canonicaltest.Pointer(t, "Document", true, func() revision.DocumentFormat {
+			return revision.DocumentFormat(rapid.Uint8Range(0, 4).Draw(t, "Document"))
+		}),
+		Sent: canonicaltest.Maybe(t, "Sent", depth > 0, func() *revision.ProtobufWire {
+			return DrawProtobufWire(t, depth-1)
+		}),
+		Awaited: canonicaltest.Maybe(t, "Awaited", depth > 0, func() *revision.ProtobufWire {
+			return DrawProtobufWire(t, depth-1)
+		}),
+		Fail: canonicaltest.List(t, "Fail", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Fail")
+		}),
+		AcceptData: rapid.Bool().Draw(t, "AcceptData"),
+		Steps: canonicaltest.List(t, "Steps", 0, max(0, min(3, depth)), func() revision.SignalingStep {
+			return *DrawSignalingStep(t, depth-1)
+		}),
+		Timeout: rapid.Int64().Draw(t, "Timeout"),
+	}
+}
+
+// SignalingStep draws values of any shape.
+func SignalingStep() *rapid.Generator[*revision.SignalingStep] {
+	return rapid.Custom(func(t *rapid.T) *revision.SignalingStep {
+		return DrawSignalingStep(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSignalingStep draws a value that nests freely for depth levels.
+func DrawSignalingStep(t *rapid.T, depth int) *revision.SignalingStep {
+	return &revision.SignalingStep{
+		Send: canonicaltest.List(t, "Send", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Send")
+		}),
+		Matchers: canonicaltest.List(t, "Matchers", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Matchers")
+		}),
+		Fail: canonicaltest.List(t, "Fail", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Fail")
+		}),
+		Capture: canonicaltest.Pointer(t, "Capture", true, func() string {
+			return canonicaltest.Text().Draw(t, "Capture")
+		}),
+		AcceptData: rapid.Bool().Draw(t, "AcceptData"),
 	}
 }
 
@@ -1139,6 +1203,52 @@ func DrawDelivery(t *rapid.T, depth int) *revision.Delivery {
 		BatchTimeout: rapid.Int64().Draw(t, "BatchTimeout"),
 		AckTimeout:   rapid.Int64().Draw(t, "AckTimeout"),
 		Retry:        *DrawRetry(t, depth-1),
+	}
+}
+
+// HTTPSource draws values of any shape.
+func HTTPSource() *rapid.Generator[*revision.HTTPSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.HTTPSource {
+		return DrawHTTPSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHTTPSource draws a value that nests freely for depth levels.
+func DrawHTTPSource(t *rapid.T, _ int) *revision.HTTPSource {
+	return &revision.HTTPSource{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Every:  rapid.Int64().Draw(t, "Every"),
+	}
+}
+
+// WebsocketsSource draws values of any shape.
+func WebsocketsSource() *rapid.Generator[*revision.WebsocketsSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.WebsocketsSource {
+		return DrawWebsocketsSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWebsocketsSource draws a value that nests freely for depth levels.
+func DrawWebsocketsSource(t *rapid.T, _ int) *revision.WebsocketsSource {
+	return &revision.WebsocketsSource{
+		Client: rapid.Uint32().Draw(t, "Client"),
+	}
+}
+
+// HTTPSink draws values of any shape.
+func HTTPSink() *rapid.Generator[*revision.HTTPSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.HTTPSink {
+		return DrawHTTPSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHTTPSink draws a value that nests freely for depth levels.
+func DrawHTTPSink(t *rapid.T, _ int) *revision.HTTPSink {
+	return &revision.HTTPSink{
+		Client:      rapid.Uint32().Draw(t, "Client"),
+		MediaType:   canonicaltest.Text().Draw(t, "MediaType"),
+		MaxMessages: rapid.Uint64().Draw(t, "MaxMessages"),
+		MaxBytes:    rapid.Uint64().Draw(t, "MaxBytes"),
 	}
 }
 
@@ -1858,7 +1968,7 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 5
+	variants := 7
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
 		return DrawEndpointSource(t, depth-1)
@@ -1868,8 +1978,12 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawKafkaSource(t, depth-1)
 	case 3:
 		return DrawMQTTSource(t, depth-1)
-	default:
+	case 4:
 		return DrawRedisSource(t, depth-1)
+	case 5:
+		return DrawHTTPSource(t, depth-1)
+	default:
+		return DrawWebsocketsSource(t, depth-1)
 	}
 }
 
@@ -1913,7 +2027,7 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 6
+	variants := 7
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
 		return DrawKafkaSink(t, depth-1)
@@ -1925,8 +2039,10 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawMySQLSink(t, depth-1)
 	case 4:
 		return DrawMQTTSink(t, depth-1)
-	default:
+	case 5:
 		return DrawRedisSink(t, depth-1)
+	default:
+		return DrawHTTPSink(t, depth-1)
 	}
 }
 

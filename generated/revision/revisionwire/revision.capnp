@@ -19,6 +19,10 @@ enum RecordAttribute {
   # A BOOL; true drops the payload.
   keyBase64 @3;
   # A STRING in Base64.
+  method @4;
+  # A STRING; of a request.
+  path @5;
+  # A STRING; of a request.
 }
 
 enum ColumnSource {
@@ -759,6 +763,8 @@ struct Client {
   # Version whose directory the templates of Settings can name.
   settings @3 :List(Setting);
   # In written order.
+  signaling @4 :Signaling;
+  # Handshake of a WebSocket.
 }
 
 struct Endpoint {
@@ -775,6 +781,49 @@ struct Endpoint {
   # Requests arrive on the HTTPS listener.
   senders @5 :Senders;
   # Absent when anybody may post.
+  sockets @6 :Bool;
+  # It speaks WebSocket.
+  signaling @7 :Signaling;
+  # Handshake of a WebSocket.
+}
+
+struct Signaling {
+  # The handshake of a WebSocket before its data. Without Document and Sent its frames are plain
+  # text.
+  name @0 :Text;
+  # Protocol name.
+  documentPresent @1 :Bool;
+  # Whether document has a value.
+  document @2 :DocumentFormat;
+  # Format of frames that are documents.
+  sent @3 :ProtobufWire;
+  # Message of sent frames.
+  awaited @4 :ProtobufWire;
+  # Message of awaited frames; present with Sent.
+  fail @5 :List(Text);
+  # Programs that end the handshake on any frame.
+  acceptData @6 :Bool;
+  # Data counts before the first step.
+  steps @7 :List(SignalingStep);
+  # In order.
+  timeout @8 :Int64;
+  # Nanoseconds for all steps.
+}
+
+struct SignalingStep {
+  # A SEND or a WAIT.
+  send @0 :List(Text);
+  # Programs that make one frame each.
+  matchers @1 :List(Text);
+  # Programs that each need a frame.
+  fail @2 :List(Text);
+  # Programs that end the handshake during this step.
+  capturePresent @3 :Bool;
+  # Whether capture has a value.
+  capture @4 :Text;
+  # Program that makes an object for $state of the matched frame.
+  acceptData @5 :Bool;
+  # Data counts after this step.
 }
 
 struct Senders {
@@ -921,6 +970,32 @@ struct Delivery {
   # Nanoseconds without progress that fail an attempt.
   retry @4 :Retry;
   # Delays between attempts.
+}
+
+struct HTTPSource {
+  # Polls of an HTTP server.
+  client @0 :UInt32;
+  # Index in Clients.
+  every @1 :Int64;
+  # Nanoseconds from one poll to the next.
+}
+
+struct WebsocketsSource {
+  # A WebSocket that the node opens.
+  client @0 :UInt32;
+  # Index in Clients.
+}
+
+struct HTTPSink {
+  # Requests to an HTTP server. Method and path are the last attributes of the construction.
+  client @0 :UInt32;
+  # Index in Clients.
+  mediaType @1 :Text;
+  # Of one record; empty for WITHOUT BODY.
+  maxMessages @2 :UInt64;
+  # Most records of a request; 0 without BATCH.
+  maxBytes @3 :UInt64;
+  # Most bytes of the body of a BATCH.
 }
 
 struct EndpointSource {
@@ -1382,6 +1457,8 @@ struct Source {
     kafkaSource @3 :KafkaSource;
     mqttSource @4 :MQTTSource;
     redisSource @5 :RedisSource;
+    httpSource @6 :HTTPSource;
+    websocketsSource @7 :WebsocketsSource;
   }
 }
 
@@ -1411,6 +1488,7 @@ struct Sink {
     mySqlSink @4 :MySQLSink;
     mqttSink @5 :MQTTSink;
     redisSink @6 :RedisSink;
+    httpSink @7 :HTTPSink;
   }
 }
 

@@ -20,6 +20,8 @@ const (
 	RecordAttribute_timestamp RecordAttribute = 1
 	RecordAttribute_tombstone RecordAttribute = 2
 	RecordAttribute_keyBase64 RecordAttribute = 3
+	RecordAttribute_method    RecordAttribute = 4
+	RecordAttribute_path      RecordAttribute = 5
 )
 
 // String returns the enum's constant name.
@@ -33,6 +35,10 @@ func (c RecordAttribute) String() string {
 		return "tombstone"
 	case RecordAttribute_keyBase64:
 		return "keyBase64"
+	case RecordAttribute_method:
+		return "method"
+	case RecordAttribute_path:
+		return "path"
 
 	default:
 		return ""
@@ -51,6 +57,10 @@ func RecordAttributeFromString(c string) RecordAttribute {
 		return RecordAttribute_tombstone
 	case "keyBase64":
 		return RecordAttribute_keyBase64
+	case "method":
+		return RecordAttribute_method
+	case "path":
+		return RecordAttribute_path
 
 	default:
 		return 0
@@ -5697,12 +5707,12 @@ type Client capnp.Struct
 const Client_TypeID = 0xadb131795fc062b6
 
 func NewClient(s *capnp.Segment) (Client, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return Client(st), err
 }
 
 func NewRootClient(s *capnp.Segment) (Client, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return Client(st), err
 }
 
@@ -5816,13 +5826,36 @@ func (s Client) NewSettings(n int32) (Setting_List, error) {
 	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
 	return l, err
 }
+func (s Client) Signaling() (Signaling, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Signaling(p.Struct()), err
+}
+
+func (s Client) HasSignaling() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Client) SetSignaling(v Signaling) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewSignaling sets the signaling field to a newly
+// allocated Signaling struct, preferring placement in s's segment.
+func (s Client) NewSignaling() (Signaling, error) {
+	ss, err := NewSignaling(capnp.Struct(s).Segment())
+	if err != nil {
+		return Signaling{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
 
 // Client_List is a list of Client.
 type Client_List = capnp.StructList[Client]
 
 // NewClient creates a new list of Client.
 func NewClient_List(s *capnp.Segment, sz int32) (Client_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
 	return capnp.StructList[Client](l), err
 }
 
@@ -5832,12 +5865,12 @@ type Endpoint capnp.Struct
 const Endpoint_TypeID = 0xa60e64daa70aaceb
 
 func NewEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
 	return Endpoint(st), err
 }
 
 func NewRootEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
 	return Endpoint(st), err
 }
 
@@ -5977,13 +6010,394 @@ func (s Endpoint) NewSenders() (Senders, error) {
 	return ss, err
 }
 
+func (s Endpoint) Sockets() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s Endpoint) SetSockets(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s Endpoint) Signaling() (Signaling, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return Signaling(p.Struct()), err
+}
+
+func (s Endpoint) HasSignaling() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Endpoint) SetSignaling(v Signaling) error {
+	return capnp.Struct(s).SetPtr(5, capnp.Struct(v).ToPtr())
+}
+
+// NewSignaling sets the signaling field to a newly
+// allocated Signaling struct, preferring placement in s's segment.
+func (s Endpoint) NewSignaling() (Signaling, error) {
+	ss, err := NewSignaling(capnp.Struct(s).Segment())
+	if err != nil {
+		return Signaling{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Endpoint_List is a list of Endpoint.
 type Endpoint_List = capnp.StructList[Endpoint]
 
 // NewEndpoint creates a new list of Endpoint.
 func NewEndpoint_List(s *capnp.Segment, sz int32) (Endpoint_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6}, sz)
 	return capnp.StructList[Endpoint](l), err
+}
+
+type Signaling capnp.Struct
+
+// Signaling_TypeID is the unique identifier for the type Signaling.
+const Signaling_TypeID = 0xdad093de6922c6b2
+
+func NewSignaling(s *capnp.Segment) (Signaling, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	return Signaling(st), err
+}
+
+func NewRootSignaling(s *capnp.Segment) (Signaling, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	return Signaling(st), err
+}
+
+func ReadRootSignaling(msg *capnp.Message) (Signaling, error) {
+	root, err := msg.Root()
+	return Signaling(root.Struct()), err
+}
+
+func (s Signaling) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Signaling) DecodeFromPtr(p capnp.Ptr) Signaling {
+	return Signaling(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Signaling) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Signaling) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Signaling) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Signaling) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Signaling) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Signaling) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Signaling) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Signaling) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Signaling) DocumentPresent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Signaling) SetDocumentPresent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s Signaling) Document() DocumentFormat {
+	return DocumentFormat(capnp.Struct(s).Uint16(2))
+}
+
+func (s Signaling) SetDocument(v DocumentFormat) {
+	capnp.Struct(s).SetUint16(2, uint16(v))
+}
+
+func (s Signaling) Sent() (ProtobufWire, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ProtobufWire(p.Struct()), err
+}
+
+func (s Signaling) HasSent() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Signaling) SetSent(v ProtobufWire) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewSent sets the sent field to a newly
+// allocated ProtobufWire struct, preferring placement in s's segment.
+func (s Signaling) NewSent() (ProtobufWire, error) {
+	ss, err := NewProtobufWire(capnp.Struct(s).Segment())
+	if err != nil {
+		return ProtobufWire{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Signaling) Awaited() (ProtobufWire, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return ProtobufWire(p.Struct()), err
+}
+
+func (s Signaling) HasAwaited() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Signaling) SetAwaited(v ProtobufWire) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewAwaited sets the awaited field to a newly
+// allocated ProtobufWire struct, preferring placement in s's segment.
+func (s Signaling) NewAwaited() (ProtobufWire, error) {
+	ss, err := NewProtobufWire(capnp.Struct(s).Segment())
+	if err != nil {
+		return ProtobufWire{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Signaling) Fail() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Signaling) HasFail() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Signaling) SetFail(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewFail sets the fail field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Signaling) NewFail(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s Signaling) AcceptData() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s Signaling) SetAcceptData(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s Signaling) Steps() (SignalingStep_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return SignalingStep_List(p.List()), err
+}
+
+func (s Signaling) HasSteps() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Signaling) SetSteps(v SignalingStep_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewSteps sets the steps field to a newly
+// allocated SignalingStep_List, preferring placement in s's segment.
+func (s Signaling) NewSteps(n int32) (SignalingStep_List, error) {
+	l, err := NewSignalingStep_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return SignalingStep_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+func (s Signaling) Timeout() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s Signaling) SetTimeout(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// Signaling_List is a list of Signaling.
+type Signaling_List = capnp.StructList[Signaling]
+
+// NewSignaling creates a new list of Signaling.
+func NewSignaling_List(s *capnp.Segment, sz int32) (Signaling_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5}, sz)
+	return capnp.StructList[Signaling](l), err
+}
+
+type SignalingStep capnp.Struct
+
+// SignalingStep_TypeID is the unique identifier for the type SignalingStep.
+const SignalingStep_TypeID = 0xfa094f8fd22b0c90
+
+func NewSignalingStep(s *capnp.Segment) (SignalingStep, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return SignalingStep(st), err
+}
+
+func NewRootSignalingStep(s *capnp.Segment) (SignalingStep, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return SignalingStep(st), err
+}
+
+func ReadRootSignalingStep(msg *capnp.Message) (SignalingStep, error) {
+	root, err := msg.Root()
+	return SignalingStep(root.Struct()), err
+}
+
+func (s SignalingStep) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SignalingStep) DecodeFromPtr(p capnp.Ptr) SignalingStep {
+	return SignalingStep(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SignalingStep) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SignalingStep) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SignalingStep) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SignalingStep) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SignalingStep) Send() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s SignalingStep) HasSend() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s SignalingStep) SetSend(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewSend sets the send field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s SignalingStep) NewSend(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s SignalingStep) Matchers() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s SignalingStep) HasMatchers() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s SignalingStep) SetMatchers(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewMatchers sets the matchers field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s SignalingStep) NewMatchers(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s SignalingStep) Fail() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s SignalingStep) HasFail() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s SignalingStep) SetFail(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewFail sets the fail field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s SignalingStep) NewFail(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s SignalingStep) CapturePresent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s SignalingStep) SetCapturePresent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s SignalingStep) Capture() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s SignalingStep) HasCapture() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s SignalingStep) CaptureBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s SignalingStep) SetCapture(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s SignalingStep) AcceptData() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s SignalingStep) SetAcceptData(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+// SignalingStep_List is a list of SignalingStep.
+type SignalingStep_List = capnp.StructList[SignalingStep]
+
+// NewSignalingStep creates a new list of SignalingStep.
+func NewSignalingStep_List(s *capnp.Segment, sz int32) (SignalingStep_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	return capnp.StructList[SignalingStep](l), err
 }
 
 type Senders capnp.Struct
@@ -7320,6 +7734,225 @@ type Delivery_List = capnp.StructList[Delivery]
 func NewDelivery_List(s *capnp.Segment, sz int32) (Delivery_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1}, sz)
 	return capnp.StructList[Delivery](l), err
+}
+
+type HTTPSource capnp.Struct
+
+// HTTPSource_TypeID is the unique identifier for the type HTTPSource.
+const HTTPSource_TypeID = 0xcc7ecebe18d6c9f3
+
+func NewHTTPSource(s *capnp.Segment) (HTTPSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return HTTPSource(st), err
+}
+
+func NewRootHTTPSource(s *capnp.Segment) (HTTPSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return HTTPSource(st), err
+}
+
+func ReadRootHTTPSource(msg *capnp.Message) (HTTPSource, error) {
+	root, err := msg.Root()
+	return HTTPSource(root.Struct()), err
+}
+
+func (s HTTPSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HTTPSource) DecodeFromPtr(p capnp.Ptr) HTTPSource {
+	return HTTPSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HTTPSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HTTPSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HTTPSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HTTPSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HTTPSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s HTTPSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s HTTPSource) Every() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s HTTPSource) SetEvery(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// HTTPSource_List is a list of HTTPSource.
+type HTTPSource_List = capnp.StructList[HTTPSource]
+
+// NewHTTPSource creates a new list of HTTPSource.
+func NewHTTPSource_List(s *capnp.Segment, sz int32) (HTTPSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[HTTPSource](l), err
+}
+
+type WebsocketsSource capnp.Struct
+
+// WebsocketsSource_TypeID is the unique identifier for the type WebsocketsSource.
+const WebsocketsSource_TypeID = 0x956dbef983411aef
+
+func NewWebsocketsSource(s *capnp.Segment) (WebsocketsSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return WebsocketsSource(st), err
+}
+
+func NewRootWebsocketsSource(s *capnp.Segment) (WebsocketsSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return WebsocketsSource(st), err
+}
+
+func ReadRootWebsocketsSource(msg *capnp.Message) (WebsocketsSource, error) {
+	root, err := msg.Root()
+	return WebsocketsSource(root.Struct()), err
+}
+
+func (s WebsocketsSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (WebsocketsSource) DecodeFromPtr(p capnp.Ptr) WebsocketsSource {
+	return WebsocketsSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s WebsocketsSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s WebsocketsSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s WebsocketsSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s WebsocketsSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s WebsocketsSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s WebsocketsSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+// WebsocketsSource_List is a list of WebsocketsSource.
+type WebsocketsSource_List = capnp.StructList[WebsocketsSource]
+
+// NewWebsocketsSource creates a new list of WebsocketsSource.
+func NewWebsocketsSource_List(s *capnp.Segment, sz int32) (WebsocketsSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[WebsocketsSource](l), err
+}
+
+type HTTPSink capnp.Struct
+
+// HTTPSink_TypeID is the unique identifier for the type HTTPSink.
+const HTTPSink_TypeID = 0xa94f79890b7a929c
+
+func NewHTTPSink(s *capnp.Segment) (HTTPSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return HTTPSink(st), err
+}
+
+func NewRootHTTPSink(s *capnp.Segment) (HTTPSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return HTTPSink(st), err
+}
+
+func ReadRootHTTPSink(msg *capnp.Message) (HTTPSink, error) {
+	root, err := msg.Root()
+	return HTTPSink(root.Struct()), err
+}
+
+func (s HTTPSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HTTPSink) DecodeFromPtr(p capnp.Ptr) HTTPSink {
+	return HTTPSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HTTPSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HTTPSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HTTPSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HTTPSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HTTPSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s HTTPSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s HTTPSink) MediaType() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s HTTPSink) HasMediaType() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HTTPSink) MediaTypeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s HTTPSink) SetMediaType(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s HTTPSink) MaxMessages() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s HTTPSink) SetMaxMessages(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s HTTPSink) MaxBytes() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s HTTPSink) SetMaxBytes(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+// HTTPSink_List is a list of HTTPSink.
+type HTTPSink_List = capnp.StructList[HTTPSink]
+
+// NewHTTPSink creates a new list of HTTPSink.
+func NewHTTPSink_List(s *capnp.Segment, sz int32) (HTTPSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1}, sz)
+	return capnp.StructList[HTTPSink](l), err
 }
 
 type EndpointSource capnp.Struct
@@ -12162,16 +12795,18 @@ type Source capnp.Struct
 type Source_Which uint16
 
 const (
-	Source_Which_none           Source_Which = 0
-	Source_Which_endpointSource Source_Which = 1
-	Source_Which_natsSource     Source_Which = 2
-	Source_Which_kafkaSource    Source_Which = 3
-	Source_Which_mqttSource     Source_Which = 4
-	Source_Which_redisSource    Source_Which = 5
+	Source_Which_none             Source_Which = 0
+	Source_Which_endpointSource   Source_Which = 1
+	Source_Which_natsSource       Source_Which = 2
+	Source_Which_kafkaSource      Source_Which = 3
+	Source_Which_mqttSource       Source_Which = 4
+	Source_Which_redisSource      Source_Which = 5
+	Source_Which_httpSource       Source_Which = 6
+	Source_Which_websocketsSource Source_Which = 7
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -12185,6 +12820,10 @@ func (w Source_Which) String() string {
 		return s[39:49]
 	case Source_Which_redisSource:
 		return s[49:60]
+	case Source_Which_httpSource:
+		return s[60:70]
+	case Source_Which_websocketsSource:
+		return s[70:86]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12394,6 +13033,70 @@ func (s Source) NewRedisSource() (RedisSource, error) {
 	ss, err := NewRedisSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return RedisSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) HttpSource() (HTTPSource, error) {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		panic("Which() != httpSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HTTPSource(p.Struct()), err
+}
+
+func (s Source) HasHttpSource() bool {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetHttpSource(v HTTPSource) error {
+	capnp.Struct(s).SetUint16(0, 6)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHttpSource sets the httpSource field to a newly
+// allocated HTTPSource struct, preferring placement in s's segment.
+func (s Source) NewHttpSource() (HTTPSource, error) {
+	capnp.Struct(s).SetUint16(0, 6)
+	ss, err := NewHTTPSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return HTTPSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) WebsocketsSource() (WebsocketsSource, error) {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		panic("Which() != websocketsSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return WebsocketsSource(p.Struct()), err
+}
+
+func (s Source) HasWebsocketsSource() bool {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetWebsocketsSource(v WebsocketsSource) error {
+	capnp.Struct(s).SetUint16(0, 7)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewWebsocketsSource sets the websocketsSource field to a newly
+// allocated WebsocketsSource struct, preferring placement in s's segment.
+func (s Source) NewWebsocketsSource() (WebsocketsSource, error) {
+	capnp.Struct(s).SetUint16(0, 7)
+	ss, err := NewWebsocketsSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return WebsocketsSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
@@ -12739,10 +13442,11 @@ const (
 	Sink_Which_mySqlSink    Sink_Which = 4
 	Sink_Which_mqttSink     Sink_Which = 5
 	Sink_Which_redisSink    Sink_Which = 6
+	Sink_Which_httpSink     Sink_Which = 7
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -12758,6 +13462,8 @@ func (w Sink_Which) String() string {
 		return s[42:50]
 	case Sink_Which_redisSink:
 		return s[50:59]
+	case Sink_Which_httpSink:
+		return s[59:67]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12999,6 +13705,38 @@ func (s Sink) NewRedisSink() (RedisSink, error) {
 	ss, err := NewRedisSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return RedisSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) HttpSink() (HTTPSink, error) {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		panic("Which() != httpSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HTTPSink(p.Struct()), err
+}
+
+func (s Sink) HasHttpSink() bool {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetHttpSink(v HTTPSink) error {
+	capnp.Struct(s).SetUint16(0, 7)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHttpSink sets the httpSink field to a newly
+// allocated HTTPSink struct, preferring placement in s's segment.
+func (s Sink) NewHttpSink() (HTTPSink, error) {
+	capnp.Struct(s).SetUint16(0, 7)
+	ss, err := NewHTTPSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return HTTPSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

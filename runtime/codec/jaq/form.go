@@ -18,6 +18,9 @@ type Form interface {
 	Append(to []byte, value any) ([]byte, error)
 }
 
+// Documents returns the form of a document format.
+func Documents(format revision.DocumentFormat) Form { return documents(format) }
+
 // documents is the form of a document format.
 type documents revision.DocumentFormat
 

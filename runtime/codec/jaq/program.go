@@ -18,14 +18,17 @@ import (
 // program is a compiled jaq program. It belongs to one goroutine, because its built-in functions report to its meter.
 type program struct {
 	meter
-	text string
-	code *gojq.Code // nil in a copy that has not run yet
+	text      string
+	variables []string   // the names of those that a run gets
+	code      *gojq.Code // nil in a copy that has not run yet
 }
 
 func compile(text string, fuel uint64) (*program, error) {
-	p := &program{text: text, meter: meter{Context: context.Background(), limits: limitsOf(fuel)}}
+	p := &program{text: text, meter: newMeter(fuel)}
 	return p, p.compile()
 }
+
+func newMeter(fuel uint64) meter { return meter{Context: context.Background(), limits: limitsOf(fuel)} }
 
 // another returns the same program for another goroutine.
 func (p *program) another() *program {
@@ -37,7 +40,7 @@ func (p *program) compile() error {
 	if err != nil {
 		return err
 	}
-	if p.code, err = gojq.Compile(parsed); err != nil {
+	if p.code, err = gojq.Compile(parsed, gojq.WithVariables(p.variables)); err != nil {
 		return err
 	}
 	intercept(p.code, p.guard)
@@ -51,6 +54,11 @@ func (p *program) compile() error {
 // run returns the only value that a program makes of an input, and its expanded size. weight is a guess of the
 // input's size.
 func (p *program) run(work *budget.Work, input any, weight int) (value any, size int, err error) {
+	return p.take(only, work, input, weight)
+}
+
+// take is run with a choice among the values, and with those of the variables.
+func (p *program) take(choose func(gojq.Iter) (any, error), work *budget.Work, input any, weight int, variables ...any) (value any, size int, err error) {
 	if p.code == nil {
 		if err := p.compile(); err != nil {
 			return nil, 0, err
@@ -58,22 +66,31 @@ func (p *program) run(work *budget.Work, input any, weight int) (value any, size
 	}
 	p.work, p.input, p.held = work, input, weight
 	defer p.stop()
-	p.outputs = p.code.RunWithContext(&p.meter, input)
-	if value, err = only(p.outputs); p.err != nil || err != nil {
+	p.outputs = p.code.RunWithContext(&p.meter, input, variables...)
+	if value, err = choose(p.outputs); p.err != nil || err != nil {
 		return nil, 0, cmp.Or(p.err, err)
 	}
 	value, _, err = p.settle(value, 0, &size)
 	return value, size, err
 }
 
-// only returns the one value of a run.
-func only(outputs gojq.Iter) (any, error) {
+// first returns the first value of a run.
+func first(outputs gojq.Iter) (any, error) {
 	value, ok := outputs.Next()
 	if !ok {
 		return nil, failed("gave no value")
 	}
 	if _, is := value.(error); is {
 		return nil, errProgram
+	}
+	return value, nil
+}
+
+// only returns the one value of a run.
+func only(outputs gojq.Iter) (any, error) {
+	value, err := first(outputs)
+	if err != nil {
+		return nil, err
 	}
 	switch second, more := outputs.Next(); {
 	case !more:

@@ -56,3 +56,12 @@ func NewEncoder(to *revision.Codec, schema *revision.Schema, files content.Files
 	}
 	return jaq.NewFormEncoder(to, form{compiled}, *wire.Emitting, wire.MaxFuel, schema)
 }
+
+// Form returns how the values of programs lie in the message of a wire. It fails like Compile.
+func Form(wire *revision.ProtobufWire, files content.Files) (jaq.Form, error) {
+	compiled, err := compile(wire, files)
+	if err != nil {
+		return nil, err
+	}
+	return form{compiled}, nil
+}

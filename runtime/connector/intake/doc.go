@@ -10,6 +10,8 @@
 // bounded pieces, straight from the socket. The answer counts the records that every ingestor took and names
 // the refused ones (answer.go). In ACK mode it waits for the outcome of each piece (flight.go).
 //
+// A WebSocket is a sequence of such pieces, whose records are its messages (socket.go).
+//
 // A compressed body is unpacked while it is read, and the limits count what comes out.
 //
 // It decodes no records, reads no files and keeps no payload after the answer.

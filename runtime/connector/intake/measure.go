@@ -22,7 +22,7 @@ type measures struct {
 // statuses are all that a server answers with by itself.
 var statuses = []int{
 	http.StatusOK, http.StatusAccepted, http.StatusBadRequest, http.StatusUnauthorized, http.StatusForbidden, http.StatusNotFound, http.StatusMethodNotAllowed,
-	http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusServiceUnavailable,
+	http.StatusRequestEntityTooLarge, http.StatusUnsupportedMediaType, http.StatusServiceUnavailable, http.StatusSwitchingProtocols, http.StatusUpgradeRequired,
 }
 
 func (m *measures) bind(families *metric.Families) {

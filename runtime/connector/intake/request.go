@@ -54,15 +54,23 @@ type request struct {
 
 // ServeHTTP routes and answers one request.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if opened := s.answer(w, r); opened != nil {
+		opened.run()
+	}
+}
+
+// answer returns the stream of a request that has become a WebSocket. Only its upgrade is measured as a request.
+func (s *Server) answer(w http.ResponseWriter, r *http.Request) *stream {
 	measured := s.begin(w)
 	defer s.end(measured)
 	if r.ProtoMajor != 1 {
 		measured.ResponseWriter = multiplexed{w, s.options.BodyTimeout}
 	}
-	s.route(measured, r)
+	opened := s.route(measured, r)
 	if measured.status >= http.StatusBadRequest {
 		skipRest(w, r)
 	}
+	return opened
 }
 
 var (
@@ -70,9 +78,9 @@ var (
 	errFollower = errors.New("this node does not lead the cluster")
 )
 
-func (s *Server) route(w http.ResponseWriter, r *http.Request) {
+func (s *Server) route(w http.ResponseWriter, r *http.Request) *stream {
 	if s.refer(w, r) {
-		return
+		return nil
 	}
 	starting := s.Starting.Load()
 	found := s.table.await(r.Context(), r.Host, r.URL.EscapedPath(), r.TLS != nil)
@@ -81,7 +89,9 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 		tally{}.unavailable(w, time.Second, errStarting)
 	case found == nil:
 		tally{}.notFound(w, s.table, r)
-	case r.Method != http.MethodPost:
+	case !found.missing && found.sources[0].sockets:
+		return s.upgrade(w, r, found.sources)
+	case r.Method != http.MethodPost && !(found.missing && asksForSocket(r)):
 		w.Header().Set("Allow", http.MethodPost)
 		tally{Reason: "the method must be POST"}.write(w, http.StatusMethodNotAllowed)
 	case found.missing:
@@ -89,6 +99,7 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	default:
 		s.post(w, r, found.sources)
 	}
+	return nil
 }
 
 // refer answers on a node that does not lead, and reports whether it did.

@@ -81,10 +81,11 @@ type Server struct {
 	// Starting is set while the table may lack routes, so that senders repeat instead of giving up.
 	Starting atomic.Bool
 
-	table   *Table
-	options Options
-	buffers sync.Pool // *buffer
-	bodies  *budget.Account
+	table    *Table
+	options  Options
+	buffers  sync.Pool // *buffer
+	bodies   *budget.Account
+	closures rarely // of WebSockets
 	measures
 }
 
@@ -111,7 +112,13 @@ func (s *Server) ServeTLS(ctx context.Context, listener net.Listener, certificat
 }
 
 func (s *Server) serve(ctx context.Context, listener net.Listener, accept func(*http.Server, net.Listener) error) error {
+	aborted, abort := context.WithCancel(context.WithoutCancel(ctx))
+	defer abort()
+	upgraded := &sockets{closing: ctx, aborted: aborted}
 	server := &http.Server{
+		BaseContext: func(net.Listener) context.Context {
+			return context.WithValue(context.Background(), socketsKey{}, upgraded)
+		},
 		Handler: s, ConnState: s.follow, ConnContext: cancellable, ReadHeaderTimeout: s.options.HeaderTimeout, IdleTimeout: s.options.IdleTimeout,
 		MaxHeaderBytes: s.options.MaximumHeader, ErrorLog: slog.NewLogLogger(s.options.Logger.Handler(), slog.LevelDebug),
 		// The handler of "OPTIONS *" would read a body without a deadline, and HTTP/2 would buffer frames of 1 MiB.
@@ -129,6 +136,9 @@ func (s *Server) serve(ctx context.Context, listener net.Listener, accept func(*
 	err := server.Shutdown(drain)
 	if err != nil {
 		err = errors.Join(err, server.Close())
+	} else {
+		context.AfterFunc(drain, abort)
+		upgraded.open.Wait()
 	}
 	<-served
 	return err

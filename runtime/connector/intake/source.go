@@ -13,6 +13,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/socket"
 	"nervix/runtime/watermark"
 )
 
@@ -21,20 +22,22 @@ const drainTimeout = 5 * time.Second
 
 // Source takes the records of one endpoint for one ingestor.
 type Source struct {
-	table    *Table
-	domain   string
-	ingestor string
-	hosts    []string
-	path     string
-	secure   bool // requests arrive on the HTTPS listener
-	vhost    string
-	senders  *revision.Senders // nil when anybody may post
-	quiesce  revision.Quiesce
-	headers  bool // those of requests are read
-	framing  connector.Framing
-	progress *watermark.Source
-	ready    chan struct{}
-	slots    chan struct{} // bounds the requests at a time; a held domain must not starve others
+	table     *Table
+	domain    string
+	ingestor  string
+	hosts     []string
+	path      string
+	secure    bool // requests arrive on the HTTPS listener
+	vhost     string
+	senders   *revision.Senders // nil when anybody may post
+	quiesce   revision.Quiesce
+	headers   bool // those of requests are read
+	framing   connector.Framing
+	sockets   bool // the endpoint speaks WebSocket
+	signaling *socket.Protocol
+	progress  *watermark.Source
+	ready     chan struct{}
+	slots     chan struct{} // bounds the requests at a time; a held domain must not starve others
 
 	// window bounds the records in flight in ACK mode; nil in the other mode.
 	window     *semaphore.Weighted
@@ -69,6 +72,7 @@ func System(table *Table) connector.System {
 			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
 				secure: config.Endpoint.Secure, vhost: config.Endpoint.Vhost, senders: config.Endpoint.Senders, framing: config.Framing, progress: config.Progress,
+				sockets: config.Endpoint.Sockets, signaling: config.Signaling,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
 			}
 			if config.Delivery.Mode == revision.AckModeParallel {

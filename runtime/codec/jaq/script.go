@@ -1,0 +1,24 @@
+package jaq
+
+import "nervix/runtime/budget"
+
+// Script is a program outside of a codec. It reads the variable $state beside its input, and has the default
+// fuel. It belongs to one goroutine.
+type Script struct{ program *program }
+
+// NewScript prepares a script. It is compiled when it first runs.
+func NewScript(text string) Script {
+	return Script{(&program{text: text, variables: []string{"$state"}, meter: newMeter(0)})}
+}
+
+// Only returns the one value that the script makes. The failure is TransformationFailed.
+func (s Script) Only(work *budget.Work, input any, state map[string]any) (any, error) {
+	value, _, err := s.program.take(only, work, input, 0, state)
+	return value, err
+}
+
+// Holds returns the first value that the script makes, unless that is null or false, or the script fails before it.
+func (s Script) Holds(work *budget.Work, input any, state map[string]any) (value any, holds bool) {
+	value, _, err := s.program.take(first, work, input, 0, state)
+	return value, err == nil && value != nil && value != false
+}

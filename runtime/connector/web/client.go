@@ -1,0 +1,132 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"math"
+	"net"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/httprule"
+)
+
+const (
+	defaultTimeout = 30 * time.Second
+	// idleTimeout is short, so that a request seldom crosses the close of a server that keeps connections for seconds.
+	idleTimeout = 4 * time.Second
+	// longestDelay bounds what Retry-After can ask for.
+	longestDelay = time.Hour
+	// mostHeader bounds the header of an answer.
+	mostHeader = 1 << 20
+)
+
+// client is what all connectors of the package make of their settings.
+type client struct {
+	settings connector.Settings
+	// endpoint has no login: that is in header, with everything else that each request carries.
+	endpoint  *url.URL
+	header    http.Header
+	timeout   time.Duration
+	transport *http.Transport
+}
+
+// newClient reads the settings of a client whose endpoint has one of two schemes.
+func newClient(declared *revision.Client, plain, secure string) (*client, error) {
+	c := &client{settings: connector.SettingsOf(declared), header: http.Header{"User-Agent": {"nervix"}}, timeout: defaultTimeout}
+	address, err := c.settings.Require("endpoint")
+	if err != nil {
+		return nil, err
+	}
+	if c.endpoint, err = url.Parse(address); err != nil || c.endpoint.Hostname() == "" || c.endpoint.Scheme != plain && c.endpoint.Scheme != secure {
+		return nil, c.settings.Invalid("endpoint", "must be a URL that starts with "+plain+":// or "+secure+"://")
+	}
+	c.endpoint.RawQuery = escape(c.endpoint.RawQuery)
+	if c.endpoint.Scheme == plain && clienttls.Given(c.settings, clienttls.Standard) {
+		return nil, c.settings.Invalid("endpoint", "must start with "+secure+":// when TLS files are given")
+	}
+	if text := c.text("timeout_ms"); text != "" {
+		count, err := strconv.ParseInt(text, 10, 32)
+		if err != nil || count <= 0 {
+			return nil, c.settings.Invalid("timeout_ms", "must be a whole number from 1 to "+strconv.Itoa(math.MaxInt32))
+		}
+		c.timeout = time.Duration(count) * time.Millisecond
+	}
+	if err := c.authorize(); err != nil {
+		return nil, err
+	}
+	config, err := clienttls.Config(c.settings, clienttls.Standard)
+	if err != nil {
+		return nil, err
+	}
+	// A dial goes on after its request has ended, so it has bounds of its own.
+	c.transport = &http.Transport{
+		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: c.timeout}).DialContext, TLSClientConfig: config,
+		TLSHandshakeTimeout: c.timeout, IdleConnTimeout: idleTimeout, MaxResponseHeaderBytes: mostHeader,
+	}
+	return c, nil
+}
+
+func (c *client) text(setting string) string { return strings.TrimSpace(c.settings.Get(setting)) }
+
+// authorize makes the header Authorization of its setting, or else of the login in the endpoint.
+func (c *client) authorize() error {
+	value := c.text("authorization")
+	if fault := httprule.ValueFault(value); fault != "" {
+		return c.settings.Invalid("authorization", fault)
+	}
+	if user := c.endpoint.User; user != nil {
+		password, _ := user.Password()
+		value = cmp.Or(value, "Basic "+base64.StdEncoding.EncodeToString([]byte(user.Username()+":"+password)))
+		c.endpoint.User = nil
+	}
+	if value != "" {
+		c.header.Set("Authorization", value)
+	}
+	return nil
+}
+
+// statusText names a status without the words of the server, which may repeat the request.
+func statusText(status int) string {
+	return strings.TrimSpace(strconv.Itoa(status) + " " + http.StatusText(status))
+}
+
+// unwanted returns the failure of an answer after which the server is asked again, and the delay that it asks for.
+func unwanted(answer *http.Response) (time.Duration, error) {
+	return retryAfter(answer.Header, time.Now()), &failure.UnwantedStatus{Status: statusText(answer.StatusCode)}
+}
+
+// retryAfter reads seconds or a date (RFC 9110, 10.2.3). A date counts from that of the answer, because the
+// clocks of the two sides may differ.
+func retryAfter(header http.Header, now time.Time) time.Duration {
+	text := header.Get("Retry-After")
+	if seconds, err := strconv.ParseFloat(text, 64); err == nil && seconds > 0 {
+		return time.Duration(min(seconds, longestDelay.Seconds()) * float64(time.Second))
+	}
+	at, err := http.ParseTime(text)
+	if err != nil {
+		return 0
+	}
+	if date, err := http.ParseTime(header.Get("Date")); err == nil {
+		now = date
+	}
+	return min(max(at.Sub(now), 0), longestDelay)
+}
+
+// overdue names timeout_ms as the cause of an error, if the context of a call has run out.
+func (c *client) overdue(call context.Context, err error) error {
+	if errors.Is(call.Err(), context.DeadlineExceeded) {
+		return fmt.Errorf("the server did not answer within %s", c.timeout)
+	}
+	return err
+}

@@ -1,0 +1,268 @@
+package web
+
+import (
+	"errors"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+	"go.uber.org/goleak"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/certificate/certificatetest"
+	"nervix/runtime/connector"
+)
+
+func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+
+// receiver is a server that keeps its requests.
+type receiver struct {
+	*httptest.Server
+	mu      sync.Mutex
+	lines   []string // method, target and body
+	headers []http.Header
+}
+
+// answer writes the answer to a request with a body.
+type answer func(w http.ResponseWriter, r *http.Request, body string)
+
+func unstarted(t *testing.T, reply answer) *receiver {
+	s := &receiver{}
+	s.Server = httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		body, _ := io.ReadAll(r.Body)
+		s.mu.Lock()
+		s.lines, s.headers = append(s.lines, r.Method+" "+r.RequestURI+" "+string(body)), append(s.headers, r.Header)
+		s.mu.Unlock()
+		if reply != nil {
+			reply(w, r, string(body))
+		}
+	}))
+	t.Cleanup(s.Close)
+	return s
+}
+
+func receive(t *testing.T, reply answer) *receiver {
+	s := unstarted(t, reply)
+	s.Start()
+	return s
+}
+
+func (s *receiver) got() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.lines)
+}
+
+func (s *receiver) header(request int) http.Header {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.headers[request]
+}
+
+// declared returns a client with further settings as names and values.
+func declared(endpoint string, settings ...string) *revision.Client {
+	c := &revision.Client{Name: "c", Settings: []revision.Setting{{Key: "endpoint", Value: endpoint}}}
+	for pair := range slices.Chunk(settings, 2) {
+		c.Settings = append(c.Settings, revision.Setting{Key: pair[0], Value: pair[1]})
+	}
+	return c
+}
+
+var (
+	single  = revision.HTTPSink{MediaType: "application/json"}
+	batched = revision.HTTPSink{MediaType: "application/json", MaxMessages: 4, MaxBytes: 20}
+)
+
+func publish(t *testing.T, c *revision.Client, plan revision.HTTPSink, messages ...connector.Message) []error {
+	s, err := OpenSink(t.Context(), connector.SinkConfig{Emitter: "e", Client: c, Sink: &plan})
+	require.NoError(t, err)
+	outcomes := make([]error, len(messages))
+	connector.Fill(outcomes, errors.New("no outcome"))
+	s.Publish(t.Context(), messages, outcomes)
+	require.NoError(t, s.Close(t.Context()))
+	return outcomes
+}
+
+func message(method, path, payload string, headers ...connector.Header) connector.Message {
+	return connector.Message{Payload: []byte(payload), Headers: headers, Attributes: &connector.Attributes{Method: method, Path: path}}
+}
+
+func posts(payloads ...string) (list []connector.Message) {
+	for _, payload := range payloads {
+		list = append(list, message("POST", "/", payload))
+	}
+	return list
+}
+
+// verdicts has a character for each outcome: + for a success, - for a failed record, ? for a repetition.
+func verdicts(outcomes []error) (text string) {
+	for _, outcome := range outcomes {
+		switch {
+		case outcome == nil:
+			text += "+"
+		case connector.IsRecordError(outcome):
+			text += "-"
+		case errors.Is(outcome, failure.CodeSinkUnavailable):
+			text += "?"
+		}
+	}
+	return text
+}
+
+func TestStatusDecidesAboutTheRecord(t *testing.T) {
+	for want, statuses := range map[string][]int{
+		"+++": {200, 201, 202, 204},
+		"+-+": {301, 307, 400, 404, 405, 409, 410, 413, 415, 422},
+		"+??": {401, 403, 407, 408, 425, 429, 500, 502, 503, 504},
+	} {
+		for _, status := range statuses {
+			s := receive(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+				if w.Header().Set("Location", "/moved"); body == "b" {
+					w.WriteHeader(status)
+				}
+			})
+			outcomes := publish(t, declared(s.URL), single, posts("a", "b", "c")...)
+			require.Equal(t, want, verdicts(outcomes), status)
+			sent := []string{"POST / a", "POST / b", "POST / c"}
+			if want == "+??" {
+				sent = sent[:2] // no record overtakes one that is repeated
+			}
+			require.Equal(t, sent, s.got(), status)
+			if want != "+++" {
+				require.ErrorContains(t, outcomes[1], strconv.Itoa(status)+" "+http.StatusText(status))
+			}
+		}
+	}
+}
+
+func TestRetryAfter(t *testing.T) {
+	now := time.Date(2026, 3, 1, 10, 0, 0, 0, time.UTC)
+	for text, want := range map[string]time.Duration{
+		"": 0, "soon": 0, "-3": 0, "NaN": 0, "7": 7 * time.Second, "0.5": time.Second / 2, "99999999999999999999": time.Hour,
+		"Sun, 01 Mar 2026 10:02:00 GMT": 2 * time.Minute, "Sun, 01 Mar 2026 09:00:00 GMT": 0,
+	} {
+		require.Equal(t, want, retryAfter(http.Header{"Retry-After": {text}}, now), text)
+	}
+	s := receive(t, func(w http.ResponseWriter, _ *http.Request, _ string) {
+		w.Header().Set("Date", now.Format(http.TimeFormat))
+		w.Header().Set("Retry-After", now.Add(time.Minute).Format(http.TimeFormat))
+		w.WriteHeader(http.StatusTooManyRequests)
+	})
+	postponed, is := errors.AsType[*connector.Postponed](publish(t, declared(s.URL), single, posts("a")...)[0])
+	require.True(t, is)
+	require.Equal(t, time.Minute, postponed.For, "the date counts by the clock of the server")
+}
+
+func TestBatchesKeepTheirBoundsAndTargets(t *testing.T) {
+	list := append(posts("1", "2", "3", "4", "5", "123456789", "123456789", strings.Repeat("9", 20), "6"),
+		message("POST", "/other", "7"), message("PUT", "/other", "8"), message("PUT", "/other", "9", connector.Header{Name: "a", Value: "b"}))
+	s := receive(t, nil)
+	outcomes := publish(t, declared(s.URL), batched, list...)
+	require.Equal(t, "+++++++-++++", verdicts(outcomes))
+	require.ErrorIs(t, outcomes[7], failure.CodeMessageTooLarge)
+	require.Equal(t, []string{
+		"POST / 1\n2\n3\n4\n", "POST / 5\n123456789\n", "POST / 123456789\n", "POST / 6\n", "POST /other 7\n", "PUT /other 8\n", "PUT /other 9\n",
+	}, s.got())
+	require.Equal(t, "application/x-ndjson", s.header(0).Get("Content-Type"))
+
+	s = receive(t, nil)
+	require.Equal(t, "+++", verdicts(publish(t, declared(s.URL, "Batch_Format", "Array"), batched, posts("12345678", "123456789", "1")...)))
+	require.Equal(t, []string{"POST / [12345678,123456789]", "POST / [1]"}, s.got())
+	require.Equal(t, "application/json", s.header(0).Get("Content-Type"))
+}
+
+func TestARefusedBatchFailsOnlyTheRecordAtFault(t *testing.T) {
+	s := receive(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+		if strings.Contains(body, "x") {
+			w.WriteHeader(http.StatusUnprocessableEntity)
+		} else if strings.Contains(body, "?") {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	})
+	require.Equal(t, "++-++", verdicts(publish(t, declared(s.URL), batched, posts("1", "2", "x", "4", "5")...)))
+	require.Equal(t, []string{"POST / 1\n2\nx\n4\n", "POST / 1\n2\n", "POST / x\n4\n", "POST / x\n", "POST / 4\n", "POST / 5\n"}, s.got())
+	require.Equal(t, "-????", verdicts(publish(t, declared(s.URL), batched, posts("x", "?", "3", "4", "5")...)))
+}
+
+func TestTextStaysTextInRequests(t *testing.T) {
+	s := receive(t, nil)
+	outcomes := publish(t, declared(s.URL), single,
+		message("PUT", "/a b/é#1/100%/%2F?q=a b&r=%26\r\n", "1"),
+		message("POST", "other", "2"), message("POST", "//other/", "3"), message("POST", "/a/../b", "4"), message("POST", "/a/%2e%2E%2Fb", "5"),
+		message("POST /x", "/", "6"), message("GET", "/", "7"),
+		message("POST", "/", "8", connector.Header{Name: "a", Value: "b\r\nc: d"}),
+		message("POST", "/", "9", connector.Header{Name: "Content-Length", Value: "0"}),
+		message("POST", "/", "10", connector.Header{Name: "a", Value: strings.Repeat("b", 32<<10)}),
+		message("POST", "/", "11", connector.Header{Name: "content-type", Value: "text/plain"}, connector.Header{Name: "a", Value: "é; b"}))
+	require.Equal(t, "+---------+", verdicts(outcomes))
+	require.EqualError(t, outcomes[3], "the path of the request must not have the segment '.' or '..'")
+	require.ErrorIs(t, outcomes[7], failure.CodeInvalidHeader)
+	require.Equal(t, []string{"PUT /a%20b/%C3%A9%231/100%25/%2F?q=a%20b&r=%26%0D%0A 1", "POST / 11"}, s.got())
+	require.Equal(t, http.Header{"A": {"é; b"}, "Content-Type": {"text/plain"}, "Content-Length": {"2"}, "User-Agent": {"nervix"}}, s.header(1))
+}
+
+func TestLoginsAndRequestsWithoutBody(t *testing.T) {
+	s := receive(t, nil)
+	withLogin := strings.Replace(s.URL, "//", "//ann:a%40b@", 1)
+	publish(t, declared(withLogin), revision.HTTPSink{}, message("GET", "/a", ""))
+	publish(t, declared(withLogin, "authorization", "Bearer t\n"), revision.HTTPSink{}, message("GET", "/b", ""))
+	require.Equal(t, []string{"GET /a ", "GET /b "}, s.got())
+	require.Equal(t, http.Header{"Authorization": {"Basic YW5uOmFAYg=="}, "User-Agent": {"nervix"}}, s.header(0))
+	require.Equal(t, "Bearer t", s.header(1).Get("Authorization"))
+}
+
+func TestASilentServerIsAskedAgain(t *testing.T) {
+	s := receive(t, func(_ http.ResponseWriter, r *http.Request, _ string) { <-r.Context().Done() })
+	outcomes := publish(t, declared(s.URL, "timeout_ms", "20"), single, posts("a", "b")...)
+	require.Equal(t, "??", verdicts(outcomes))
+}
+
+// secured starts a server that asks for a client certificate, and returns the settings that fit it.
+func secured(t *testing.T, s *httptest.Server) []string {
+	authority, directory := certificatetest.Mounted(t)
+	var err error
+	s.TLS, err = authority.Server(true, "127.0.0.1")
+	require.NoError(t, err)
+	s.StartTLS()
+	return []string{
+		"tls_ca_file", filepath.Join(directory, "ca.crt"),
+		"tls_cert_file", filepath.Join(directory, "tls.crt"), "tls_key_file", filepath.Join(directory, "tls.key"),
+	}
+}
+
+func TestSinkOverTLS(t *testing.T) {
+	s := unstarted(t, nil)
+	files := secured(t, s.Server)
+	outcomes := publish(t, declared(s.URL), single, posts("untrusted")...)
+	require.Equal(t, "?", verdicts(outcomes))
+	require.ErrorContains(t, outcomes[0], "certificate")
+	require.Equal(t, "?", verdicts(publish(t, declared(s.URL, files[:2]...), single, posts("anonymous")...)))
+	require.Equal(t, "+", verdicts(publish(t, declared(s.URL, files...), single, posts("a")...)))
+	require.Equal(t, []string{"POST / a"}, s.got())
+}
+
+func TestUnfitSettingsAreNamedWithoutTheirValues(t *testing.T) {
+	const origin = "http://127.0.0.1:1"
+	for want, c := range map[string]*revision.Client{
+		"'endpoint' must be a URL that starts with http:// or https://":       declared("hunter2@127.0.0.1:1"),
+		"'endpoint' must end behind host and port":                            declared(origin + "/hunter2"),
+		"'endpoint' must start with https:// when TLS files are given":        declared(origin, "tls_ca_file", "hunter2"),
+		"'timeout_ms' must be a whole number":                                 declared(origin, "timeout_ms", "hunter2"),
+		"'batch_format' must be lines or array":                               declared(origin, "batch_format", "hunter2"),
+		"'authorization' must not hold a line break or another control chara": declared(origin, "authorization", "hunter2\nb"),
+	} {
+		_, err := OpenSink(t.Context(), connector.SinkConfig{Client: c, Sink: &single})
+		require.ErrorIs(t, err, failure.CodeConnectorSetting)
+		require.ErrorContains(t, err, want)
+		require.NotContains(t, err.Error(), "hunter2")
+	}
+}
