@@ -6,6 +6,7 @@ replace nervix => ../..
 
 require (
 	github.com/bytedance/sonic v1.15.5
+	github.com/eclipse/paho.mqtt.golang v1.5.2
 	github.com/jackc/pgx/v5 v5.12.0
 	github.com/nats-io/nats-server/v2 v2.15.2
 	github.com/nats-io/nats.go v1.55.0

@@ -26,6 +26,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
 	"nervix/runtime/execution"
@@ -110,7 +111,7 @@ func (o *options) run(ctx context.Context) error {
 }
 
 func (o *options) connectors(table *intake.Table) connector.Registry {
-	systems := connector.Registry{intake.Name: intake.System(table), "NATS": nats.System(), "KAFKA": kafka.System()}
+	systems := connector.Registry{intake.Name: intake.System(table), "NATS": nats.System(), "KAFKA": kafka.System(), "MQTT": mqtt.System()}
 	systems["POSTGRES"] = connector.System{OpenSink: postgres.Open}
 	if o.in == "file" {
 		systems[intake.Name] = connector.System{OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) {

@@ -19,7 +19,7 @@ const (
 	kafkaPort     = "19092"
 	kafkaAddress  = "127.0.0.1:" + kafkaPort
 	partitions    = 4
-	// inFlight bounds the records between a NATS sender and the results.
+	// inFlight bounds the records between a NATS or MQTT sender and the results.
 	inFlight = 20_000
 	// leastRecords is the smallest input that says anything.
 	leastRecords = 10_000
@@ -47,6 +47,10 @@ type result struct {
 func (b *bench) measure(r *row, withPeer bool) {
 	if r.out == byPostgres && postgresPrograms() == "" {
 		fmt.Fprintf(os.Stderr, "%-10s is left out: PostgreSQL is not installed\n", r.name)
+		return
+	}
+	if r.in == byMQTT && mosquittoProgram() == "" {
+		fmt.Fprintf(os.Stderr, "%-10s is left out: Mosquitto is not installed\n", r.name)
 		return
 	}
 	d := b.dataset(b.records(r), r.repeats)
@@ -91,7 +95,7 @@ func (b *bench) set(d *dataset) *setting {
 	s.environment = []string{
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
-		"POSTGRES_URL=" + postgresURL,
+		"POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL,
 	}
 	return s
 }
@@ -106,6 +110,8 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 	case byNATS:
 		s.broker = b.start("broker", nil, program, "nats", natsAddress, natsMonitor)
 		awaitPort(s.broker, natsAddress)
+	case byMQTT:
+		s.broker = b.startMosquitto()
 	case byKafka:
 		s.broker = b.start("broker", nil, program, "kafka", kafkaPort)
 		awaitPort(s.broker, kafkaAddress)
@@ -120,6 +126,8 @@ func openSink(r *row, d *dataset, s *setting) *sink {
 		return watchTable(s.broker, d)
 	case byNATS:
 		return subscribe("nats://"+natsAddress, s.topicOut)
+	case byMQTT:
+		return watchMQTT(d, s.topicOut)
 	case byKafka:
 		return watchTopic(kafkaAddress, s.topicOut)
 	}
@@ -153,6 +161,9 @@ func (b *bench) run(r *row, d *dataset, p *product) result {
 
 // feed starts the load, once the product takes it, and returns the start of the measurement.
 func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64, from usage) usage {
+	// Results are a known share of the records, so their count tells how many records are through.
+	share := float64(want) / float64(d.facts.records)
+	ahead := func(sent int) bool { return float64(sent)-float64(out.count.Load())/share < inFlight }
 	switch r.in {
 	case byHTTP:
 		awaitPort(process, intakeAddress)
@@ -165,11 +176,11 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 	case byNATS:
 		awaitSubscriber(process, s.topicIn)
 		from = usageNow(process, s.broker)
-		// Results are a known share of the records, so their count tells how many records are through.
-		share := float64(want) / float64(d.facts.records)
-		go publish(d, "nats://"+natsAddress, s.topicIn, func(sent int) bool {
-			return float64(sent)-float64(out.count.Load())/share < inFlight
-		})
+		go publish(d, "nats://"+natsAddress, s.topicIn, ahead)
+	case byMQTT:
+		awaitMQTTSubscriber(process, s.broker, s.topicIn)
+		from = usageNow(process, s.broker)
+		go publishMQTT(d, s.topicIn, ahead)
 	case byKafka:
 		await := time.Now().Add(patience)
 		for out.count.Load() == 0 {

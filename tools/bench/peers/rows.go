@@ -45,6 +45,10 @@ var rows = []row{
 		records: 2_000_000, expect: kept, graph: "kafka.nspl", recorded: bentoKafka, target: 5,
 	},
 	{
+		name: "mqtt", work: "as w1a, MQTT 3.1.1 with QoS 0", in: byMQTT, out: byMQTT,
+		records: 1_000_000, expect: kept, graph: "mqtt.nspl", peer: "mqtt.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+	},
+	{
 		name: "w2", work: "count, sum, average, min, max in windows of 1 s, 1,000 tenants", in: byFile, out: byFile,
 		records: 5_000_000, expect: every, each: addWindow, graph: "windows.nspl", recorded: ekuiperWindow, target: 10,
 	},
