@@ -44,7 +44,11 @@ func (b *Backlog) Keep(group Payloads, room int64) {
 }
 
 // Admit brings the records into the graph in order and waits out holds. With an error the rest stays.
+// A link that the source has not claimed is closed first.
 func (b *Backlog) Admit(ctx context.Context, admission Admission) error {
+	if link := b.Claim(); link != nil {
+		link.Close()
+	}
 	for len(b.groups) > 0 {
 		if _, err := AdmitSuspended(ctx, admission, b.groups[0]); err != nil {
 			return err

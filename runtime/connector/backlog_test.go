@@ -24,3 +24,10 @@ func TestLinkIsClosedWhenNobodyClaimsIt(t *testing.T) {
 		require.Equal(t, 1, link.closed)
 	})
 }
+
+func TestASourceWithoutLinksClosesThatOfItsPredecessor(t *testing.T) {
+	link, backlog := &countedLink{}, &Backlog{}
+	backlog.Leave(link)
+	require.NoError(t, backlog.Admit(t.Context(), nil))
+	require.Equal(t, 1, link.closed)
+}

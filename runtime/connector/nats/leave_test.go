@@ -89,3 +89,21 @@ func TestWhatIsPublishedBetweenTwoSourcesArrivesOnce(t *testing.T) {
 	require.Equal(t, 10, lost)
 	eventually(t, func() bool { return s.NumClients() == 1 })
 }
+
+// foreignLink is that of another system, with one record that it has received.
+type foreignLink struct{ backlog *connector.Backlog }
+
+func (l foreignLink) Close() { l.backlog.Keep(connector.Payloads{Records: [][]byte{[]byte("1")}}, 1) }
+
+func TestTheLinkOfAnotherSystemIsClosed(t *testing.T) {
+	s, graph, backlog := broker(t, -1, t.TempDir()), &connectortest.Graph{}, &connector.Backlog{}
+	backlog.Leave(foreignLink{backlog})
+	source, err := System().OpenSource(t.Context(), connector.SourceConfig{
+		Client: client(s.ClientURL()), Backlog: backlog, Source: &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: 1},
+	})
+	require.NoError(t, err)
+	defer run(t, source, graph)()
+	publish(t, connect(t, s), "2")
+	eventually(t, func() bool { return len(graph.Records()) > 0 })
+	require.Equal(t, "1", graph.Records()[0])
+}

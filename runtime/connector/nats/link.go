@@ -26,7 +26,8 @@ type link struct {
 
 // link takes over the link of a predecessor that listened to the same, or makes one.
 func (s *source) link(ctx context.Context) (*link, error) {
-	if l, left := s.backlog.Claim().(*link); left {
+	left := s.backlog.Claim()
+	if l, is := left.(*link); is {
 		before := l.owner.Load()
 		if before.client.Equal(s.client) && before.plan.Subject == s.plan.Subject && before.plan.QueueGroup == s.plan.QueueGroup {
 			l.uncount()
@@ -34,7 +35,9 @@ func (s *source) link(ctx context.Context) (*link, error) {
 			l.owner.Store(s)
 			return l, nil
 		}
-		l.Close()
+	}
+	if left != nil {
+		left.Close() // it may be that of another system
 	}
 	l := &link{}
 	l.owner.Store(s)
