@@ -207,7 +207,7 @@ func IsRecordError(outcome error) bool {
 	return is
 }
 
-// Postponed is the outcome of a message whose system has said when to send it again.
+// Postponed is the failure of an attempt whose system has said when to try again.
 type Postponed struct {
 	Cause error
 	// For is the least delay; the retry policy may ask for a longer one.

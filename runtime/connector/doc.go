@@ -20,7 +20,6 @@
 //   - GroupBounds, AdmitSuspended and AdmitAcknowledged serve a source whose system keeps the records.
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.
-//   - Inlet groups the payloads of a connection that gives them one by one.
 //   - Window bounds the unconfirmed records of a sink.
 //
 // # Adding a connector

@@ -44,7 +44,7 @@ type stream struct {
 	protocol *socket.Protocol
 	domain   string
 	listener *sockets
-	inlet    *connector.Inlet
+	inlet    *inlet
 	// confirms tells that the sender hears what became of its messages.
 	confirms bool
 }
@@ -82,7 +82,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, sources []*Sour
 		return nil
 	}
 	return &stream{
-		request: in, socket: opened, protocol: first.signaling, domain: first.domain, listener: listener, inlet: connector.NewInlet(socketRecords),
+		request: in, socket: opened, protocol: first.signaling, domain: first.domain, listener: listener, inlet: newInlet(socketRecords),
 		confirms: slices.ContainsFunc(sources, func(s *Source) bool { return s.window != nil }),
 	}
 }
@@ -110,7 +110,7 @@ func (c *stream) run() {
 	lost := c.admitAll(reading)
 	c.cancel()
 	helpers.Wait()
-	for message, more := c.inlet.Waiting(); more; message, more = c.inlet.Waiting() {
+	for message, more := c.inlet.waiting(); more; message, more = c.inlet.waiting() {
 		c.server.bodies.Add(-int64(len(message)))
 		lost++
 	}
@@ -128,7 +128,7 @@ func (c *stream) log(level slog.Level, message string, detail slog.Attr) {
 func (c *stream) receive() (unread int) {
 	err := c.socket.Receive(c.ctx, c.protocol, func() {}, func(message []byte) error {
 		c.server.bodies.Add(int64(len(message)))
-		err := c.inlet.Put(c.ctx, message)
+		err := c.inlet.put(c.ctx, message)
 		if err != nil {
 			c.server.bodies.Add(-int64(len(message)))
 			unread++
@@ -161,12 +161,12 @@ func (r *rarely) level() slog.Level {
 func (c *stream) admitAll(reading context.Context) (lost int) {
 	var group [][]byte
 	for {
-		message, more := c.inlet.Next(reading)
+		message, more := c.inlet.next(reading)
 		if !more {
 			return 0
 		}
 		size := 0
-		for group = group[:0]; more; message, more = c.inlet.Waiting() {
+		for group = group[:0]; more; message, more = c.inlet.waiting() {
 			if group, size = append(group, message), size+len(message); len(group) == socketRecords || size >= c.server.options.Piece {
 				break
 			}

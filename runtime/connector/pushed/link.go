@@ -1,7 +1,9 @@
 package pushed
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"math"
 	"slices"
 	"sync"
@@ -81,7 +83,10 @@ func (l *link) holds() (total int64) {
 func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 	tried := sync.OnceFunc(l.tried.Done)
 	defer tried()
-	for backoff := connector.NewBackoff(reconnect); ; {
+	if subscription.Startup > 0 {
+		defer time.AfterFunc(subscription.Startup, tried).Stop()
+	}
+	for backoff := connector.NewBackoff(cmp.Or(subscription.Retry, reconnect)); ; {
 		var since time.Time
 		err := subscription.Receive(ctx, n, l.inboxes[n], func() {
 			since = time.Now()
@@ -95,6 +100,9 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			backoff.Reset()
 		}
 		delay := backoff.Next()
+		if postponed, is := errors.AsType[*connector.Postponed](err); is {
+			err, delay = postponed.Cause, max(delay, postponed.For)
+		}
 		l.note(n, fault{err, delay})
 		tried()
 		if !connector.Pause(ctx, delay) {

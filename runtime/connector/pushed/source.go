@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"sync"
+	"time"
 
 	"golang.org/x/sync/errgroup"
 
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
 
@@ -16,6 +18,10 @@ type Subscription struct {
 	Instances int
 	// Lossy tells that the system would drop messages uncounted if a subscriber made it wait.
 	Lossy bool
+	// Retry spaces the attempts; the zero value keeps the delays short. A *connector.Postponed lengthens one.
+	Retry revision.Retry
+	// Startup bounds how long the start of the source waits for a first attempt; 0 waits for its end.
+	Startup time.Duration
 	// Key is comparable. A successor with the same key and client takes over the connections.
 	Key any
 	// Receive connects the numbered instance, calls subscribed once the system delivers to it, and puts messages

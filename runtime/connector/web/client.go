@@ -29,6 +29,10 @@ const (
 	longestDelay = time.Hour
 	// mostHeader bounds the header of an answer.
 	mostHeader = 1 << 20
+	// mostPayload bounds the answer to a poll and a message of a socket.
+	mostPayload = 16 << 20
+	// startupTimeout is how long a start waits for the first attempt of a source: the server may be silent.
+	startupTimeout = 2 * time.Second
 )
 
 // client is what all connectors of the package make of their settings.

@@ -1,7 +1,7 @@
 // Package web holds the connectors that call web servers: the HTTP sink, the source that polls over HTTP, and the
 // source that opens a WebSocket.
 //
-// They share the settings of a client (client.go). The sink builds requests (request.go) and judges their answers
-// (sink.go). Both sources bring their records into the graph through an inflow. README.md has the defaults and
-// their sources. Package intake is the other direction: it listens.
+// They share the settings of a client (client.go). The sink builds requests (request.go), sends them (link.go) and
+// judges their answers (sink.go). The WebSocket source leaves all but its protocol to package pushed.
+// README.md has the defaults and their sources. Package intake is the other direction: it listens.
 package web

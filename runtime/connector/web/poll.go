@@ -3,8 +3,7 @@ package web
 import (
 	"cmp"
 	"context"
-	"io"
-	"maps"
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,31 +12,32 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
 	"nervix/runtime/httprule"
 )
 
 // afterFailure keeps a short EVERY from hammering a server that fails.
 var afterFailure = revision.Retry{Backoff: connector.DefaultRetry.Backoff, Max: int64(time.Second)}
 
-// poller asks only when its records are gone, so backpressure and SUSPEND stop the polls. Missed ones are not made up for.
+// poller asks only when its records are gone, so backpressure and SUSPEND stop the polls. Missed ones are not made
+// up for. It implements connector.Subscriber, and does everything on the goroutine of Run.
 type poller struct {
-	*inflow
+	*connector.Status
 	*client
+	config  connector.SourceConfig
 	method  string
 	every   time.Duration
 	backoff connector.Backoff
 	due     time.Time
-	// running is the context of Run. The end of a hold does not cut a poll short: its answer may never come again.
-	running context.Context
 
-	// The answer that is being handed out.
-	body    []byte
-	split   connector.Splitter
-	headers []connector.Header
-	size    atomic.Int64
+	// running is the context of Run. The end of a hold does not cut a poll short: its answer may never come again.
+	running   context.Context
+	admission connector.Admission
+	answer    polled
+	size      atomic.Int64 // of the answer
+	queue     *connector.Holdback[record]
+	// up tells that the last poll succeeded, and lossy that a hold has dropped records since the last admission.
+	up, lossy bool
 }
 
 // OpenPoll opens the source of FROM HTTP.
@@ -50,111 +50,115 @@ func OpenPoll(_ context.Context, config connector.SourceConfig) (connector.Sourc
 	if err != nil {
 		return nil, err
 	}
+	config.Backlog = cmp.Or(config.Backlog, &connector.Backlog{})
 	p := &poller{
-		client: c, method: strings.ToUpper(cmp.Or(c.text("method"), http.MethodGet)),
+		Status: connector.NewStatus(config.Ingestor), client: c, config: config, method: strings.ToUpper(cmp.Or(c.text("method"), http.MethodGet)),
 		every: time.Duration(plan.Every), backoff: connector.NewBackoff(afterFailure),
 	}
 	if fault := httprule.MethodFault(p.method, false); fault != "" {
 		return nil, c.settings.Invalid("method", fault)
 	}
-	p.inflow = newInflow(config, p)
+	p.queue = connector.NewHoldback[record](p, config.Quiesce, 1)
 	return p, nil
 }
 
 // Run polls at once, and then until the context ends.
 func (p *poller) Run(ctx context.Context, admission connector.Admission) error {
-	defer p.begin(admission)()
-	defer p.transport.CloseIdleConnections()
-	p.running = ctx
+	p.running, p.admission = ctx, admission
+	p.ReportTo(admission)
+	defer p.config.Holding.Watch(func() int64 { return p.queue.Bytes() + p.size.Load() })()
+	defer p.leave()
+	defer time.AfterFunc(startupTimeout, p.MarkReady).Stop()
 	p.poll()
-	return p.admit(ctx)
+	p.MarkReady()
+	// What the predecessor left is older than everything that arrives.
+	err := p.config.Backlog.Admit(ctx, admission)
+	for err == nil {
+		if err = p.gather(ctx); err == nil {
+			err = p.queue.Admit(ctx)
+		}
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	return err
 }
 
-func (p *poller) next(ctx context.Context) (record, error) {
-	for {
-		if r, found := p.waiting(); found {
-			return r, nil
+// leave passes what was not admitted to the successor.
+func (p *poller) leave() {
+	p.transport.CloseIdleConnections()
+	for r, more := p.answer.next(); more; r, more = p.answer.next() {
+		p.queue.Add(r, len(r.payload))
+	}
+	for records := range slices.Chunk(p.queue.Rest(), connector.GroupRecords) {
+		p.config.Backlog.Keep(p.payloads(records), int64(p.config.Quiesce.MaxBytes)+4*mostPayload)
+	}
+}
+
+// gather queues a group of one answer.
+func (p *poller) gather(ctx context.Context) error {
+	r, _, err := p.Next(ctx)
+	for more := err == nil; more; r, more = p.answer.next() {
+		if p.queue.Add(r, len(r.payload)); len(p.queue.Rest()) == connector.GroupRecords {
+			break
 		}
-		if ctx.Err() != nil || !connector.Pause(ctx, time.Until(p.due)) {
-			return record{}, context.Cause(ctx)
+	}
+	return cmp.Or(err, ctx.Err())
+}
+
+func (p *poller) Next(ctx context.Context) (record, int, error) {
+	for {
+		if r, found := p.answer.next(); found {
+			return r, len(r.payload), nil
+		}
+		if p.size.Store(0); ctx.Err() != nil || !connector.Pause(ctx, time.Until(p.due)) {
+			return record{}, 0, context.Cause(ctx)
 		}
 		p.poll()
 	}
 }
 
-// waiting cuts JSON into records as an endpoint does. Any other body is one record.
-func (p *poller) waiting() (record, bool) {
-	payload := p.body
-	if payload == nil {
-		return record{}, false
-	}
-	if p.config.Framing < connector.FramingValues {
-		p.hand(nil)
-	} else if payload, _ = p.split.Next(p.body, true); payload != nil {
-		payload = slices.Clone(payload) // a hold may keep one record of a large body
-	} else if p.hand(nil); p.split.InArray() {
-		payload, p.split = []byte("["), connector.Splitter{} // the codec reports that the array has no end
-	}
-	return record{payload, p.headers}, payload != nil
-}
-
-func (p *poller) hand(body []byte) {
-	p.body = body
-	p.size.Store(int64(len(body)))
-}
-
-func (p *poller) bytes() int64 { return p.size.Load() }
-
 // poll asks once, and sets the time of the next poll.
 func (p *poller) poll() {
 	p.due = time.Now().Add(p.every)
-	asked, err := p.fetch()
-	switch {
-	case err == nil:
-		p.backoff.Reset()
-		p.connected(nil, 0)
-	case p.running.Err() == nil:
-		delay := max(time.Until(p.due), asked, p.backoff.Next())
-		p.due = time.Now().Add(delay)
-		p.connected(err, delay)
+	var err error
+	if p.answer, err = p.fetch(); err == nil {
+		p.size.Store(int64(len(p.answer.body)))
+		if p.backoff.Reset(); !p.up {
+			p.up = true
+			p.Report(nil, 0)
+		}
+	} else if p.running.Err() == nil {
+		delay := max(time.Until(p.due), p.backoff.Next())
+		if postponed, is := errors.AsType[*connector.Postponed](err); is {
+			err, delay = postponed.Cause, max(delay, postponed.For)
+		}
+		p.due, p.up = time.Now().Add(delay), false
+		p.Report(p.Unavailable(err), delay)
 	}
 }
 
-// fetch takes the answer to one request. With an error, delay is what the server asks for.
-func (p *poller) fetch() (delay time.Duration, _ error) {
-	ctx, cancel := context.WithTimeout(p.running, p.timeout)
-	defer cancel()
-	answer, err := p.transport.RoundTrip((&http.Request{Method: p.method, URL: p.endpoint, Header: p.header}).WithContext(ctx))
-	if err != nil {
-		return 0, p.overdue(ctx, err)
-	}
-	defer answer.Body.Close()
-	if answer.StatusCode/100 != 2 {
-		return unwanted(answer)
-	}
-	body, err := io.ReadAll(io.LimitReader(answer.Body, mostPayload+1))
-	switch {
-	case err != nil:
-		return 0, p.overdue(ctx, err)
-	case len(body) > mostPayload:
-		return 0, &failure.PayloadTooLarge{Limit: mostPayload}
-	case len(body) == 0:
-		return 0, nil
-	case p.config.Framing >= connector.FramingValues:
-		body, p.split = charset.UTF8(body), connector.Splitter{Elements: p.config.Framing == connector.FramingObjects}
-	}
-	if p.hand(body); p.config.Headers {
-		p.headers = fieldsOf(answer.Header)
-	}
-	return 0, nil
-}
-
-// fieldsOf returns headers with lower-case names.
-func fieldsOf(from http.Header) (list []connector.Header) {
-	for _, name := range slices.Sorted(maps.Keys(from)) {
-		for _, value := range from[name] {
-			list = header.Text(list, strings.ToLower(name), value)
+func (p *poller) payloads(records []record) connector.Payloads {
+	group := connector.Payloads{Records: make([][]byte, 0, len(records)), Arrived: time.Now().UnixNano()}
+	for _, r := range records {
+		if group.Records = append(group.Records, r.payload); p.config.Headers {
+			group.Headers = append(group.Headers, r.headers)
 		}
 	}
-	return list
+	return group
+}
+
+func (p *poller) Offer(ctx context.Context, records []record) error {
+	_, err := p.admission.Admit(ctx, p.payloads(records))
+	if err == nil && p.lossy {
+		if p.lossy = false; p.up {
+			p.Report(nil, 0)
+		}
+	}
+	return err
+}
+
+func (p *poller) Dropped(total uint64) {
+	p.lossy = true
+	p.Report(&failure.HoldOverflow{Ingestor: p.config.Ingestor, Dropped: total}, 0)
 }

@@ -3,7 +3,6 @@ package web
 import (
 	"bytes"
 	"context"
-	"errors"
 	"io"
 	"net/http"
 	"strings"
@@ -13,12 +12,9 @@ import (
 	"nervix/runtime/connector"
 )
 
-// skippedBody is how much of an answer is read to keep its connection.
-const skippedBody = 64 << 10
-
 // sink sends one request at a time, so that records arrive in order.
 type sink struct {
-	*client
+	*link
 	plan    *revision.HTTPSink
 	emitter string
 	framing framing
@@ -38,7 +34,7 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 		return nil, c.settings.Invalid("endpoint", "must end behind host and port for an emitter; PATH gives the rest")
 	}
 	c.transport.DisableCompression = true
-	s, mediaType := &sink{client: c, plan: plan, emitter: config.Emitter}, plan.MediaType
+	s, mediaType := &sink{link: newLink(c), plan: plan, emitter: config.Emitter}, plan.MediaType
 	switch format := strings.ToLower(c.text("batch_format")); {
 	case format != "" && format != "lines" && format != "array":
 		return nil, c.settings.Invalid("batch_format", "must be lines or array")
@@ -111,25 +107,17 @@ func (s *sink) deliver(ctx context.Context, request *http.Request, messages []co
 
 // exchange sends a request and returns its final status. With an error it is to be sent again.
 func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []connector.Message) (status int, err error) {
-	ctx, cancel := context.WithTimeout(ctx, s.timeout)
-	defer cancel()
-	request := bare.WithContext(ctx)
-	if s.plan.MediaType != "" {
-		if body := s.framing.join(messages); len(body) > 0 {
-			request.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
-			request.Body, request.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
-		}
+	request := *bare
+	if body := s.framing.join(messages); len(body) > 0 {
+		request.ContentLength = int64(len(body))
+		request.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
 	}
-	answer, err := s.transport.RoundTrip(request)
+	answer, err := s.call(ctx, &request)
 	if err != nil {
-		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		if isTimeout(err) {
 			err = &failure.Unconfirmed{Waited: s.timeout}
 		}
 		return 0, s.unavailable(err)
-	}
-	defer answer.Body.Close()
-	if answer.ContentLength != 0 && answer.StatusCode != http.StatusSwitchingProtocols {
-		_, _ = io.CopyN(io.Discard, answer.Body, skippedBody) // the status has decided
 	}
 	if mayPass(answer.StatusCode) {
 		delay, err := unwanted(answer)
@@ -163,6 +151,6 @@ func blamesContent(status int) bool {
 
 // Close has nothing to flush.
 func (s *sink) Close(context.Context) error {
-	s.transport.CloseIdleConnections()
+	s.close()
 	return nil
 }

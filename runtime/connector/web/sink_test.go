@@ -1,10 +1,14 @@
 package web
 
 import (
+	"bufio"
+	"context"
 	"errors"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"net/url"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -265,4 +269,88 @@ func TestUnfitSettingsAreNamedWithoutTheirValues(t *testing.T) {
 		require.ErrorContains(t, err, want)
 		require.NotContains(t, err.Error(), "hunter2")
 	}
+}
+
+// scripted is a server that gives raw answers, one for each request. An empty one closes the connection, and so
+// does one that ends in a zero byte. It returns its URL and the number of its connections.
+func scripted(t *testing.T, answers ...string) (string, func() int) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	connections := make(chan int, 1)
+	go func() {
+		count := 0
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			count++
+			for reader, open := bufio.NewReader(conn), true; open && len(answers) > 0; {
+				request, err := http.ReadRequest(reader)
+				if err != nil {
+					break
+				}
+				_, _ = io.Copy(io.Discard, request.Body)
+				answer, last := strings.CutSuffix(answers[0], "\x00")
+				_, _ = io.WriteString(conn, answer)
+				answers, open = answers[1:], answer != "" && !last
+			}
+			_ = conn.Close()
+		}
+		connections <- count
+	}()
+	return "http://" + listener.Addr().String(), func() int {
+		require.NoError(t, listener.Close())
+		return <-connections
+	}
+}
+
+func TestAnswersAreToldApartOnAConnection(t *testing.T) {
+	const ok, gone = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok", "HTTP/1.1 410 Gone\r\nContent-Length: 0\r\n\r\n"
+	for name, c := range map[string]struct {
+		answers     []string
+		want        string
+		connections int
+	}{
+		"one connection":    {[]string{ok, gone}, "+-", 1},
+		"interim answers":   {[]string{"HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\n\r\n" + ok, gone}, "+-", 1},
+		"chunks":            {[]string{"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n0\r\n\r\n", gone}, "+-", 1},
+		"HTTP/1.0":          {[]string{"HTTP/1.0 200 OK\r\n\r\nok\x00", gone}, "+-", 2},
+		"closed in between": {[]string{ok + "\x00", gone}, "+-", 2},
+		"a surplus answer":  {[]string{ok + ok, gone}, "+-", 2},
+		"a long body":       {[]string{"HTTP/1.1 200 OK\r\nContent-Length: 70000\r\n\r\n" + strings.Repeat("a", 70000), gone}, "+-", 2},
+		"no answer":         {[]string{""}, "??", 1},
+		"half an answer":    {[]string{ok, "HTTP/1.1 200 OK\r\nContent-Le\x00"}, "+?", 1},
+		"another protocol":  {[]string{"SSH-2.0\r\n\x00"}, "??", 1},
+		"a header of 2 MiB": {[]string{"HTTP/1.1 200 OK\r\nA: " + strings.Repeat("a", 2<<20) + "\r\n\r\n"}, "??", 1},
+	} {
+		address, connections := scripted(t, c.answers...)
+		require.Equal(t, c.want, verdicts(publish(t, declared(address), single, posts("a", "b")...)), name)
+		require.Equal(t, c.connections, connections(), name)
+	}
+}
+
+func TestTheEndOfTheContextInterruptsARequest(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	s := receive(t, func(_ http.ResponseWriter, r *http.Request, _ string) {
+		cancel()
+		<-r.Context().Done()
+	})
+	opened, err := OpenSink(ctx, connector.SinkConfig{Client: declared(s.URL, "timeout_ms", "3600000"), Sink: &single})
+	require.NoError(t, err)
+	outcomes := make([]error, 2)
+	opened.Publish(ctx, posts("a", "b"), outcomes)
+	require.Equal(t, "??", verdicts(outcomes))
+	require.NoError(t, opened.Close(t.Context()))
+}
+
+func TestRequestsGoThroughAProxy(t *testing.T) {
+	proxy, origin := receive(t, nil), receive(t, nil)
+	opened, err := OpenSink(t.Context(), connector.SinkConfig{Client: declared(origin.URL), Sink: &single})
+	require.NoError(t, err)
+	s := opened.(*sink)
+	s.transport.Proxy = http.ProxyURL(&url.URL{Scheme: "http", Host: proxy.Listener.Addr().String()})
+	s.link = newLink(s.client)
+	outcomes := make([]error, 1)
+	s.Publish(t.Context(), posts("a"), outcomes)
+	require.NoError(t, s.Close(t.Context()))
+	require.Equal(t, "+", verdicts(outcomes))
+	require.Equal(t, []string{"POST " + origin.URL + "/ a"}, proxy.got())
+	require.Empty(t, origin.got())
 }

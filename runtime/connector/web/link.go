@@ -1,0 +1,146 @@
+package web
+
+import (
+	"bufio"
+	"context"
+	"crypto/tls"
+	"errors"
+	"io"
+	"math"
+	"net"
+	"net/http"
+	"time"
+)
+
+const (
+	// skippedBody is how much of an answer is read to keep its connection.
+	skippedBody = 64 << 10
+	// earlyTimeout bounds the look for an answer to a request that could not be written.
+	earlyTimeout = time.Second
+)
+
+// link makes one call at a time over one connection, on the goroutine of its caller. An http.Transport passes each
+// request through two more goroutines, which costs most of the CPU time of a small one. It is used only for a proxy.
+type link struct {
+	*client
+	proxied bool
+
+	conn   net.Conn // nil without a connection
+	bound  io.LimitedReader
+	reader *bufio.Reader
+	writer *bufio.Writer
+	used   time.Time
+}
+
+func newLink(c *client) *link {
+	proxy, err := c.transport.Proxy(&http.Request{URL: c.endpoint})
+	return &link{client: c, proxied: proxy != nil || err != nil}
+}
+
+// call returns the answer to a request without its body. The request needs GetBody if it has one.
+func (l *link) call(ctx context.Context, request *http.Request) (*http.Response, error) {
+	deadline := time.Now().Add(l.timeout)
+	if l.proxied {
+		ctx, cancel := context.WithDeadline(ctx, deadline)
+		defer cancel()
+		answer, err := l.transport.RoundTrip(withBody(request).WithContext(ctx))
+		if err == nil {
+			skip(answer)
+			_ = answer.Body.Close()
+		}
+		return answer, err
+	}
+	if l.conn != nil && time.Since(l.used) < idleTimeout {
+		// The server may have closed the connection meanwhile. That is no failure, unless it has begun to answer.
+		answer, err := l.exchange(ctx, request, deadline)
+		if err == nil || l.bound.N < mostHeader || ctx.Err() != nil || isTimeout(err) {
+			return answer, err
+		}
+	}
+	if err := l.dial(ctx, deadline); err != nil {
+		return nil, err
+	}
+	return l.exchange(ctx, request, deadline)
+}
+
+func isTimeout(err error) bool {
+	failed, is := errors.AsType[net.Error](err)
+	return is && failed.Timeout()
+}
+
+func (l *link) dial(ctx context.Context, deadline time.Time) (err error) {
+	l.close()
+	ctx, cancel := context.WithDeadline(ctx, deadline)
+	defer cancel()
+	port := l.endpoint.Port()
+	if port == "" {
+		port = map[string]string{"http": "80", "https": "443"}[l.endpoint.Scheme]
+	}
+	dial := (&net.Dialer{}).DialContext
+	if l.endpoint.Scheme == "https" {
+		dial = (&tls.Dialer{Config: l.transport.TLSClientConfig}).DialContext
+	}
+	if l.conn, err = dial(ctx, "tcp", net.JoinHostPort(l.endpoint.Hostname(), port)); err != nil {
+		return err
+	}
+	l.bound.R = l.conn
+	l.reader, l.writer = bufio.NewReader(&l.bound), bufio.NewWriterSize(l.conn, 32<<10)
+	return nil
+}
+
+// exchange keeps the connection only if the next byte on it will be that of the next answer.
+func (l *link) exchange(ctx context.Context, request *http.Request, deadline time.Time) (*http.Response, error) {
+	conn := l.conn
+	_ = conn.SetDeadline(deadline) // a closed connection fails below
+	spare := context.AfterFunc(ctx, func() { _ = conn.SetDeadline(time.Unix(1, 0)) })
+	l.bound.N = mostHeader
+	sent := withBody(request).Write(l.writer)
+	if sent == nil {
+		sent = l.writer.Flush()
+	}
+	if sent != nil && ctx.Err() == nil {
+		// A server that refuses a large body answers, and then closes or stops reading.
+		_ = conn.SetReadDeadline(time.Now().Add(earlyTimeout))
+	}
+	answer, err := http.ReadResponse(l.reader, request)
+	for err == nil && answer.StatusCode/100 == 1 && answer.StatusCode != http.StatusSwitchingProtocols {
+		answer, err = http.ReadResponse(l.reader, request)
+	}
+	reusable := false
+	if err == nil {
+		l.bound.N = math.MaxInt64
+		reusable = sent == nil && !answer.Close && skip(answer) && l.reader.Buffered() == 0
+	}
+	if l.used = time.Now(); !spare() || !reusable {
+		l.close()
+	}
+	return answer, err
+}
+
+// withBody returns a request whose body is at its start.
+func withBody(request *http.Request) *http.Request {
+	if request.GetBody != nil {
+		request.Body, _ = request.GetBody() // it lies in memory
+	}
+	return request
+}
+
+// skip reports whether it has read the whole body of an answer.
+func skip(answer *http.Response) bool {
+	if answer.StatusCode == http.StatusSwitchingProtocols {
+		return false
+	}
+	if answer.Body == http.NoBody {
+		return true
+	}
+	_, err := io.CopyN(io.Discard, answer.Body, skippedBody)
+	return err == io.EOF
+}
+
+func (l *link) close() {
+	if l.conn != nil {
+		_ = l.conn.Close() // every answer that counts was read
+		l.conn = nil
+	}
+	l.transport.CloseIdleConnections()
+}
