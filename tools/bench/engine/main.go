@@ -29,6 +29,7 @@ import (
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/web"
 	"nervix/runtime/execution"
 	"nervix/runtime/report"
 )
@@ -112,6 +113,7 @@ func (o *options) run(ctx context.Context) error {
 
 func (o *options) connectors(table *intake.Table) connector.Registry {
 	systems := connector.Registry{intake.Name: intake.System(table), "NATS": nats.System(), "KAFKA": kafka.System(), "MQTT": mqtt.System()}
+	systems["HTTP"] = connector.System{OpenSink: web.OpenSink}
 	systems["POSTGRES"] = connector.System{OpenSink: postgres.Open}
 	if o.in == "file" {
 		systems[intake.Name] = connector.System{OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) {

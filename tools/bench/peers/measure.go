@@ -95,7 +95,7 @@ func (b *bench) set(d *dataset) *setting {
 	s.environment = []string{
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
-		"POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL,
+		"POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RECEIVER_URL=http://" + receiverAddress,
 	}
 	return s
 }
@@ -122,6 +122,8 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 
 func openSink(r *row, d *dataset, s *setting) *sink {
 	switch r.out {
+	case byHTTP:
+		return receive(d)
 	case byPostgres:
 		return watchTable(s.broker, d)
 	case byNATS:

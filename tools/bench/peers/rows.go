@@ -57,6 +57,14 @@ var rows = []row{
 		records: 10_000_000, expect: unique, each: countLine, graph: "dedup.nspl", peer: "w3.yaml", recorded: benthosDedup, target: 8,
 	},
 	{
+		name: "http-out", work: "as w1b-lines, answered when the results are posted, 50 a request", in: byHTTP, out: byHTTP, perPost: 100,
+		records: 2_000_000, expect: kept, graph: "http-out.nspl", peer: "http-out.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+	},
+	{
+		name: "http-single", work: "the same, one a request", in: byHTTP, out: byHTTP, perPost: 100,
+		records: 200_000, expect: kept, graph: "http-single.nspl", peer: "http-single.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+	},
+	{
 		name: "postgres", work: "as w1b-lines, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
 		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
 	},
