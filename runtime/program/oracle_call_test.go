@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"math/big"
+	"net/url"
 	"regexp"
 	"strconv"
 	"strings"
@@ -264,6 +265,8 @@ func (o *oracle) text(name string, s []rune, args []any) any {
 			}
 			return r
 		}, str)
+	case "url_encode":
+		return strings.ReplaceAll(url.QueryEscape(str), "+", "%20")
 	case "md5":
 		return fmt.Sprintf("%x", md5.Sum([]byte(str)))
 	case "contains":

@@ -316,7 +316,7 @@ func (g *generator) textCall(sub func(datatype.Kind) *expr) *expr {
 	case 13:
 		return call("regexp_replace", sub(kText), g.pattern(sub), text(replacementPool[g.IntN(len(replacementPool))]))
 	case 0, 1:
-		return call([]string{"lower", "upper", "trim", "ltrim", "rtrim", "initcap", "reverse", "md5"}[g.IntN(8)], sub(kText))
+		return call([]string{"lower", "upper", "trim", "ltrim", "rtrim", "initcap", "reverse", "md5", "url_encode"}[g.IntN(9)], sub(kText))
 	case 2:
 		return call([]string{"left", "right"}[g.IntN(2)], sub(kText), g.count())
 	case 3:
