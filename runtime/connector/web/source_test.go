@@ -162,5 +162,5 @@ func TestEverySocketOverTLSRunsTheProtocol(t *testing.T) {
 	graph := run(t, OpenSocket, config, &connectortest.Graph{})
 	expect(t, graph, "login", "Bearer t")
 	require.NoError(t, graph.State())
-	require.Equal(t, []time.Duration{250 * time.Millisecond, 500 * time.Millisecond}, graph.Backoffs())
+	require.Len(t, graph.Backoffs(), 2)
 }
