@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -48,6 +49,9 @@ type database struct {
 	// packet is the size of the largest statement that the server takes.
 	packet    int
 	statement statement
+	// defined are the columns of the table when its engine was last read on this connection.
+	defined       [][]string
+	transactional bool
 }
 
 // Open checks the client and prepares a sink. It does not connect.
@@ -101,10 +105,14 @@ func (d *database) connect(ctx context.Context) error {
 
 // describe reads the types of the columns and whether the engine of the table has transactions. Neither question
 // needs more than the privilege to insert. A view has no engine, and counts as a table without transactions.
+// The engine costs more to ask for, so that happens only when the columns differ from the last time.
 func (d *database) describe(ctx context.Context) (transactional bool, err error) {
 	defined, err := d.query(ctx, "SHOW COLUMNS FROM "+tableName(d.plan.Table))
 	if err != nil {
 		return false, err
+	}
+	if slices.EqualFunc(defined, d.defined, slices.Equal) {
+		return d.transactional, nil
 	}
 	for _, row := range defined {
 		d.statement.define(row[0], row[1])
@@ -116,7 +124,8 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	}
 	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions FROM information_schema.tables t JOIN information_schema.engines e "+
 		"ON e.engine = t.engine WHERE t.table_schema = "+within+" AND t.table_name = "+string(appendLiteral(nil, []byte(name))))
-	return len(engines) == 1 && engines[0][0] == "YES", err
+	d.defined, d.transactional = defined, len(engines) == 1 && engines[0][0] == "YES"
+	return d.transactional, err
 }
 
 // query returns a result as texts.
@@ -152,6 +161,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 		return err
 	}
 	if _, err = d.conn.ExecContext(ctx, text, nil); err != nil {
+		d.defined = nil // the engine may have changed
 		return d.judge(err)
 	}
 	return nil
@@ -163,7 +173,7 @@ func (d *database) Disconnect(context.Context) {
 	if d.conn != nil {
 		_ = d.conn.Close() // the socket is closed in any case
 	}
-	d.conn, d.statement.buffer, d.statement.value = nil, nil, nil
+	d.conn, d.defined, d.statement.buffer, d.statement.value = nil, nil, nil, nil
 }
 
 func tableName(name string) string {

@@ -3,6 +3,8 @@ package mysql
 import (
 	"bytes"
 	"encoding/hex"
+	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -20,20 +22,27 @@ const (
 	integers
 	fractions
 	instants
+	choices
 )
 
 var families = map[string]family{
 	"tinyint": integers, "smallint": integers, "mediumint": integers, "int": integers, "bigint": integers, "bit": integers, "year": integers,
 	"decimal": fractions, "float": fractions, "double": fractions,
 	"datetime": instants, "timestamp": instants, "date": instants, "time": instants,
+	"enum": choices, "set": choices,
 }
+
+// numericMember finds the members that look like numbers in the definition of an enum or a set.
+var numericMember = regexp.MustCompile(`[(,]'(\s*[-+]?\d+)'`)
 
 // column is one column of VALUES.
 type column struct {
 	name   string
 	kind   datatype.Kind
 	family family
-	nulls  table.Nulls // of the batch that is written
+	// numbers are the members of an enum or a set that look like numbers. The server reads any other number as a position.
+	numbers [][]byte
+	nulls   table.Nulls // of the batch that is written
 }
 
 // statement writes the INSERT of a chunk.
@@ -68,8 +77,11 @@ func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
 func (s *statement) define(name, definition string) {
 	base := definition[:strings.IndexAny(definition+" ", "( ")]
 	for i := range s.columns {
-		if strings.EqualFold(s.columns[i].name, name) {
-			s.columns[i].family = families[strings.ToLower(base)]
+		if c := &s.columns[i]; strings.EqualFold(c.name, name) {
+			c.family, c.numbers = families[strings.ToLower(base)], nil
+			for _, found := range numericMember.FindAllSubmatch([]byte(definition), -1) {
+				c.numbers = append(c.numbers, found[1])
+			}
 		}
 	}
 }
@@ -123,6 +135,8 @@ func (s *statement) add(c *column, values arrow.Array, row int) (unfit string) {
 		return "a number is not finite"
 	case c.family == integers, c.family == fractions && float:
 		s.buffer = append(s.buffer, text...)
+	case c.family == choices && c.isPosition(text):
+		return "a value is no member of its enum or set"
 	case c.family == instants && c.kind == datatype.KindDatetime:
 		text[len("2006-01-02")] = ' '
 		s.buffer = append(append(append(s.buffer, '\''), text[:len(text)-len("Z")]...), '\'')
@@ -130,6 +144,13 @@ func (s *statement) add(c *column, values arrow.Array, row int) (unfit string) {
 		s.buffer = appendLiteral(s.buffer, text)
 	}
 	return ""
+}
+
+// isPosition reports whether the server would take a text for the position of a member, and store that member.
+func (c *column) isPosition(text []byte) bool {
+	text = bytes.TrimRight(text, " ")
+	return isInteger(bytes.TrimPrefix(bytes.TrimSpace(text), []byte("+"))) &&
+		!slices.ContainsFunc(c.numbers, func(member []byte) bool { return bytes.Equal(member, text) })
 }
 
 // isInteger reports whether a text is digits with at most a minus before them.

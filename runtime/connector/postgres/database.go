@@ -32,8 +32,9 @@ type database struct {
 	// keys are the columns that tell a repeated key; none unless conflicts update.
 	keys []int
 
-	conn      *pgconn.PgConn
-	statement string
+	conn *pgconn.PgConn
+	// types are the OIDs of the columns for which statement was made on this connection.
+	types, statement string
 	// arrays are the parameters of one statement. They lie in buffer.
 	arrays  [][]byte
 	buffer  []byte
@@ -69,7 +70,6 @@ func (d *database) Prepare(ctx context.Context) (transactional bool, err error) 
 	if err := d.describe(ctx); err != nil {
 		return false, d.trouble(err)
 	}
-	d.statement = insertion(d.plan, d.columns)
 	return true, nil
 }
 
@@ -84,8 +84,8 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	d.repeats.reset(columns, d.columns, d.keys, rows)
 	for first := 0; first < len(rows); {
 		end := d.repeats.next(first)
-		if !d.fill(columns, rows[first:end], room) {
-			return table.TooLarge()
+		if err := d.fill(columns, rows[first:end], room); err != nil {
+			return err
 		}
 		if first == 0 {
 			batch.ExecParams(d.statement, d.arrays, nil, binaryFormat, nil)
@@ -105,29 +105,32 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 }
 
 // fill writes each column of the rows as a text[] in binary form, where elements have lengths and no escapes.
-// It reports whether they fit into the room.
-func (d *database) fill(columns []arrow.Array, rows []int32, room int) bool {
+// An error is the outcome of rows that exceed the room or a column.
+func (d *database) fill(columns []arrow.Array, rows []int32, room int) error {
 	to := d.buffer[:0]
 	d.arrays = d.arrays[:0]
 	for i, values := range columns {
-		start, nulls, form := len(to), table.NullsOf(values), d.columns[i].form
+		start, nulls, c := len(to), table.NullsOf(values), &d.columns[i]
 		for _, word := range [...]uint32{1, 1, textOID, uint32(len(rows)), 1} { // dimensions, nulls allowed, type, length, first index
 			to = binary.BigEndian.AppendUint32(to, word)
 		}
 		for _, row := range rows {
 			if to = append(to, 0xff, 0xff, 0xff, 0xff); !nulls.Has(row) {
 				at := len(to)
-				to = table.AppendText(to, values, int(row), form)
+				to = table.AppendText(to, values, int(row), c.form)
+				if c.longest > 0 && len(to)-at > c.longest {
+					return table.Refused(d.plan.Table, reasons["22001"]+" (column '"+c.name+"')")
+				}
 				binary.BigEndian.PutUint32(to[at-4:], uint32(len(to)-at))
 			}
 			if len(to) > room {
-				return false
+				return table.TooLarge()
 			}
 		}
 		d.arrays = append(d.arrays, to[start:])
 	}
 	d.buffer = to
-	return true
+	return nil
 }
 
 func (d *database) Held() int { return cap(d.buffer) }
@@ -142,5 +145,5 @@ func (d *database) Disconnect(ctx context.Context) {
 		case <-ctx.Done():
 		}
 	}
-	d.conn, d.buffer, d.arrays = nil, nil, nil
+	d.conn, d.types, d.buffer, d.arrays = nil, "", nil, nil
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -106,6 +107,9 @@ func (d *database) trouble(err error) error {
 	if e, connecting := errors.AsType[*pgconn.ConnectError](err); connecting {
 		attempts := slices.Compact(strings.Split(e.Unwrap().Error(), "\n")) // a host is tried with TLS and without
 		return errors.New(strings.Join(attempts, "; "))
+	}
+	if errors.Is(err, io.ErrUnexpectedEOF) {
+		return errors.New("the connection was lost")
 	}
 	return err
 }

@@ -18,14 +18,20 @@ type column struct {
 	// too long, where the assignment to the column refuses it.
 	cast string
 	form table.Form
+	// longest is the most bytes of a type that cuts longer texts without an error; 0 for all others.
+	longest int
 }
+
+// cutting lists the types that cut texts, with the bytes that they keep.
+var cutting = map[string]int{`"char"`: 1, "name": 63}
 
 // typesQuery returns the name of each type, whether it is an array, and whether it or its elements are dates or times.
 const typesQuery = `SELECT pg_catalog.format_type(t.oid, -1), t.typcategory = 'A', 'D' IN (t.typcategory, e.typcategory)
 FROM pg_catalog.unnest($1::pg_catalog.oid[]) WITH ORDINALITY AS c (oid, place)
 JOIN pg_catalog.pg_type t ON t.oid = c.oid LEFT JOIN pg_catalog.pg_type e ON e.oid = t.typelem ORDER BY c.place`
 
-// describe reads the types of the columns. The SELECT is never executed, so it needs no privilege.
+// describe reads the types of the columns. The SELECT is never executed, so it needs no privilege. The catalogue is
+// asked only when a type differs from the last time.
 func (d *database) describe(ctx context.Context) error {
 	described, err := d.conn.Prepare(ctx, "", "SELECT "+names(d.columns)+" FROM "+tableName(d.plan.Table), nil)
 	if err != nil {
@@ -35,7 +41,11 @@ func (d *database) describe(ctx context.Context) error {
 	for _, field := range described.Fields {
 		oids = append(oids, strconv.FormatUint(uint64(field.DataTypeOID), 10))
 	}
-	types := d.conn.ExecParams(ctx, typesQuery, [][]byte{[]byte("{" + strings.Join(oids, ",") + "}")}, nil, nil, nil).Read()
+	list := "{" + strings.Join(oids, ",") + "}"
+	if list == d.types {
+		return nil
+	}
+	types := d.conn.ExecParams(ctx, typesQuery, [][]byte{[]byte(list)}, nil, nil, nil).Read()
 	if types.Err != nil {
 		return types.Err
 	}
@@ -43,19 +53,21 @@ func (d *database) describe(ctx context.Context) error {
 		return errors.New("the type of a column was dropped")
 	}
 	for i, row := range types.Rows {
-		d.columns[i].cast = string(row[0])
-		d.columns[i].form = table.Form{Braces: string(row[1]) == "t", Microseconds: string(row[2]) == "t"}
+		c := &d.columns[i]
+		c.cast = string(row[0])
+		element := strings.TrimSuffix(c.cast, "[]")
+		c.longest, c.form = cutting[c.cast], table.Form{
+			Braces: string(row[1]) == "t", Microseconds: string(row[2]) == "t",
+			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea",
+		}
 	}
+	d.types, d.statement = list, insertion(d.plan, d.columns)
 	return nil
 }
 
 // value is the expression that makes the values of a column from a parameter.
 func (c *column) value(parameter int) string {
-	texts := "pg_catalog.unnest($" + strconv.Itoa(parameter) + "::pg_catalog.text[])"
-	if c.cast == "bytea" { // a cast would read backslashes as escapes
-		return "pg_catalog.convert_to(" + texts + ", 'UTF8')"
-	}
-	return texts + "::" + c.cast
+	return "pg_catalog.unnest($" + strconv.Itoa(parameter) + "::pg_catalog.text[])::" + c.cast
 }
 
 // insertion returns the statement of a sink.

@@ -57,11 +57,9 @@ type sink struct {
 
 	mu       sync.Mutex // Publish and Close exclude each other
 	database Database
-	// most is the size of a chunk; 0 while the database is not prepared.
+	// most is the size of a chunk; 0 until this Publish has read the definition of the table.
 	most int
-	// current tells that the definition of the table was read during this Publish.
-	current bool
-	rows    []int32
+	rows []int32
 }
 
 // NewSink returns the sink of a database. It fails with failure.ConnectorSetting.
@@ -82,11 +80,12 @@ func NewSink(config connector.SinkConfig, maxBatch uint64, database Database) (c
 	return s, nil
 }
 
-// Publish writes the rows of the messages chunk by chunk.
+// Publish writes the rows of the messages chunk by chunk. It reads the definition of the table first, because a
+// server converts the form of an earlier type without an error. A row that races with ALTER TABLE counts as written before it.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.rows, s.current = s.rows[:0], false
+	s.rows, s.most = s.rows[:0], 0
 	for i := range messages {
 		s.rows = append(s.rows, messages[i].Row.Index)
 	}
@@ -113,8 +112,6 @@ func (s *sink) write(ctx context.Context, columns []arrow.Array, rows []int32, o
 	switch {
 	case err != nil && !connector.IsRecordError(err):
 		return 0, err
-	case err != nil && !s.current:
-		return 0, s.prepare(ctx) // no row is blamed for a column whose type has changed
 	case err == nil || len(rows) == 1:
 		connector.Fill(outcomes[:len(rows)], err)
 		return len(rows), nil
@@ -130,7 +127,7 @@ func (s *sink) write(ctx context.Context, columns []arrow.Array, rows []int32, o
 func (s *sink) prepare(ctx context.Context) error {
 	return s.bounded(ctx, func(ctx context.Context) error {
 		transactional, err := s.database.Prepare(ctx)
-		if s.most, s.current = 1, true; transactional {
+		if s.most = 1; transactional {
 			s.most = s.maxBatch
 		}
 		return err
@@ -153,7 +150,6 @@ func (s *sink) disconnect(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	s.database.Disconnect(ctx)
-	s.most = 0
 	s.held.Store(0)
 }
 

@@ -1,6 +1,7 @@
 package table
 
 import (
+	"encoding/hex"
 	"math"
 	"strconv"
 	"time"
@@ -16,6 +17,10 @@ type Form struct {
 	Microseconds bool
 	// Braces writes collections as arrays of SQL instead of JSON.
 	Braces bool
+	// TimeOfDay leaves out the date of instants.
+	TimeOfDay bool
+	// Hex writes the bytes of the value as \x and hexadecimal digits. With Braces it does so for each text in it.
+	Hex bool
 }
 
 // Nulls tells which rows of a column are null, without a call through an interface.
@@ -40,6 +45,10 @@ func (n Nulls) Has(row int32) bool {
 // AppendText appends a value that is not null. Numbers have the fewest digits that read back exactly, and instants
 // are those of RFC 3339 in UTC.
 func AppendText(to []byte, column arrow.Array, row int, form Form) []byte {
+	if start := len(to); form.Hex && !form.Braces {
+		to = AppendText(to, column, row, Form{})
+		return toHex(to, start, `\x`)
+	}
 	switch c := column.(type) {
 	case *array.String:
 		return append(to, c.Value(row)...)
@@ -70,10 +79,20 @@ func AppendText(to []byte, column arrow.Array, row int, form Form) []byte {
 		if form.Microseconds {
 			instant = instant.Add(-time.Duration(instant.Nanosecond() % 1000))
 		}
+		if form.TimeOfDay {
+			return instant.AppendFormat(to, time.RFC3339Nano[len("2006-01-02T"):])
+		}
 		return instant.AppendFormat(to, time.RFC3339Nano)
 	default:
 		return appendCollection(to, column.(array.ListLike), row, form)
 	}
+}
+
+// toHex replaces the bytes from start on by a prefix and their digits.
+func toHex(text []byte, start int, prefix string) []byte {
+	end := len(text)
+	text = hex.AppendEncode(append(text, prefix...), text[start:end])
+	return append(text[:start], text[end:]...)
 }
 
 func appendFloat(to []byte, value float64, bits int) []byte {
@@ -116,7 +135,9 @@ func appendCollection(to []byte, column array.ListLike, row int, form Form) []by
 // appendQuoted appends a text as an element. Both notations escape quotes and backslashes alike.
 func appendQuoted(to []byte, text string, form Form) []byte {
 	const digits = "0123456789abcdef"
-	to = append(to, '"')
+	if to = append(to, '"'); form.Hex {
+		return append(toHex(append(to, text...), len(to), `\\x`), '"')
+	}
 	for i := range len(text) {
 		switch c := text[i]; {
 		case c == '"' || c == '\\':

@@ -29,6 +29,7 @@ func Suite(t *testing.T, s *Subject) {
 	t.Run("chunks keep to MAX BATCH", s.chunks)
 	t.Run("names and values stay text", s.text)
 	t.Run("waits for its table and follows its columns", s.definition)
+	t.Run("a column of another type changes no value", s.retyped)
 	t.Run("waits for its login and needs only INSERT", s.login)
 	t.Run("gives up on a silent server", s.silence)
 	t.Run("trusts only its authority", s.authority)
@@ -99,6 +100,17 @@ func (s *Subject) definition(t *testing.T) {
 	s.Must(t, fmt.Sprintf(s.Widen, name))
 	sink.Store("[3]", "[100000]")
 	require.Equal(t, []string{"1|1", "3|100000"}, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"))
+}
+
+// retyped has values that the server takes without an error in the form of the earlier type.
+func (s *Subject) retyped(t *testing.T) {
+	name := s.Create(t, "k bigint, v float(24)")
+	sink := s.Open(t, Target{Table: name, Columns: []revision.Field{Pair[0], Column("v", datatype.KindF64)}})
+	sink.Store("[1]", "[2]")
+	s.Must(t, fmt.Sprintf(s.Widen, name))
+	require.NotEmpty(t, sink.Reasons("[2]", "[1.5]")[0])
+	sink.Store("[3]", "[16777217]")
+	require.Equal(t, []string{"1|2", "3|16777217"}, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"))
 }
 
 func (s *Subject) login(t *testing.T) {
