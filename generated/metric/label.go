@@ -67,10 +67,11 @@ const (
 	HoldingClients  = "clients"
 )
 
-// The values of the label loss: why rows were given up: their node ended before they had left it, or their branch did.
+// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, or their ingestor had no room for them.
 const (
 	LossStopped = "stopped"
 	LossEvicted = "evicted"
+	LossDropped = "dropped"
 )
 
 // The values of the label listener: the listener that a client came to.
@@ -541,7 +542,8 @@ func (f HoldGauge) With(labels HoldLabels) prometheus.Gauge {
 
 // LossLabels: lost rows by reason.
 type LossLabels struct {
-	// Loss: why rows were given up: their node ended before they had left it, or their branch did.
+	// Loss: why rows were given up: their node ended before they had left it, their branch did, or
+	// their ingestor had no room for them.
 	Loss string
 }
 

@@ -15,6 +15,16 @@ type Link interface {
 	Close()
 }
 
+// DropReason tells why a source gave up records that it had received.
+type DropReason string
+
+// The reasons of Backlog.Drop.
+const (
+	DropOverrun  DropReason = "the graph did not keep up"
+	DropHeld     DropReason = "ON QUIESCE had no room for them during a hold"
+	DropOversize DropReason = "they exceed the largest message of the source"
+)
+
 // Backlog holds the records that a source took from its system and could not admit before it ended, for the
 // source that takes its place. A system that delivers again needs none.
 //
@@ -22,6 +32,8 @@ type Link interface {
 type Backlog struct {
 	// Lost is called for records that no source will admit; it may be nil.
 	Lost func(records int)
+	// Dropped is told of records for which a source had no room, and why. It may be nil. Any goroutine may call it.
+	Dropped func(records int, why DropReason)
 	// Continued tells a source that ends now that a successor follows.
 	Continued atomic.Bool
 
@@ -96,6 +108,13 @@ func (b *Backlog) Discard() {
 	b.groups = nil
 	b.bytes.Store(0)
 	b.lose(records)
+}
+
+// Drop counts records that the source received and gives up. It is safe for concurrent use.
+func (b *Backlog) Drop(records int, why DropReason) {
+	if records > 0 && b.Dropped != nil {
+		b.Dropped(records, why)
+	}
 }
 
 func (b *Backlog) lose(records int) {

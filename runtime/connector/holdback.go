@@ -26,6 +26,7 @@ type Subscriber[M any] interface {
 // of its subscriber; only Bytes is safe for concurrent use.
 type Holdback[M any] struct {
 	from    Subscriber[M]
+	backlog *Backlog
 	quiesce revision.Quiesce
 	room    int64
 
@@ -37,8 +38,9 @@ type Holdback[M any] struct {
 }
 
 // NewHoldback returns the queue of one of the instances of a source. Each has an equal share of MAX SIZE.
-func NewHoldback[M any](from Subscriber[M], quiesce revision.Quiesce, instances int) *Holdback[M] {
-	return &Holdback[M]{from: from, quiesce: quiesce, room: int64(quiesce.MaxBytes / uint64(instances))}
+// The backlog counts what is dropped.
+func NewHoldback[M any](from Subscriber[M], quiesce revision.Quiesce, instances int, backlog *Backlog) *Holdback[M] {
+	return &Holdback[M]{from: from, backlog: backlog, quiesce: quiesce, room: int64(quiesce.MaxBytes / uint64(instances))}
 }
 
 // Add queues a message for the next Admit.
@@ -149,5 +151,6 @@ func (h *Holdback[M]) remove(count int) {
 
 func (h *Holdback[M]) drop(count int) {
 	h.dropped += uint64(count)
+	h.backlog.Drop(count, DropHeld)
 	h.from.Dropped(h.dropped)
 }

@@ -58,7 +58,7 @@ func TestHoldbackKeepsToItsShareOfTheBuffer(t *testing.T) {
 			released := make(chan struct{})
 			time.AfterFunc(time.Second, func() { close(released) })
 			from := &heldOnce{hold: &Held{Released: released}, arriving: strings.Fields(c.arriving)}
-			h := NewHoldback[string](from, c.quiesce, 2)
+			h := NewHoldback[string](from, c.quiesce, 2, &Backlog{})
 			for message := range strings.FieldsSeq(c.group) {
 				h.Add(message, len(message))
 			}

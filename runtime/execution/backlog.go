@@ -51,8 +51,19 @@ func newBacklog(config *Config, domain string, ingestor revision.Identity) keptB
 			Message: fmt.Sprintf("%d row(s) that no source delivers again were received and never admitted", records),
 		})
 	}}
-	owner := ingestor.Kind.String() + " " + ingestor.Name
-	return keptBacklog{backlog, config.Budget.Watch(metric.HoldingClients, domain, owner, backlog.Bytes)}
+	drops := report.NewTally(config.Reporter)
+	backlog.Dropped = func(records int, why connector.DropReason) {
+		config.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossDropped}).Add(float64(records))
+		drops.Report(report.Event{
+			Time: time.Now(), Severity: report.Warning, Kind: report.Drop, Domain: domain, Node: ingestor, Rows: records,
+			Message: "messages were dropped because " + string(why),
+		})
+	}
+	uncount := config.Budget.Watch(metric.HoldingClients, domain, ingestor.Kind.String()+" "+ingestor.Name, backlog.Bytes)
+	return keptBacklog{backlog, func() {
+		uncount()
+		drops.Flush()
+	}}
 }
 
 // pruneBacklogs gives up what no source of a revision takes over. The sources that left it have ended.

@@ -2,6 +2,7 @@ package execution
 
 import (
 	"context"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -30,7 +31,15 @@ func TestBacklogOutlivesItsSourceAndIsLostAloud(t *testing.T) {
 	backlog.Keep(connector.Payloads{Records: [][]byte{[]byte("no room")}}, 2)
 	require.Equal(t, 1, b.lost("stopped"))
 
+	for range 100 {
+		backlog.Drop(2, connector.DropOverrun)
+	}
+	require.Equal(t, 200, b.lost("dropped"))
+
 	b.move(1, passive(r), &revision.Lifecycle{Mode: revision.BuildModePassive})
 	require.Equal(t, 3, b.lost("stopped"))
-	require.Contains(t, b.events.texts()[1], "2 row(s) that no source delivers again were received and never admitted")
+	log := strings.Join(b.events.texts(), "\n")
+	require.Contains(t, log, "2 row(s) that no source delivers again were received and never admitted")
+	require.Contains(t, log, "messages were dropped because the graph did not keep up")
+	require.Less(t, len(b.events.texts()), 50, "drops are gathered")
 }

@@ -31,6 +31,9 @@ const (
 // RowLoss tells of rows that were given up and that no source delivers again.
 const RowLoss Kind = "row loss"
 
+// Drop tells of records that a source received and had no room for.
+const Drop Kind = "message loss"
+
 // StateLoss tells of saved state that is dropped because it fits nothing any more.
 const StateLoss Kind = "state loss"
 

@@ -46,7 +46,7 @@ func NewTally(to Reporter) *Tally {
 
 // Report implements Reporter.
 func (t *Tally) Report(event Event) {
-	recurs := event.Kind == StateLoss && event.Code != "" // as evictions do; a change has no code
+	recurs := event.Kind == Drop || event.Kind == StateLoss && event.Code != "" // as evictions do; a change has no code
 	if event.Rows == 0 || !recurs && event.Kind != MessageError && event.Kind != GeneralError && event.Kind != InternalError {
 		t.to.Report(event)
 		return

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -41,6 +42,7 @@ const (
 
 var (
 	errSilent   = errors.New("the other side does not answer pings")
+	errSkipped  = errors.New("a message was left out")
 	errNoMemory = errors.New("there is no memory for the message")
 )
 
@@ -48,6 +50,8 @@ var (
 type Limits struct {
 	// Message is the most bytes of one message.
 	Message int
+	// Skipped is called for each larger message, which is then left out. Without it, such a message ends the socket.
+	Skipped func()
 	// Silence is the time without a message after which a ping is sent, and the time that its answer may take.
 	Silence time.Duration
 	// Memory counts the buffer of a message that is being read; it may be nil.
@@ -155,6 +159,34 @@ func statusOf(err error) Status {
 
 // read returns the next message in memory of its own.
 func (s *Socket) read() (message []byte, binary bool, err error) {
+	for {
+		if message, binary, err = s.readOne(); err == nil {
+			return message, binary, nil
+		}
+		if closed, is := errors.AsType[websocket.CloseError](err); is {
+			return nil, false, closedError{closed}
+		}
+		if !errors.Is(err, errSkipped) {
+			return nil, false, err
+		}
+		s.limits.Skipped()
+	}
+}
+
+// closedError words the close frame of the other side.
+type closedError struct{ frame websocket.CloseError }
+
+func (e closedError) Error() string {
+	text := fmt.Sprintf("the other side closed the socket with code %d", e.frame.Code)
+	if e.frame.Reason != "" {
+		text += fmt.Sprintf(" and the reason %q", e.frame.Reason)
+	}
+	return text
+}
+
+func (e closedError) Unwrap() error { return e.frame }
+
+func (s *Socket) readOne() (message []byte, binary bool, err error) {
 	s.progress.Add(1)
 	s.waits.Store(true)
 	defer s.waits.Store(false)
@@ -168,7 +200,7 @@ func (s *Socket) read() (message []byte, binary bool, err error) {
 		n, err = from.Read(s.buffer[size:])
 		s.progress.Add(1)
 		if size += n; size > s.limits.Message {
-			return nil, false, &failure.PayloadTooLarge{Limit: uint64(s.limits.Message)}
+			return nil, false, s.tooLarge(from, err)
 		}
 	}
 	if err != io.EOF { // the library wraps the end of the connection, and not that of a message
@@ -178,6 +210,20 @@ func (s *Socket) read() (message []byte, binary bool, err error) {
 		s.resize(0)
 	}
 	return message, kind == websocket.MessageBinary, nil
+}
+
+// tooLarge returns what becomes of a message above the limit, whose last read gave err.
+func (s *Socket) tooLarge(rest io.Reader, err error) error {
+	if s.limits.Skipped == nil {
+		return &failure.PayloadTooLarge{Limit: uint64(s.limits.Message)}
+	}
+	for ; err == nil; s.progress.Add(1) {
+		_, err = rest.Read(s.buffer)
+	}
+	if s.resize(0); err != io.EOF {
+		return err
+	}
+	return errSkipped
 }
 
 // resize reports whether there is memory for a buffer of the size.

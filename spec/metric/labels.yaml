@@ -15,7 +15,7 @@ labels:
   - {name: stage, values: [source, decode, timestamp], doc: "What failed at an ingestor: the connection of its source, a payload, or an event timestamp."}
   - {name: hold, values: [entity_pause, domain_pause, memory_pressure], doc: "What holds an ingestor."}
   - {name: holding, values: [intake, relays, routes, state, sessions, clients], doc: "What memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks."}
-  - {name: loss, values: [stopped, evicted], doc: "Why rows were given up: their node ended before they had left it, or their branch did."}
+  - {name: loss, values: [stopped, evicted, dropped], doc: "Why rows were given up: their node ended before they had left it, their branch did, or their ingestor had no room for them."}
   - {name: listener, values: [sessions, http, https, observability], doc: "The listener that a client came to."}
   - {name: cause, values: [displaced, slow, too_large, handshake, malformed, credentials, throttled, full], doc: "Why a client was turned away: a newcomer took its place, it sent or read too slowly, it sent too much, TLS failed, it broke the protocol, its credentials were wrong, they were not checked in time, or all sessions are taken."}
   - {name: outcome, values: [success, failure, refused, unknown], doc: "How a piece of work ended; a refused one had no effect, the fate of an unknown one is open."}

@@ -2,6 +2,7 @@ package connectortest
 
 import (
 	"errors"
+	"sync/atomic"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -75,6 +76,8 @@ func (s *sourceTest) stopsHeld() {
 
 // keepsOnly sends five records of one byte into a hold. The loss is reported until records are admitted again.
 func (s *sourceTest) keepsOnly(kept ...string) {
+	var counted atomic.Int64
+	s.config.Backlog = &connector.Backlog{Dropped: func(records int, _ connector.DropReason) { counted.Add(int64(records)) }}
 	s.start()
 	release, records := s.graph.Hold(), numbers(5)
 	s.send(records[0])
@@ -89,6 +92,7 @@ func (s *sourceTest) keepsOnly(kept ...string) {
 	s.send("end")
 	s.expect(append(kept, "end")...)
 	eventually(s.t, "the end of the report", func() bool { return s.graph.State() == nil })
+	require.EqualValues(s.t, len(records)-len(kept), counted.Load())
 }
 
 func (s *sourceTest) rejects() {

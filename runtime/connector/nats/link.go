@@ -32,6 +32,7 @@ func (s *source) link(ctx context.Context) (*link, error) {
 		if before.client.Equal(s.client) && before.plan.Subject == s.plan.Subject && before.plan.QueueGroup == s.plan.QueueGroup {
 			l.uncount()
 			l.uncount, l.inherited = nil, true
+			s.overruns = before.overruns
 			l.owner.Store(s)
 			return l, nil
 		}
@@ -106,6 +107,9 @@ func (l *link) shrink(count int) {
 		return
 	}
 	s, surplus := l.owner.Load(), l.subscriptions[count:]
+	for _, subscription := range surplus {
+		s.overruns.count(subscription, s.backlog)
+	}
 	if l.IsConnected() {
 		// With an error the connection is lost, and nothing more arrives either.
 		for _, subscription := range surplus {

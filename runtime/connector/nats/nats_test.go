@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -104,11 +105,15 @@ func TestSlowConsumerIsReported(t *testing.T) {
 	s := broker(t, -1, t.TempDir())
 	graph, conn := &connectortest.Graph{}, connect(t, s)
 	release := graph.Block()
-	run(t, open(t, s.ClientURL(), revision.Quiesce{}, 1), graph)
+	var dropped atomic.Int64
+	opened := open(t, s.ClientURL(), revision.Quiesce{}, 1)
+	opened.(*source).backlog.Dropped = func(records int, _ connector.DropReason) { dropped.Add(int64(records)) }
+	run(t, opened, graph)
 	publish(t, conn, "first")
 	eventually(t, func() bool { return graph.Attempts() == 1 })
 	payload := make([]byte, 4000)
-	for range pendingBytes/len(payload) + 2000 {
+	flood := pendingBytes/len(payload) + 2000
+	for range flood {
 		require.NoError(t, conn.Publish("in", payload))
 	}
 	require.NoError(t, conn.Flush())
@@ -116,11 +121,14 @@ func TestSlowConsumerIsReported(t *testing.T) {
 	require.ErrorIs(t, graph.State(), failure.CodeSlowConsumer)
 	release()
 	// The backlog is still there when the graph moves again, so the first of these may be lost too.
+	sent := 1 + flood
 	eventually(t, func() bool {
 		publish(t, conn, "last")
+		sent++
 		records := graph.Records()
 		return len(records) > 0 && records[len(records)-1] == "last" && graph.State() == nil
 	})
+	eventually(t, func() bool { return len(graph.Records())+int(dropped.Load()) == sent })
 }
 
 func TestSettingsAreChecked(t *testing.T) {

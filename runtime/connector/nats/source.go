@@ -41,6 +41,7 @@ type source struct {
 	headers  bool // those of messages are read
 	holding  connector.Holding
 	backlog  *connector.Backlog
+	overruns *overruns // passes to a successor with the link
 
 	stopping  context.Context // that of Run
 	admission connector.Admission
@@ -62,6 +63,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		dialer: dialer, client: config.Client, plan: plan, ingestor: config.Ingestor, quiesce: config.Quiesce,
 		headers: config.Headers, Status: connector.NewStatus(config.Ingestor),
 		settled: map[*nats.Subscription]int{}, holding: config.Holding, backlog: cmp.Or(config.Backlog, &connector.Backlog{}),
+		overruns: &overruns{counted: map[*nats.Subscription]int{}},
 	}, nil
 }
 
@@ -91,7 +93,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	for n := range instances {
 		subscription, err := conn.subscription(n)
 		instance := &instance{source: s, subscription: subscription}
-		instance.queue = connector.NewHoldback[*nats.Msg](instance, s.quiesce, len(instances))
+		instance.queue = connector.NewHoldback[*nats.Msg](instance, s.quiesce, len(instances), s.backlog)
 		instances[n] = instance
 		group.Go(func() error {
 			if err != nil {
@@ -127,6 +129,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 // overrun reports how many messages a subscription lost. The client library tells it in its own
 // time, so it may be late: a loss after which records were admitted again is no news.
 func (s *source) overrun(subscription *nats.Subscription) {
+	s.overruns.count(subscription, s.backlog)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if dropped, _ := subscription.Dropped(); dropped > s.settled[subscription] {
@@ -227,6 +230,7 @@ func (i *instance) Offer(ctx context.Context, messages []*nats.Msg) error {
 	_, err := i.source.admission.Admit(ctx, i.payloads(messages))
 	clear(i.records)
 	clear(i.headers)
+	i.source.overruns.count(i.subscription, i.source.backlog)
 	if err == nil && i.impaired {
 		i.impaired = false
 		i.source.recovered(i.subscription)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"sync"
 	"time"
+
+	"nervix/runtime/connector"
 )
 
 const (
@@ -15,8 +17,6 @@ const (
 	overhead = 64
 	// slabBytes is the memory that small payloads share.
 	slabBytes = 64 << 10
-	// dropsPerReport spaces the reports of an inbox that overruns.
-	dropsPerReport = 1024
 )
 
 // Message is one message of the system.
@@ -37,8 +37,9 @@ type Acknowledger interface {
 
 // Inbox queues the messages of one instance. One goroutine puts and one takes.
 type Inbox struct {
-	limit int64
-	// overrun is told the total of dropped messages now and then; nil where a full inbox makes the system wait.
+	limit   int64
+	backlog *connector.Backlog // counts what is dropped
+	// overrun is told the total of dropped messages after each; nil where a full inbox makes the system wait.
 	overrun func(dropped uint64)
 	slab    []byte // belongs to Put
 
@@ -51,8 +52,8 @@ type Inbox struct {
 	drained chan struct{} // wakes Put
 }
 
-func newInbox(limit int64, overrun func(uint64)) *Inbox {
-	return &Inbox{limit: limit, overrun: overrun, filled: make(chan struct{}, 1), drained: make(chan struct{}, 1)}
+func newInbox(limit int64, backlog *connector.Backlog, overrun func(uint64)) *Inbox {
+	return &Inbox{limit: limit, backlog: backlog, overrun: overrun, filled: make(chan struct{}, 1), drained: make(chan struct{}, 1)}
 }
 
 // Put queues a copy of a message. A full inbox drops and counts it if the subscription is lossy. Otherwise Put waits
@@ -64,9 +65,8 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 			b.dropped++
 			dropped := b.dropped
 			b.mu.Unlock()
-			if dropped%dropsPerReport == 1 {
-				b.overrun(dropped)
-			}
+			b.backlog.Drop(1, connector.DropOverrun)
+			b.overrun(dropped)
 			return
 		}
 		b.mu.Unlock()
@@ -85,6 +85,9 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 	}
 	b.mu.Unlock()
 }
+
+// Oversize counts a message that was skipped for its size.
+func (b *Inbox) Oversize() { b.backlog.Drop(1, connector.DropOversize) }
 
 func (b *Inbox) copy(payload []byte) []byte {
 	if len(payload) > slabBytes/4 {

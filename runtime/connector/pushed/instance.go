@@ -35,7 +35,7 @@ func newInstance(s *source, l *link, n int, admission connector.Admission) *inst
 		i.impaired = f.err != nil
 		l.note(len(l.inboxes)+n, f)
 	}
-	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, len(l.inboxes))
+	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, len(l.inboxes), s.config.Backlog)
 	i.group, i.wait = connector.GroupBounds(s.config.Delivery)
 	return i
 }

@@ -51,7 +51,7 @@ func newLink(ctx context.Context, owner *source) *link {
 				l.note(count+n, fault{err: &failure.SlowConsumer{Ingestor: owner.config.Ingestor, Dropped: dropped}})
 			}
 		}
-		l.inboxes = append(l.inboxes, newInbox(owner.inboxBytes, overrun))
+		l.inboxes = append(l.inboxes, newInbox(owner.inboxBytes, owner.config.Backlog, overrun))
 	}
 	l.uncount = owner.config.Holding.Watch(l.holds)
 	l.tried.Add(count)

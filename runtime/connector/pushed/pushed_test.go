@@ -146,9 +146,12 @@ func TestWhatNobodyDeliversAgainIsCountedAtTheEnd(t *testing.T) {
 func TestALossyInboxCountsWhatItDrops(t *testing.T) {
 	s := newSystem(t)
 	s.subscription.Lossy, s.limit = true, 2*overhead
+	s.config.Backlog.Dropped = func(records int, _ connector.DropReason) { s.lost.Add(int64(records)) }
 	graph, release, _ := s.blocked()
 	s.send(false, "b", "c", "d", "e", "f")
 	require.ErrorIs(t, graph.State(), failure.CodeSlowConsumer)
+	require.EqualValues(t, 3, s.dropped.Load(), "the report is exact while the graph stands still")
+	require.EqualValues(t, 3, s.lost.Load())
 	release()
 	expect(t, graph, "a", "b", "c")
 	eventually(t, func() bool { return graph.State() == nil })
@@ -156,7 +159,7 @@ func TestALossyInboxCountsWhatItDrops(t *testing.T) {
 }
 
 func TestAFullInboxWaits(t *testing.T) {
-	inbox := newInbox(1, nil)
+	inbox := newInbox(1, nil, nil)
 	inbox.Put(t.Context(), Message{Payload: []byte("a")})
 	var putting sync.WaitGroup
 	putting.Go(func() { inbox.Put(t.Context(), Message{Payload: []byte("b")}) })

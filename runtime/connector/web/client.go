@@ -6,6 +6,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"io"
 	"math"
 	"net"
 	"net/http"
@@ -131,6 +132,14 @@ func retryAfter(header http.Header, now time.Time) time.Duration {
 func (c *client) overdue(call context.Context, err error) error {
 	if errors.Is(call.Err(), context.DeadlineExceeded) {
 		return fmt.Errorf("the server did not answer within %s", c.timeout)
+	}
+	return worded(err)
+}
+
+// worded replaces the end of a stream, whose own text says nothing to a user.
+func worded(err error) error {
+	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
+		return errors.New("the server closed the connection")
 	}
 	return err
 }

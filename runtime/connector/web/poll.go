@@ -58,7 +58,7 @@ func OpenPoll(_ context.Context, config connector.SourceConfig) (connector.Sourc
 	if fault := httprule.MethodFault(p.method, false); fault != "" {
 		return nil, c.settings.Invalid("method", fault)
 	}
-	p.queue = connector.NewHoldback[record](p, config.Quiesce, 1)
+	p.queue = connector.NewHoldback[record](p, config.Quiesce, 1, config.Backlog)
 	return p, nil
 }
 

@@ -5,6 +5,8 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"slices"
+	"strconv"
 	"strings"
 
 	"nervix/generated/failure"
@@ -18,6 +20,8 @@ type sink struct {
 	plan    *revision.HTTPSink
 	emitter string
 	framing framing
+	// failing are the statuses of fail_on_status.
+	failing []int
 }
 
 // OpenSink opens the sink of TO HTTP.
@@ -35,6 +39,9 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	}
 	c.transport.DisableCompression = true
 	s, mediaType := &sink{link: newLink(c), plan: plan, emitter: config.Emitter}, plan.MediaType
+	if s.failing, err = failingStatuses(c); err != nil {
+		return nil, err
+	}
 	switch format := strings.ToLower(c.text("batch_format")); {
 	case format != "" && format != "lines" && format != "array":
 		return nil, c.settings.Invalid("batch_format", "must be lines or array")
@@ -48,6 +55,17 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 		c.header.Set("Content-Type", mediaType)
 	}
 	return s, nil
+}
+
+func failingStatuses(c *client) (statuses []int, err error) {
+	for word := range strings.FieldsSeq(strings.ReplaceAll(c.text("fail_on_status"), ",", " ")) {
+		status, err := strconv.Atoi(word)
+		if err != nil || status < 400 || status > 599 {
+			return nil, c.settings.Invalid("fail_on_status", "must be statuses from 400 to 599, with commas between")
+		}
+		statuses = append(statuses, status)
+	}
+	return statuses, nil
 }
 
 // Publish stops at the first request that is to be repeated, so that no later record overtakes it.
@@ -92,7 +110,7 @@ func (s *sink) deliver(ctx context.Context, request *http.Request, messages []co
 		return err
 	case status/100 == 2:
 		clear(outcomes)
-	case len(messages) > 1 && blamesContent(status):
+	case len(messages) > 1 && (blamesContent(status) || slices.Contains(s.failing, status)):
 		half := len(messages) / 2
 		if err := s.deliver(ctx, request, messages[:half], outcomes[:half]); err != nil {
 			connector.Fill(outcomes[half:], err)
@@ -117,9 +135,9 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 		if isTimeout(err) {
 			err = &failure.Unconfirmed{Waited: s.timeout}
 		}
-		return 0, s.unavailable(err)
+		return 0, s.unavailable(worded(err))
 	}
-	if mayPass(answer.StatusCode) {
+	if mayPass(answer.StatusCode) && !slices.Contains(s.failing, answer.StatusCode) {
 		delay, err := unwanted(answer)
 		return 0, &connector.Postponed{Cause: s.unavailable(err), For: delay}
 	}

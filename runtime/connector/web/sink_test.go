@@ -148,6 +148,25 @@ func TestStatusDecidesAboutTheRecord(t *testing.T) {
 	}
 }
 
+func TestFailOnStatusFailsOnlyTheRecordAtFault(t *testing.T) {
+	s := receive(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+		if strings.Contains(body, "x") {
+			w.WriteHeader(http.StatusInternalServerError)
+		} else if strings.Contains(body, "y") {
+			w.WriteHeader(http.StatusServiceUnavailable)
+		}
+	})
+	for _, plan := range []revision.HTTPSink{single, batched} {
+		outcomes := publish(t, declared(s.URL, "fail_on_status", " 403, 500 "), plan, posts("a", "x", "b", "c", "y", "d")...)
+		require.Equal(t, "+-++??", verdicts(outcomes))
+		require.EqualError(t, outcomes[1], "the server refused the request with status 500 Internal Server Error")
+	}
+	for _, wrong := range []string{"5xx", "200", "600", "500;501"} {
+		_, err := OpenSink(t.Context(), connector.SinkConfig{Client: declared(s.URL, "fail_on_status", wrong), Sink: &single})
+		require.ErrorIs(t, err, failure.CodeConnectorSetting, wrong)
+	}
+}
+
 func TestRetryAfter(t *testing.T) {
 	now := time.Date(2026, 3, 1, 10, 0, 0, 0, time.UTC)
 	for text, want := range map[string]time.Duration{

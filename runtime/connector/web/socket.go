@@ -34,7 +34,8 @@ func (s subscriber) receive(ctx context.Context, _ int, inbox *pushed.Inbox, sub
 	defer s.transport.CloseIdleConnections()
 	dialing, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
-	open, answer, err := socket.Dial(dialing, s.endpoint.String(), s.header, s.transport, socket.Limits{Message: mostPayload, Silence: s.timeout})
+	limits := socket.Limits{Message: mostPayload, Skipped: inbox.Oversize, Silence: s.timeout}
+	open, answer, err := socket.Dial(dialing, s.endpoint.String(), s.header, s.transport, limits)
 	if answer != nil && answer.StatusCode != http.StatusSwitchingProtocols {
 		delay, err := unwanted(answer)
 		return &connector.Postponed{Cause: err, For: delay}
@@ -45,8 +46,8 @@ func (s subscriber) receive(ctx context.Context, _ int, inbox *pushed.Inbox, sub
 	if err != nil {
 		return s.overdue(dialing, err)
 	}
-	return open.Receive(ctx, s.protocol, subscribed, func(message []byte) error {
+	return worded(open.Receive(ctx, s.protocol, subscribed, func(message []byte) error {
 		inbox.Put(ctx, pushed.Message{Payload: message})
 		return ctx.Err()
-	})
+	}))
 }

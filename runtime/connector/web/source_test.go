@@ -164,3 +164,49 @@ func TestEverySocketOverTLSRunsTheProtocol(t *testing.T) {
 	require.NoError(t, graph.State())
 	require.Len(t, graph.Backoffs(), 2)
 }
+
+func TestAMessageAboveTheBoundIsDroppedAlone(t *testing.T) {
+	s := receive(t, func(w http.ResponseWriter, r *http.Request, _ string) {
+		conn, err := websocket.Accept(w, r, nil)
+		if err != nil {
+			return
+		}
+		defer conn.CloseNow()
+		for _, message := range [][]byte{[]byte("a"), make([]byte, mostPayload+1), make([]byte, mostPayload+9999), []byte("b")} {
+			_ = conn.Write(context.Background(), websocket.MessageBinary, message)
+		}
+		_, _, _ = conn.Read(context.Background())
+	})
+	var dropped atomic.Int64
+	config := connector.SourceConfig{
+		Client:  declared(strings.Replace(s.URL, "http", "ws", 1)),
+		Backlog: &connector.Backlog{Dropped: func(records int, _ connector.DropReason) { dropped.Add(int64(records)) }},
+	}
+	expect(t, run(t, OpenSocket, config, &connectortest.Graph{}), "a", "b")
+	require.EqualValues(t, 2, dropped.Load())
+	require.Len(t, s.got(), 1)
+}
+
+func TestTheEndOfAConnectionIsToldInPlainWords(t *testing.T) {
+	s := receive(t, func(w http.ResponseWriter, r *http.Request, _ string) {
+		if r.URL.Path != "/close" {
+			panic(http.ErrAbortHandler)
+		}
+		if conn, err := websocket.Accept(w, r, nil); err == nil {
+			_ = conn.Close(4001, "bad\nkey")
+		}
+	})
+	const cut = "is not available: the server closed the connection"
+	require.ErrorContains(t, publish(t, declared(s.URL), single, posts("a")...)[0], cut)
+	sockets := strings.Replace(s.URL, "http", "ws", 1)
+	for graph, want := range map[*connectortest.Graph]string{
+		poll(t, declared(s.URL), time.Hour, connector.FramingOpaque):                                             cut,
+		run(t, OpenSocket, connector.SourceConfig{Client: declared(sockets)}, &connectortest.Graph{}):            cut,
+		run(t, OpenSocket, connector.SourceConfig{Client: declared(sockets + "/close")}, &connectortest.Graph{}): `is not available: the other side closed the socket with code 4001 and the reason "bad\nkey"`,
+	} {
+		await(t, func() bool {
+			state := graph.State()
+			return state != nil && strings.HasSuffix(state.Error(), want)
+		})
+	}
+}
