@@ -17,7 +17,7 @@ func (n *node) openDistribution() (err error) {
 	}
 	n.distributor, err = distribution.New(distribution.Config{
 		Self: n.settings.NodeID, Hub: n.hub, Store: n.resources, Nodes: n.holders, Writable: n.directories.Check, Logger: n.log,
-		Arrived: func() { n.commands.ContentArrived() },
+		Arrived: func() { n.fleet.ContentArrived() },
 		Watch: func() (distribution.Named, <-chan struct{}) {
 			view, changed := n.state.Watch()
 			return distribution.Named{Index: view.Position.Index, Roots: view.Roots()}, changed

@@ -21,12 +21,10 @@ const (
 
 // health answers /livez, /readyz and /metrics.
 type health struct {
-	// ready is set while the node leads with its domains up, stopping from the first stop request on.
+	// ready is set while the domains are up, stopping from the first stop request on.
 	ready, stopping atomic.Bool
-	// follows tells whether another node leads; nil in a cluster of one.
-	follows func() bool
-	// starting is set while sessions are served and domains are not up yet.
-	starting atomic.Bool
+	// led tells whether the node knows a leader, which may be itself.
+	led func() bool
 	// unfit is why the store takes no changes; nil while it does.
 	unfit atomic.Pointer[failure.StoreUnfit]
 }
@@ -39,11 +37,12 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 			answer(w, http.StatusServiceUnavailable, "the store "+unfit.Condition)
 			return
 		}
-		if !h.stopping.Load() && (h.ready.Load() || h.follows != nil && h.follows()) {
+		led := !h.stopping.Load() && h.led()
+		if led && h.ready.Load() {
 			answer(w, http.StatusOK, "ready")
 			return
 		}
-		if h.starting.Load() {
+		if led {
 			answer(w, http.StatusServiceUnavailable, "domains are coming up")
 			return
 		}

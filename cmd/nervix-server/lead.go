@@ -6,21 +6,14 @@ import (
 	"sync"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
-	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 )
 
-const (
-	// returnGrace is what the drain of a former tenure has left once this node leads again.
-	returnGrace = time.Second
-	// recoverPause lies between two tries to begin a tenure in one term.
-	recoverPause = 100 * time.Millisecond
-)
+// recoverPause lies between two tries to begin a tenure in one term.
+const recoverPause = 100 * time.Millisecond
 
 // milestone is something that happens once in the life of the process.
 type milestone struct {
@@ -42,8 +35,8 @@ func (m *milestone) await(ctx context.Context) bool {
 	}
 }
 
-// lead runs the domains whenever this node leads, until the context ends. A tenure that is in progress then
-// stays, so that the stop can drain it.
+// lead executes commands whenever this node leads, until the context ends. A tenure that is in progress then
+// stays until the stop ends it.
 func (n *node) lead(ctx context.Context) error {
 	for {
 		leadership, ok := n.awaitLeadership(ctx, func(l consensus.Leadership) bool { return l.Established })
@@ -53,7 +46,9 @@ func (n *node) lead(ctx context.Context) error {
 		if err := n.serveTerm(ctx, leadership.Term); err != nil || ctx.Err() != nil {
 			return stopped(ctx, err)
 		}
-		n.resign(ctx)
+		n.log.Warn("this node no longer leads")
+		n.commands.Resign()
+		n.fleet.Resign()
 	}
 }
 
@@ -91,21 +86,36 @@ func (n *node) serveTerm(ctx context.Context, term uint64) error {
 	if err := n.beginTenure(ctx); err != nil {
 		return stopped(ctx, err)
 	}
-	n.health.starting.Store(true)
-	defer n.health.starting.Store(false)
 	n.recovered.reach()
 	if n.cluster != nil {
-		n.log.Info("this node leads; domains are coming up", "term", term)
+		n.log.Info("this node leads", "term", term)
+		n.fleet.Lead(ctx, term)
+		return nil
 	}
 	// A domain that failed is in the log and does not hold up the others.
 	if _ = n.commands.AwaitDomains(ctx); ctx.Err() == nil {
-		n.intake.Starting.Store(false)
-		n.health.ready.Store(true)
-		n.usable.reach()
+		n.setCurrent(true)
 	}
 	<-ctx.Done()
-	n.health.ready.Store(false)
 	return nil
+}
+
+// setCurrent tells whether every domain is up on this node, or has failed.
+func (n *node) setCurrent(current bool) {
+	n.intake.Starting.Store(!current)
+	if n.health.ready.Store(current); current {
+		n.usable.reach()
+	}
+}
+
+// led reports whether this node is a member that knows of a leader, or has begun to lead alone.
+func (n *node) led() bool {
+	if n.cluster == nil {
+		return n.commands.Leading() == nil
+	}
+	status := n.consensus.Status()
+	_, isMember := status.Membership.Member(status.Self)
+	return isMember && status.Leader != 0
 }
 
 // beginTenure begins to bring the committed domains up.
@@ -147,71 +157,8 @@ func (n *node) reviewStore() error {
 	return nil
 }
 
-// resign ends a tenure whose term is over. Sources stop at once, and what they have admitted is drained.
-func (n *node) resign(ctx context.Context) {
-	n.log.Warn("this node no longer leads; its domains stop")
-	n.intake.Starting.Store(true)
-	var tasks sync.WaitGroup
-	defer tasks.Wait()
-	// The drain goes on during a stop, whose deadline is longer.
-	limit, cut := context.WithCancel(context.WithoutCancel(ctx))
-	defer cut()
-	tasks.Go(func() {
-		if _, again := n.awaitLeadership(limit, func(l consensus.Leadership) bool { return l.Established }); again {
-			select {
-			case <-time.After(returnGrace):
-				cut()
-			case <-limit.Done():
-			}
-		}
-	})
-	n.commands.Resign()
-	n.drain(limit)
-	n.application.Use(n.newHost())
-	for _, d := range n.state.View().Domains() {
-		n.forget(d.Record.Name)
-	}
-}
-
-// forget withdraws what a domain shows even while it is stopped. Nothing keeps that up to date on a follower.
-func (n *node) forget(domain string) {
-	if install, err := n.config.host.Endpoints.Prepare(&revision.ExecutionRevision{Domain: domain}); err == nil {
-		install()
-	}
-	n.metrics.Forget(prometheus.Labels{"domain": domain})
-}
-
 func (n *node) newHost() *execution.Host {
 	config := n.config.host
 	config.Connectors = connector.NewRegistry(connectors{n.table})
 	return execution.NewHost(config)
-}
-
-// follows reports whether this node is a member that knows of another node as the leader.
-func (n *node) follows() bool {
-	status := n.consensus.Status()
-	_, isMember := status.Membership.Member(status.Self)
-	return isMember && status.Leader != 0 && !status.Leading && len(n.state.View().Users()) > 0
-}
-
-// awaitFollowing marks the node as usable once it follows a leader.
-func (n *node) awaitFollowing(ctx context.Context) {
-	for {
-		_, applied := n.state.Watch()
-		_, elected := n.consensus.Leadership()
-		if n.follows() {
-			n.usable.reach()
-		}
-		select {
-		case <-applied:
-		case <-elected:
-		case <-time.After(time.Second): // The status of consensus may trail the state.
-		case <-n.usable.reached:
-			return
-		case <-n.consensus.Done():
-			return
-		case <-ctx.Done():
-			return
-		}
-	}
 }

@@ -139,8 +139,11 @@ func (n *node) memberErr() error {
 	return n.consensus.Err()
 }
 
-// members are the cluster nodes that count for schedules: this one, because the leader executes all domains.
+// members are the cluster nodes that count for schedules.
 func (n *node) members() scheduler.Members {
+	if n.attendance != nil {
+		return n.attendance.Members()
+	}
 	return scheduler.Members{Live: []string{n.settings.NodeID}, Eligible: []string{n.settings.NodeID}}
 }
 
@@ -156,21 +159,6 @@ func (n *node) redirect() error {
 	default:
 		return &failure.NotLeader{Leader: leader, Address: at.Session}
 	}
-}
-
-// elsewhere is intake.Options.Elsewhere.
-func (n *node) elsewhere(secure bool) (url string, away bool) {
-	if !errors.Is(n.commands.Leading(), failure.ClassRedirect) {
-		return "", false
-	}
-	switch leader, at := n.cluster.Leader(); {
-	case leader == n.settings.NodeID:
-	case secure && at.HTTPS != "":
-		url = "https://" + at.HTTPS
-	case !secure && at.HTTP != "":
-		url = "http://" + at.HTTP
-	}
-	return url, true
 }
 
 // sessionAddresses is session.Config.Nodes. It leaves out nodes that were dropped.
@@ -198,7 +186,7 @@ func (n *node) status() *inspect.Cluster {
 		}
 	}
 	for _, d := range n.state.View().Domains() {
-		if n.commands.Failure(d.Record.Name) != nil {
+		if _, here := n.application.Installation(d.Record.Name); n.commands.Failure(d.Record.Name) != nil || n.cluster != nil && here != nil {
 			c.Failed = append(c.Failed, d.Record.Name)
 		}
 	}

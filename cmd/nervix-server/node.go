@@ -18,6 +18,7 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/contentcheck"
 	"nervix/controlplane/distribution"
+	"nervix/controlplane/fleet"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
@@ -30,6 +31,7 @@ import (
 	"nervix/runtime/charset"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/database"
+	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/nodestate"
 )
@@ -54,9 +56,15 @@ type node struct {
 	hub         *interconnect.Hub
 	cluster     *cluster.Cluster
 	distributor *distribution.Distributor
-	resources   *resource.Store
-	table       *intake.Table
-	intake      *intake.Server
+	// So are the parts that run domains together with other nodes.
+	attendance *fleet.Attendance
+	port       *forward.Port
+	fleet      *fleet.Fleet
+	export     func(context.Context) // carries notices to them
+
+	resources *resource.Store
+	table     *intake.Table
+	intake    *intake.Server
 	// certificates are what the HTTPS listener presents; nil without one.
 	certificates *intake.Certificates
 	application  *application.Application
@@ -122,7 +130,13 @@ func openNode(ctx context.Context, settings *setting.Server, log *slog.Logger) (
 		return nil, err
 	}
 	n.boundListeners()
+	if err := n.openPort(); err != nil {
+		return nil, err
+	}
 	n.assemble(password)
+	if err := n.join(); err != nil {
+		return nil, err
+	}
 	return n, nil
 }
 
@@ -160,7 +174,7 @@ func (n *node) assemble(password string) {
 	n.table = intake.NewTable(0)
 	n.table.Measure(n.metrics)
 	if n.cluster != nil {
-		c.intake.Elsewhere, c.sessions.Nodes, n.health.follows = n.elsewhere, n.sessionAddresses, n.follows
+		c.sessions.Nodes = n.sessionAddresses
 		c.commands.Redirect, c.commands.Remove, c.commands.Distribute = n.redirect, n.cluster.Remove, n.distributor.Await
 	}
 	notices := frontend.NewNotices(n.settings.NodeID, n.log)
@@ -170,6 +184,7 @@ func (n *node) assemble(password string) {
 	c.intake.Senders = &intake.Senders{Token: n.mayPost}
 	n.intake = intake.NewServer(n.table, c.intake)
 	n.intake.Starting.Store(true)
+	n.health.led = n.led
 	if n.listeners.secure != nil {
 		n.certificates = intake.NewCertificates()
 	}
@@ -184,6 +199,10 @@ func (n *node) assemble(password string) {
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
 	c.commands.Node, c.commands.Writable = n.settings.NodeID, n.directories.Check
 	c.commands.Attempts, c.commands.Forget = n.attempts, n.application.Forget
+	if n.cluster != nil {
+		n.fleet = n.newFleet()
+		c.commands.Runtime, c.commands.Spread = n.fleet, true
+	}
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget
 	n.frontend = &frontend.Server{
@@ -204,6 +223,12 @@ func (n *node) closeStores() {
 	}
 	if n.commands != nil {
 		n.commands.Close()
+	}
+	if n.fleet != nil {
+		n.fleet.Close()
+	}
+	if n.port != nil {
+		n.port.Close()
 	}
 	if n.attempts != nil {
 		n.attempts.Close()

@@ -20,8 +20,8 @@ const (
 	handoverLimit = 2 * time.Second
 )
 
-// run serves until the context ends or a part fails, then stops in order: intake closed, admitted
-// work drained, leadership handed over, sessions ended, store closed.
+// run serves until the context ends or a part fails, then stops in order: intake closed, leadership
+// handed over, admitted work drained, sessions ended, store closed.
 func (n *node) run(ctx context.Context, out io.Writer) error {
 	defer n.closeStores()
 	serving, failed := context.WithCancelCause(ctx)
@@ -77,7 +77,7 @@ func (n *node) run(ctx context.Context, out io.Writer) error {
 func (n *node) tasks() []func(context.Context) {
 	tasks := []func(context.Context){n.budget.Run, n.frontend.Run, n.watchDisk, n.clearDropped}
 	if n.cluster != nil {
-		tasks = append(tasks, n.awaitFollowing, n.countInterconnect, n.watchExpiry, n.distributor.Run, n.sweepWhenCurrent)
+		tasks = append(tasks, n.export, n.countInterconnect, n.watchExpiry, n.distributor.Run, n.sweepWhenCurrent)
 	}
 	return tasks
 }
@@ -120,13 +120,15 @@ func (n *node) stop(closeIntake func(), health *http.Server) error {
 	ctx, cancel := context.WithTimeout(context.Background(), n.config.shutdown)
 	defer cancel()
 	closeIntake()
-	n.drain(ctx)
 	if n.cluster != nil {
+		// The other nodes go on, and need a leader during the drain.
 		limit, cancel := context.WithTimeout(ctx, handoverLimit)
 		defer cancel()
 		n.commands.Resign()
 		n.cluster.HandOver(limit)
+		n.fleet.Close()
 	}
+	n.drain(ctx)
 	n.sessions.Stop(ctx)
 	// Scrapes in flight are cut off; nobody waits for the metrics of an ending process.
 	_ = health.Close()

@@ -3,6 +3,7 @@ package application
 import (
 	"context"
 	"log/slog"
+	"slices"
 	"sync"
 
 	"nervix/controlplane/bounds"
@@ -36,6 +37,9 @@ type applied struct {
 	born     *uint64
 	schedule *record.DomainSchedule
 	revision *revision.ExecutionRevision
+	// tried tells that an installation has ended, and failure how. The lock of the application guards both.
+	tried   bool
+	failure error
 }
 
 // New makes an application that reads committed state through view.
@@ -79,6 +83,11 @@ func (a *Application) domain(name string) *applied {
 // with failure.PlanningFailed or failure.BuildFailed, and may then be repeated. Widened tells that a change
 // could not be applied in place, so that the domain was rebuilt. A domain that does not exist is removed.
 func (a *Application) Prepare(ctx context.Context, name string) (widened bool, err error) {
+	return a.PrepareFrom(ctx, nil, name)
+}
+
+// PrepareFrom is Prepare for the view on which the cluster nodes have agreed; nil stands for the present one.
+func (a *Application) PrepareFrom(ctx context.Context, view *state.View, name string) (widened bool, err error) {
 	d := a.domain(name)
 	select {
 	case d.turn <- struct{}{}:
@@ -86,7 +95,10 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	case <-ctx.Done():
 		return false, context.Cause(ctx)
 	}
-	view := a.view()
+	if view == nil || d.revision != nil && view.Revision < d.revision.ClusterRevision {
+		view = a.view()
+	}
+	defer func() { a.note(d, err) }()
 	committed, dropped := view.Domain(name)
 	if dropped != nil {
 		return false, a.remove(ctx, name, d)
@@ -94,7 +106,7 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	if err := a.claim(ctx, d, committed.Record); err != nil {
 		return false, err
 	}
-	desired, delta, err := plan(d, committed, view.Revision)
+	desired, delta, err := plan(d, committed, view.Revision, a.Host().Node())
 	if err != nil {
 		return false, err
 	}
@@ -112,6 +124,22 @@ func (a *Application) Prepare(ctx context.Context, name string) (widened bool, e
 	d.schedule, d.revision = committed.Schedule, desired
 	a.observe(name, desired)
 	return outcome.Rebuilt, nil
+}
+
+func (a *Application) note(d *applied, failure error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	d.tried, d.failure = true, failure
+}
+
+// Installation reports whether an installation of a domain has ended on this node, and how the last one did.
+func (a *Application) Installation(name string) (tried bool, failure error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if d := a.domains[name]; d != nil {
+		return d.tried, d.failure
+	}
+	return false, nil
 }
 
 // remove ends all that this node holds under the name of a dropped domain.
@@ -150,7 +178,7 @@ func (a *Application) warnOfBounds(schedule *record.DomainSchedule) {
 }
 
 // plan derives the desired revision and the instructions that lead to it.
-func plan(d *applied, committed *state.Domain, clusterRevision uint64) (*revision.ExecutionRevision, *revision.ExecutionDelta, error) {
+func plan(d *applied, committed *state.Domain, clusterRevision uint64, self string) (*revision.ExecutionRevision, *revision.ExecutionDelta, error) {
 	var predecessor []byte
 	if d.revision != nil {
 		predecessor = d.revision.SourceDigest
@@ -171,7 +199,17 @@ func plan(d *applied, committed *state.Domain, clusterRevision uint64) (*revisio
 		return nil, nil, err
 	}
 	running := d.revision.Mode == revision.BuildModeRunning
-	change := quiesce.Classify(base, candidate, running, scheduler.Moved(d.schedule, committed.Schedule)...)
+	moved, replaced := scheduler.Moved(d.schedule, committed.Schedule), false
+	moved = slices.DeleteFunc(moved, func(key model.Key) bool {
+		failedOver := self != "" && scheduler.FailedOver(d.schedule, committed.Schedule, key)
+		replaced = replaced || failedOver && scheduler.Find(d.schedule, key).Primary == self
+		return failedOver
+	})
+	change := quiesce.Classify(base, candidate, running, moved...)
+	if replaced {
+		// The cluster took this node for lost. No other node pauses for the tasks that it must give up.
+		change.Net = model.LevelDomainPause
+	}
 	return desired, planner.Delta(d.revision, desired, change), nil
 }
 

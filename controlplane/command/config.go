@@ -53,7 +53,7 @@ type Runtime interface {
 
 // Config says how a Service runs.
 type Config struct {
-	// Node is the name of this cluster node; pauses are engaged under it, and it takes the domains over.
+	// Node is the name of this cluster node; pauses are engaged under it.
 	Node string
 	// Log, State and Runtime are what commands go through.
 	Log     Log
@@ -61,6 +61,8 @@ type Config struct {
 	Runtime Runtime
 	// Members captures the cluster nodes that count for schedules.
 	Members func() scheduler.Members
+	// Spread tells that Runtime runs domains on all of them. Otherwise this node takes the domains over.
+	Spread bool
 	// Settings are the limits that the cluster goes by once this node leads.
 	Settings record.Settings
 	// DeriveQuiesce is the setting of the same name.

@@ -104,7 +104,7 @@ func (r *stepRun) givenUp(e *record.Execution) error {
 	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
 		return s.fatal(e)
 	}
-	if cause := cmp.Or(s.down(r.domain), s.fatal(e)); cause != nil {
+	if cause := cmp.Or(s.Down(r.domain), s.fatal(e)); cause != nil {
 		return new(failure.ActivationFailed{Domain: r.domain}).WithCause(cause)
 	}
 	return nil
@@ -191,19 +191,39 @@ func (s *Service) installed(ctx context.Context, domain string) (widened bool, e
 
 // installNow applies the committed state of a domain: every node is prepared before any source starts.
 func (s *Service) installNow(ctx context.Context, domain string) (result lifecycle.Installation) {
-	err := s.config.Attempts.Run(ctx, s.installation(domain), func() (err error) {
-		if result.Widened, err = s.config.Runtime.Prepare(ctx, domain); err != nil {
-			return err
-		}
-		if d, dropped := s.View().Domain(domain); dropped != nil || !d.Running() {
-			return nil
-		}
-		return s.config.Runtime.Activate(ctx, domain)
-	})
+	install := func() (err error) {
+		result.Widened, err = s.installEverywhere(ctx, domain)
+		return err
+	}
+	var err error
+	if s.config.Spread {
+		err = install() // each node counts its own attempts
+	} else {
+		err = s.config.Attempts.Run(ctx, s.installation(domain), install)
+	}
 	if err != nil {
 		result.Err = new(failure.ActivationFailed{Domain: domain}).WithCause(err)
 	} else if s.Failure(domain) != nil {
 		s.config.Logger.Info("a domain that had failed is installed", "domain", domain)
 	}
 	return result
+}
+
+// installEverywhere installs until the schedule fits the live nodes: one may be lost while it is waited for.
+func (s *Service) installEverywhere(ctx context.Context, domain string) (widened bool, err error) {
+	// Without an eligible node the rest of the domain is installed all the same. The leader keeps trying.
+	_, _ = s.reassign(ctx, domain)
+	for again := true; again; again, _ = s.reassign(ctx, domain) {
+		rebuilt, err := s.config.Runtime.Prepare(ctx, domain)
+		if widened = widened || rebuilt; err != nil {
+			return widened, err
+		}
+		if d, dropped := s.View().Domain(domain); dropped != nil || !d.Running() {
+			break
+		}
+		if err := s.config.Runtime.Activate(ctx, domain); err != nil {
+			return widened, err
+		}
+	}
+	return widened, nil
 }

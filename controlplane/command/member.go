@@ -25,6 +25,20 @@ func (s *Service) member(node, path string) error {
 	return nil
 }
 
+// cordon routes CORDON NODE and UNCORDON NODE. A cordon belongs to the name, and outlives the membership.
+func (s *Service) cordon(node string, on bool) route {
+	if err := s.member(node, "node"); err != nil && (on || !slices.Contains(s.View().Cordoned, node)) {
+		return route{refusal: err}
+	}
+	text := fmt.Sprintf("cordoned node '%s'", node)
+	if !on {
+		text = "un" + text
+	}
+	return route{decision: func(_ context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
+		return &record.Cordoning{Node: node, Cordoned: on}, record.Outcome{Lines: []string{text}}, s.permitted(s.View(), e)
+	}}
+}
+
 // dropNode routes DROP NODE. The removal is an entry of its own before the result, so an admitted command that
 // finds no member has done its work.
 func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
@@ -53,6 +67,9 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 			return nil, done, live
 		case err != nil:
 			return nil, done, interrupted{err}
+		}
+		if err := s.follow(ctx); undecided(ctx, err) {
+			return nil, done, err
 		}
 		return nil, done, nil
 	}}

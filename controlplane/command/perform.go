@@ -22,8 +22,9 @@ func (i interrupted) Unwrap() error { return i.cause }
 
 // inputs captures what a plan is computed from.
 func (s *Service) inputs(provisional bool) transaction.Inputs {
+	view := s.View()
 	return transaction.Inputs{
-		View: s.View(), Members: s.config.Members(), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
+		View: view, Members: s.members(view), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
 		ContentCheck: s.config.ContentCheck, Provisional: provisional,
 	}
 }

@@ -13,7 +13,7 @@ import (
 const sweepLimit = 4096
 
 // Recover begins a tenure, and brings this node to what the cluster has acknowledged: it stores settings
-// and superuser where they differ, schedules every domain here, prepares it, starts the running ones, and takes
+// and superuser where they differ, prepares every domain, starts the running ones, and takes
 // up every unfinished execution and COMMITTING transaction. The server calls it each time this node leads with
 // everything applied, and Resign in between. Domains and executions go on in the background: see AwaitDomains.
 func (s *Service) Recover(ctx context.Context) error {
@@ -69,9 +69,9 @@ func (s *Service) enrol(ctx context.Context) error {
 	return s.settle(ctx, &record.Enrol{User: record.UserCreation{Name: s.config.Superuser, Secret: secret}})
 }
 
-// takeOver schedules the domains of a former leader to this node.
+// takeOver schedules all domains to a server that runs alone. It may have had another name, or other members.
 func (s *Service) takeOver(ctx context.Context) error {
-	if s.config.Node == "" || !s.View().OwnedElsewhere(s.config.Node) {
+	if s.config.Node == "" || s.config.Spread || !s.View().OwnedElsewhere(s.config.Node) {
 		return nil
 	}
 	// This comes first: afterwards nothing tells that the nodes are new here.

@@ -88,11 +88,11 @@ func (r router) VisitDropToken(m *statement.DropToken) route {
 }
 
 func (r router) VisitCordonNode(m *statement.CordonNode) route {
-	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+	return r.s.cordon(m.Node, true)
 }
 
 func (r router) VisitUncordonNode(m *statement.UncordonNode) route {
-	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+	return r.s.cordon(m.Node, false)
 }
 
 func (r router) VisitDrainNode(m *statement.DrainNode) route {

@@ -89,7 +89,7 @@ func (s *Service) runStartup(ctx context.Context, startup *lifecycle.Startup, do
 }
 
 func (s *Service) installFirst(ctx context.Context, domain string) error {
-	err := cmp.Or(ctx.Err(), s.down(domain))
+	err := cmp.Or(ctx.Err(), s.Down(domain))
 	if err == nil {
 		err = s.installNow(ctx, domain).Err
 	}
@@ -125,12 +125,21 @@ func within(ctx context.Context, limit time.Duration, startup *lifecycle.Startup
 	return false
 }
 
-// down returns failure.DomainDown for a domain that is not installed again before its next START.
-func (s *Service) down(domain string) error {
+// Down returns failure.DomainDown for a domain that is not installed again before its next START.
+func (s *Service) Down(domain string) error {
 	if s.config.Attempts.Exhausted(s.installation(domain)) {
 		return &failure.DomainDown{Domain: domain}
 	}
 	return nil
+}
+
+// Attempt runs a part of the installation of a domain on this node of several. It fails with failure.DomainDown
+// when the process has died of that too often.
+func (s *Service) Attempt(ctx context.Context, domain string, install func() error) error {
+	if err := s.Down(domain); err != nil {
+		return err
+	}
+	return s.config.Attempts.Run(ctx, s.installation(domain), install)
 }
 
 // AwaitDomains waits until every domain that Recover found is up or has failed. It returns their failures, which
@@ -158,7 +167,7 @@ func (s *Service) AwaitDomain(ctx context.Context, domain string) error {
 	if startup := s.startup(domain); startup != nil && !within(ctx, s.config.Patience, startup) {
 		return &failure.DomainComingUp{Domain: domain}
 	}
-	return cmp.Or(s.Leading(), s.down(domain))
+	return cmp.Or(s.Leading(), s.Down(domain))
 }
 
 // Failure returns why the last installation of a domain failed on this node, while it leads.
@@ -212,7 +221,7 @@ func onlyAdds(s statement.Statement) bool {
 // several statements. One that is coming up begins again, and does not keep the lock from the next repair.
 func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
 	s := r.service
-	if down := s.down(r.domain); down != nil {
+	if down := s.Down(r.domain); down != nil {
 		r.notes = append(r.notes, down.Error())
 		return false, nil
 	}

@@ -28,7 +28,7 @@ func (s *Service) newTenure() *tenure {
 	t := new(tenure)
 	t.ctx, t.end = context.WithCancelCause(s.ctx)
 	t.installer = lifecycle.NewInstaller(s.config.State, s.installNow, func(domain string) bool {
-		return s.startup(domain) != nil || s.down(domain) != nil
+		return s.startup(domain) != nil || s.Down(domain) != nil
 	})
 	return t
 }

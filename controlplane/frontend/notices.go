@@ -1,11 +1,15 @@
 package frontend
 
 import (
+	"context"
 	"log/slog"
 	"sync"
 	"time"
 
+	"nervix/generated/message"
+	"nervix/generated/operation"
 	wire "nervix/generated/session"
+	"nervix/runtime/interconnect"
 	"nervix/runtime/report"
 )
 
@@ -17,6 +21,8 @@ type Notices struct {
 
 	mu       sync.RWMutex
 	sessions map[*conversation]time.Time
+	// abroad holds what is still to go to the other nodes; nil in a cluster of one.
+	abroad chan message.Notice
 }
 
 // NewNotices makes a reporter for one cluster node.
@@ -45,13 +51,67 @@ var severities = map[report.Severity]wire.Severity{
 func (n *Notices) Report(event report.Event) {
 	text := event.Text()
 	n.log.Warn(text, "domain", event.Domain, "code", event.Code, "reference", event.Reference, "rows", event.Rows)
-	notice := wire.Notice{
-		Severity: severities[event.Severity], UnixNanos: event.Time.UnixNano(), Text: text, Code: event.Code,
-		Domain: event.Domain, Node: n.node,
+	notice := message.Notice{Severity: uint8(event.Severity), Time: event.Time.UnixNano(), Domain: event.Domain, Code: event.Code, Text: text}
+	if !event.Last.IsZero() {
+		notice.Last = event.Last.UnixNano()
 	}
-	for _, c := range n.audience(event.Domain, event.Last) {
-		if c.mayRead(event.Domain) {
-			c.sink.Notify(notice)
+	n.tell(n.node, notice)
+	select {
+	case n.abroad <- notice:
+	default: // the log of this node has it
+	}
+}
+
+// tell passes the notice of a cluster node to the sessions here.
+func (n *Notices) tell(node string, notice message.Notice) {
+	var last time.Time
+	if notice.Last != 0 {
+		last = time.Unix(0, notice.Last)
+	}
+	for _, c := range n.audience(notice.Domain, last) {
+		if c.mayRead(notice.Domain) {
+			c.sink.Notify(wire.Notice{
+				Severity: severities[report.Severity(notice.Severity)], UnixNanos: notice.Time, Text: notice.Text, Code: notice.Code,
+				Domain: notice.Domain, Node: node,
+			})
+		}
+	}
+}
+
+func (n *Notices) receive(_ context.Context, from interconnect.Peer, list *message.Notices) error {
+	for _, notice := range list.Notices {
+		n.tell(from.Node, notice)
+	}
+	return nil
+}
+
+// Bounds of the notices that wait for the other nodes, and of the texts of one message.
+const (
+	abroadNotices = 1024
+	abroadBytes   = 256 << 10
+)
+
+// Export returns what carries the notices to the other nodes until its context ends. It is called before the first Report.
+func (n *Notices) Export(peers *Peers) (run func(context.Context)) {
+	n.abroad = make(chan message.Notice, abroadNotices)
+	return func(ctx context.Context) {
+		for {
+			var list message.Notices
+			select {
+			case notice := <-n.abroad:
+				list.Notices = append(list.Notices, notice)
+			case <-ctx.Done():
+				return
+			}
+			for size := 0; size < abroadBytes && len(list.Notices) < abroadNotices && len(n.abroad) > 0; {
+				list.Notices = append(list.Notices, <-n.abroad)
+				size += len(list.Notices[len(list.Notices)-1].Text)
+			}
+			var sending sync.WaitGroup
+			for _, node := range peers.answering() {
+				sending.Go(func() { _ = interconnect.Notify(ctx, peers.Hub, node, operation.RuntimeNotices, &list) }) // notices may be lost
+			}
+			sending.Wait()
 		}
 	}
 }

@@ -47,21 +47,12 @@ func (i immediate) inDomain(read func(*inspect.Subject) ([]string, error)) answe
 	return linesOf(read(subject))
 }
 
-// onLeader is inDomain for what only the leader knows. The tenure may end during the read.
-func (i immediate) onLeader(read func(*inspect.Subject) ([]string, error)) answer {
-	a := i.inDomain(read)
-	if err := i.server.Commands.Leading(); err != nil {
-		return answer{err: err}
-	}
-	return a
-}
-
 // inRuntime answers a read that would be wrong while the domain is not up.
 func (i immediate) inRuntime(read func(*inspect.Subject) ([]string, error)) answer {
-	if err := i.server.Commands.AwaitDomain(i.ctx, i.domain); err != nil {
+	if err := i.server.awaitDomain(i.ctx, i.domain); err != nil {
 		return answer{err: err}
 	}
-	return i.onLeader(read)
+	return i.inDomain(read)
 }
 
 func (immediate) VisitModel(s statement.ModelStatement) answer   { return misrouted(s) }
@@ -86,7 +77,7 @@ func (i immediate) VisitSession(s statement.SessionStatement) answer {
 }
 
 func (i immediate) VisitCreateSubscription(s *statement.CreateSubscription) answer {
-	if err := i.server.Commands.AwaitDomain(i.ctx, i.domain); err != nil {
+	if err := i.server.awaitDomain(i.ctx, i.domain); err != nil {
 		return answer{err: err}
 	}
 	return linesOf(i.subscribe(i.ctx, i.domain, s))
@@ -114,7 +105,12 @@ func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 
 func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
 	i.server.refresh(i.ctx) // It may fail: the status is needed most when there is no leader.
-	return linesOf(inspect.Status(i.server.Cluster(), i.server.Commands.View(), i.mayRead), nil)
+	cluster := i.server.Cluster()
+	cluster.Waits = i.server.waits()
+	for _, reading := range i.server.survey(i.ctx, "") {
+		cluster.Waits = append(cluster.Waits, reading.Waits...)
+	}
+	return linesOf(inspect.Status(cluster, i.server.Commands.View(), i.mayRead), nil)
 }
 
 func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {
@@ -136,7 +132,7 @@ func (i immediate) VisitShowUDFs(*statement.ShowUDFs) answer {
 }
 
 func (i immediate) VisitShowState(s *statement.ShowState) answer {
-	return i.inRuntime(func(d *inspect.Subject) ([]string, error) { return d.State(s) })
+	return i.atOwner(model.Key{Kind: model.KindRelay, Name: s.Relay}, s)
 }
 
 func (i immediate) VisitLookup(s *statement.Lookup) answer {
@@ -144,23 +140,22 @@ func (i immediate) VisitLookup(s *statement.Lookup) answer {
 }
 
 func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
-	absent := i.server.Commands.AwaitDomain(i.ctx, i.domain)
+	absent := i.server.awaitDomain(i.ctx, i.domain)
 	if errors.Is(absent, failure.ClassRedirect) {
 		return answer{err: absent}
 	}
-	return i.onLeader(func(d *inspect.Subject) ([]string, error) {
-		d.Absent = cmp.Or(absent, d.Absent)
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
+		d.Absent, d.Elsewhere = cmp.Or(absent, d.Absent), i.server.survey(i.ctx, i.domain)
 		return d.DomainLines(), nil
 	})
 }
 
 func (i immediate) VisitDescribeModel(s *statement.DescribeModel) answer {
-	return i.inRuntime(func(d *inspect.Subject) ([]string, error) { return d.Describe(s) })
+	return i.atOwner(s.Key, s)
 }
 
 func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
-	// What counts is the content on the node that runs the domain.
-	return i.onLeader(func(d *inspect.Subject) ([]string, error) {
+	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
 		view := i.server.Commands.View()
 		found, err := view.Resource(d.Graph.Domain(), s.Name)
 		if err != nil {
@@ -199,9 +194,13 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 	if err := access.Require(c.server.Commands.View(), c.peer.User, s.Form(), statement.RightRead, inspection.Domain); err != nil {
 		return wire.Result{}, c.denied(inspection.Domain, s, err)
 	}
-	_ = c.server.Commands.AwaitDomain(ctx, inspection.Domain) // A repair can be described without the counts.
+	_ = c.server.awaitDomain(ctx, inspection.Domain) // A repair can be described without the counts.
 	if local := c.server.Application.Host().Domain(inspection.Domain); local != nil {
-		inspection.CountDiscards(func(key model.Key) int { return local.Snapshot().Retained(planner.Identity(key)) })
+		subject := &inspect.Subject{Snapshot: local.Snapshot(), Elsewhere: c.server.survey(ctx, inspection.Domain)}
+		inspection.CountDiscards(func(key model.Key) int {
+			all, _ := subject.Inspect(planner.Identity(key))
+			return all.Retained
+		})
 	}
 	document, err := inspection.JSON()
 	if err != nil {

@@ -27,6 +27,8 @@ type Server struct {
 	Resources *resource.Store
 	// Distributor knows what the other nodes keep; nil in a cluster of one.
 	Distributor *distribution.Distributor
+	// Peers is nil in a cluster of one.
+	Peers *Peers
 	// Cluster gives what SHOW CLUSTER STATUS needs of consensus.
 	Cluster func() *inspect.Cluster
 	// Clock is the wall clock; nil means time.Now.
@@ -114,6 +116,8 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 	subject := &inspect.Subject{Domain: found, Graph: graph, Status: lifecycle.Status(view, found.Record), SlowViewers: s.slowViewers(domain)}
 	if local := s.Application.Host().Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
+	} else if s.Peers != nil {
+		_, subject.Absent = s.Application.Installation(domain)
 	} else {
 		subject.Absent = s.Commands.Failure(domain)
 	}

@@ -46,15 +46,18 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 		conversation: c, name: s.Name, domain: domain, relay: s.Relay, request: s,
 		dropping: s.Delivery == statement.DeliveryDropping, opened: make(chan struct{}),
 	}
-	made.delivery, err = c.server.Application.Host().Subscribe(execution.Request{
+	host := c.server.Application.Host()
+	made.delivery, err = host.Subscribe(execution.Request{
 		Domain: domain, Relay: s.Relay, Where: made.predicate, SampleRate: s.SampleRate, Dropping: made.dropping,
 		OneRun: c.peer.OneRun, Reshaped: made.reshaped, Overrun: made.overrun,
 	}, made)
 	if err != nil {
 		return nil, err
 	}
-	// A host is closed after its tenure, and ends only the subscriptions that it has by then.
-	if err = c.server.Commands.Leading(); err == nil {
+	// A host that is closed ends only the subscriptions that it has by then.
+	if host.Closed() {
+		err = &failure.DomainComingUp{Domain: domain}
+	} else {
 		made.to, err = c.sink.Subscribe(session.Opening{Name: s.Name, Domain: domain, Relay: s.Relay, Delivery: deliveries[s.Delivery]})
 	}
 	if err == nil && !c.keep(made) {

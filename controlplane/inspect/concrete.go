@@ -8,6 +8,14 @@ import (
 	"nervix/runtime/branch"
 )
 
+const notExists = "not exists"
+
+// Missing reports whether the answer to a read says that a concrete branch does not exist.
+func Missing(read statement.Statement, lines []string) bool {
+	what, describes := read.(*statement.DescribeModel)
+	return describes && len(what.Bindings) > 0 && len(lines) > 0 && lines[0] == notExists
+}
+
 // concrete describes one concrete branch of a relay: whether it exists, its bounds and how much of it
 // waited in queues.
 func (d *description) concrete(relay *model.Relay, bindings []statement.BranchBinding) ([]string, error) {
@@ -22,7 +30,7 @@ func (d *description) concrete(relay *model.Relay, bindings []statement.BranchBi
 		}
 	}
 	if key == nil {
-		d.lines = append(d.lines, "not exists")
+		d.lines = append(d.lines, notExists)
 		d.line("capacity", relay.Capacity)
 		return d.lines, nil
 	}

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
+	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/runtime/execution"
@@ -27,6 +28,25 @@ type Subject struct {
 	Absent error
 	// SlowViewers are the subscriptions for which their relay waits no more.
 	SlowViewers []Viewer
+	// Elsewhere is what the other cluster nodes have told; see Spread.
+	Elsewhere []Reading
+}
+
+// Spread reports whether the description of a Model needs Elsewhere.
+func (s *Subject) Spread(key model.Key) bool {
+	node := scheduled(s.Domain.Schedule, key)
+	return node != nil && (node.EveryNode || key.Kind == model.KindRelay || key.Kind == model.KindHashMap)
+}
+
+// Inspect returns the state of a node here, with what it has done elsewhere; false when it is not installed here.
+func (s *Subject) Inspect(identity revision.Identity) (all execution.Inspection, installed bool) {
+	if s.Snapshot != nil {
+		all, installed = s.Snapshot.Inspect(identity)
+	}
+	for _, reading := range s.Elsewhere {
+		all.Add(identity, reading.Node, reading.Nodes)
+	}
+	return all, installed
 }
 
 // Describe describes a Model of the domain, or one concrete branch of a relay. It fails with
@@ -160,10 +180,7 @@ func (d *description) entryRoutes(routes []model.EntryRoute) {
 
 // local reads the execution of the described node.
 func (d *description) local() (execution.Inspection, bool) {
-	if d.subject.Snapshot == nil {
-		return execution.Inspection{}, false
-	}
-	return d.subject.Snapshot.Inspect(planner.Identity(d.key))
+	return d.subject.Inspect(planner.Identity(d.key))
 }
 
 // connection writes the state of the link to the external system.
@@ -253,5 +270,6 @@ func (d *description) relay(m *model.Relay) {
 		d.line("branch-local describe", "use WHERE bindings")
 	}
 	d.slowViewers(m.Name)
+	d.waits(m.Name)
 	d.buffers(m.Name, nil)
 }

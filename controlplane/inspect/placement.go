@@ -204,6 +204,11 @@ func (s *Subject) DomainLines() []string {
 	if s.Absent != nil {
 		lines = append(lines, "not up: "+s.Absent.Error())
 	}
+	for _, reading := range s.Elsewhere {
+		if reading.Absent != "" && (s.Absent == nil || reading.Absent != s.Absent.Error()) {
+			lines = append(lines, "not up on "+reading.Node+": "+reading.Absent)
+		}
+	}
 	if pace := s.Domain.Record.Pace; pace != nil {
 		lines = append(lines, "pace: PACED", "period: "+pace.Period.Text, "skew: "+pace.Skew.Text)
 	}

@@ -10,6 +10,7 @@ import (
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/state"
+	"nervix/generated/message"
 )
 
 // Member is one member of the consensus group.
@@ -33,6 +34,8 @@ type Cluster struct {
 	Expiring time.Time
 	// Failed has the domains whose last installation on this node failed.
 	Failed []string
+	// Waits are the batches that wait between the nodes.
+	Waits []message.Wait
 }
 
 // Status writes SHOW CLUSTER STATUS. It shows the schedules that the viewer may read.
@@ -50,7 +53,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		"[chitchat]", "cluster_id: " + c.ID, "seed_nodes: " + orNone(strings.Join(c.Seeds, ",")), "self: " + c.Self, "live_nodes: " + strings.Join(live, ","),
 		"[raft]", "raft.id: " + c.Self, "raft.current_leader: " + orNone(c.Leader),
 		fmt.Sprintf("raft.current_term: %d", c.Term), "raft.state: " + c.Role,
-		"raft.node_unavailability_timeout: " + c.UnavailabilityInterval.String(), "raft.cordoned_nodes: (none)",
+		"raft.node_unavailability_timeout: " + c.UnavailabilityInterval.String(), "raft.cordoned_nodes: " + orNone(strings.Join(view.Cordoned, ",")),
 		fmt.Sprintf("raft.last_log_index: %d", c.Index), fmt.Sprintf("raft.last_applied: %d", c.Applied), "raft.membership:",
 	}
 	for _, m := range slices.SortedStableFunc(slices.Values(c.Members), func(a, b Member) int { return cmp.Compare(a.Name, b.Name) }) {
@@ -61,11 +64,14 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
+	waits := waitLines(c.Waits, func(of message.Channel) bool { return mayRead(of.Domain) }, func(of message.Channel) string {
+		return fmt.Sprintf("- a batch waits: domain=%s relay=%s ", of.Domain, of.Relay)
+	})
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
 		[]string{"[domains]"}, lifecycle.DomainLines(view),
 		[]string{"[schedule]"}, lifecycle.ScheduleLines(readable),
-		[]string{"[warnings]"}, orLine(c.warnings(), "- none"))
+		[]string{"[warnings]"}, orLine(append(c.warnings(), waits...), "- none"))
 }
 
 // peerLine describes one other node. "connected" says that its last probe was healthy (IC-551).
@@ -93,7 +99,7 @@ func (c *Cluster) peerLine(p cluster.Peer) string {
 // warnings returns where gossip, the probes and the membership disagree.
 func (c *Cluster) warnings() (lines []string) {
 	if c.Leader == "" {
-		lines = append(lines, "- no leader is known; domains do not run here, and this status may be out of date")
+		lines = append(lines, "- no leader is known; domains stop here unless one is elected, and this status may be out of date")
 	}
 	if !c.Expiring.IsZero() {
 		lines = append(lines, fmt.Sprintf("- the certificate of node '%s' ends at %s", c.Self, c.Expiring.UTC().Format(time.RFC3339)))

@@ -31,8 +31,7 @@ func (d *description) metrics(local execution.Inspection) {
 	received, sent := flows{}, flows{}
 	received.add(local.Traffic, false)
 	sent.add(local.Traffic, true)
-	host := d.subject.host()
-	d.lines = append(d.lines, sections("metrics:", section{"incoming_edges", received.lines(host, "received")}, section{"outgoing_edges", sent.lines(host, "sent")})...)
+	d.lines = append(d.lines, sections("metrics:", section{"incoming_edges", received.lines("received")}, section{"outgoing_edges", sent.lines("sent")})...)
 }
 
 // traffic writes the metric sections of a domain: what comes in and goes out, and what its nodes
@@ -48,7 +47,7 @@ func (s *Subject) traffic() []string {
 	}
 	for i := range s.Snapshot.Revision.Nodes {
 		identity := s.Snapshot.Revision.Nodes[i].Identity
-		local, _ := s.Snapshot.Inspect(identity)
+		local, _ := s.Inspect(identity)
 		for way, sent := range [2]bool{false, true} {
 			all[way].add(local.Traffic, sent)
 			if identity.Kind == revision.NodeKindIngestor || identity.Kind == revision.NodeKindEmitter {
@@ -57,7 +56,7 @@ func (s *Subject) traffic() []string {
 		}
 	}
 	lines := func(of [2]flows) []string {
-		list := append(of[0].lines(s.host(), "received"), of[1].lines(s.host(), "sent")...)
+		list := append(of[0].lines("received"), of[1].lines("sent")...)
 		slices.Sort(list)
 		return list
 	}
@@ -93,7 +92,13 @@ func sections(head string, list ...section) (lines []string) {
 }
 
 // flows sums up traffic by relay.
-type flows map[string]*summary.Flow
+type flows map[string]*sum
+
+// sum is traffic with the cluster nodes that had it.
+type sum struct {
+	summary.Flow
+	hosts []string
+}
 
 // add adds the edges of one direction.
 func (f flows) add(traffic []execution.Traffic, sent bool) {
@@ -102,18 +107,19 @@ func (f flows) add(traffic []execution.Traffic, sent bool) {
 			continue
 		}
 		if f[t.Relay] == nil {
-			f[t.Relay] = &summary.Flow{}
+			f[t.Relay] = &sum{}
 		}
 		f[t.Relay].Add(t.Flow)
+		f[t.Relay].hosts = append(f[t.Relay].hosts, t.Host)
 	}
 }
 
 // lines writes the figures of edges where something passed.
-func (f flows) lines(host, direction string) []string {
+func (f flows) lines(direction string) []string {
 	var lines []string
 	for _, relay := range slices.Sorted(maps.Keys(f)) {
 		view := f[relay].View(time.Now().UnixNano())
-		place := fmt.Sprintf("%s relay=%s physical_node=%s", direction, relay, host)
+		place := fmt.Sprintf("%s relay=%s physical_node=%s", direction, relay, strings.Join(slices.Compact(slices.Sorted(slices.Values(f[relay].hosts))), ","))
 		for _, counter := range [3]struct {
 			name   string
 			figure *summary.Figure

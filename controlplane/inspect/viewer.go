@@ -16,7 +16,13 @@ type Viewer struct {
 // slowViewers names the subscriptions that have held a relay too long.
 func (d *description) slowViewers(relay string) {
 	var named []string
-	for _, v := range d.subject.SlowViewers {
+	viewers := slices.Clone(d.subject.SlowViewers)
+	for _, reading := range d.subject.Elsewhere {
+		for _, v := range reading.Viewers {
+			viewers = append(viewers, Viewer(v))
+		}
+	}
+	for _, v := range viewers {
 		if v.Relay == relay {
 			named = append(named, fmt.Sprintf("name=%s user=%s address=%s lost_rows=%d", v.Name, v.User, v.Address, v.Lost))
 		}

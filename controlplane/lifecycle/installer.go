@@ -41,6 +41,7 @@ type progress struct {
 	running  bool
 	unheard  bool          // an Await is still to return the result
 	wanted   bool          // an Await needs a further installation
+	again    bool          // a further installation is needed, for which nobody waits
 	ended    chan struct{} // closed and replaced at the end of each installation
 }
 
@@ -106,11 +107,19 @@ func (i *Installer) ContentArrived() {
 	i.Review()
 }
 
+// Again installs a domain once more, although its schedule is the same.
+func (i *Installer) Again(domain string) {
+	defer i.Review()
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.of(committed(i.state.View(), domain)).again = true
+}
+
 // Outside runs an installation that the holder of a domain makes, so that the loop does not repeat it.
 func (i *Installer) Outside(domain string, install func() error) error {
 	d := committed(i.state.View(), domain)
 	i.mu.Lock()
-	i.of(d).arrivals = i.arrivals.Load()
+	i.of(d).arrivals, i.of(d).again = i.arrivals.Load(), false
 	i.mu.Unlock()
 	err := install()
 	i.end(d, Installation{Err: err}, false)
@@ -176,12 +185,12 @@ func (i *Installer) begin(d *state.Domain) bool {
 	// The view of the loop may be older than what was installed or is waited for.
 	d = committed(i.state.View(), d.Record.Name)
 	arrivals := i.arrivals.Load()
-	if !p.wanted && !p.differs(d) && !p.mayHaveContent(d, arrivals) {
+	if !p.wanted && !p.again && !p.differs(d) && !p.mayHaveContent(d, arrivals) {
 		return false
 	}
 	// No command waits for what an upload leads to, and a later one must not take that result for its own.
 	p.unheard = p.wanted || p.differs(d)
-	p.running, p.wanted, p.tried, p.arrivals = true, false, d, arrivals
+	p.running, p.wanted, p.again, p.tried, p.arrivals = true, false, false, d, arrivals
 	return true
 }
 

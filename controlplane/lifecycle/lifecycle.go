@@ -24,7 +24,7 @@ func Plan(d *record.Domain, graph *registry.Graph, schedule *record.DomainSchedu
 	if to == record.LifecycleStart {
 		next.StartVersion++
 	}
-	placed, err := scheduler.Place(schedule, graph, scheduler.Lifecycle{Status: status, StartVersion: next.StartVersion}, members)
+	placed, err := scheduler.Place(schedule, graph, scheduler.Lifecycle{Status: status, StartVersion: next.StartVersion, Policy: d.Placement}, members)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -81,8 +81,15 @@ func ScheduleLines(domains []*state.Domain) []string {
 		}
 		for _, n := range d.Record.Nodes {
 			kind := strings.ReplaceAll(strings.ToLower(n.Key.Kind.Text()), " ", "_")
-			lines = append(lines, fmt.Sprintf("- domain=%s kind=%s name=%s owner=%s replicas=%s",
-				d.Record.Name, kind, n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ","))))
+			line := fmt.Sprintf("- domain=%s kind=%s name=%s owner=%s replicas=%s",
+				d.Record.Name, kind, n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
+			if len(n.Listeners) > 0 {
+				line += " listeners=" + strings.Join(n.Listeners, ",")
+			}
+			if len(n.Former) > 0 {
+				line += " former=" + strings.Join(n.Former, ",")
+			}
+			lines = append(lines, line)
 		}
 	}
 	return orNone(lines)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sync"
 
 	"nervix/controlplane/registry/contract"
 	"nervix/generated/model"
@@ -22,21 +23,68 @@ type Group struct {
 // their first members. Of the placements that decide about two nodes the one with the lowest rank
 // counts, unranked ones last; two nodes that none decides about follow the default policy of the
 // domain (CP-205).
-func Groups(g *Graph, fallback model.PlacementPolicy) []Group {
-	r := resolution{flow: NewFlow(g), group: map[model.Key]model.Key{}, rules: map[model.Key]map[string]bool{}}
+func Groups(g *Graph, fallback model.PlacementPolicy) []Group { return NewRules(g, fallback).Groups() }
+
+// Rules are the placements of a graph with their corridors, and the default policy of its domain.
+type Rules struct {
+	graph    *Graph
+	fallback model.PlacementPolicy
+	claims   []claim // strongest first
+}
+
+// NewRules finds the corridors of the placements of a graph.
+func NewRules(g *Graph, fallback model.PlacementPolicy) *Rules {
+	rules, flow := &Rules{graph: g, fallback: fallback}, sync.OnceValue(func() *Flow { return NewFlow(g) })
 	for _, m := range g.Models() {
 		if rule, is := m.(*model.Placement); is {
-			r.claims = append(r.claims, claim{rule, r.flow.corridors(rule)})
+			rules.claims = append(rules.claims, claim{rule, flow().corridors(rule)})
 		}
 	}
-	slices.SortStableFunc(r.claims, func(x, y claim) int { return cmp.Compare(strength(x.rule), strength(y.rule)) })
+	slices.SortStableFunc(rules.claims, func(x, y claim) int { return cmp.Compare(strength(x.rule), strength(y.rule)) })
+	return rules
+}
+
+// Ruling is what the strongest placement asks of two nodes.
+type Ruling struct {
+	Policy model.PlacementPolicy
+	// Rank is less than Rules.Ranks, and the same for placements of one rank; 0 is the strongest.
+	Rank int
+}
+
+// Ranks returns the number of placements.
+func (rules *Rules) Ranks() int { return len(rules.claims) }
+
+// Decided returns the other nodes about which a placement decides together with one.
+func (rules *Rules) Decided(key model.Key) map[model.Key]Ruling {
+	decided, rank := map[model.Key]Ruling{}, 0
+	for i, c := range rules.claims {
+		if c.rule.Rank != rules.claims[rank].rule.Rank {
+			rank = i
+		}
+		for _, corridor := range c.corridors {
+			if !corridor.holds(key) {
+				continue
+			}
+			for _, other := range corridor.nodes {
+				if _, stronger := decided[other]; !stronger && other != key {
+					decided[other] = Ruling{c.rule.Policy, rank}
+				}
+			}
+		}
+	}
+	return decided
+}
+
+// Groups is the function of that name.
+func (rules *Rules) Groups() []Group {
+	r := resolution{claims: slices.Clone(rules.claims), group: map[model.Key]model.Key{}, rules: map[model.Key]map[string]bool{}}
 	for i := range r.claims {
 		if r.claims[i].rule.Policy == model.PlacementPolicyRequireColocation {
 			r.bind(i)
 		}
 	}
-	if fallback == model.PlacementPolicyRequireColocation {
-		r.bindRest(g)
+	if rules.fallback == model.PlacementPolicyRequireColocation {
+		r.bindRest(rules.graph)
 	}
 	return r.groups()
 }
@@ -56,7 +104,6 @@ func (c *claim) decides(a, b model.Key) bool {
 
 // resolution joins nodes into groups; claims are sorted, strongest first.
 type resolution struct {
-	flow   *Flow
 	claims []claim
 	// group leads from a node towards the first one of its group.
 	group map[model.Key]model.Key

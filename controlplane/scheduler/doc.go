@@ -1,8 +1,15 @@
 // Package scheduler decides which cluster node runs which node of a domain.
 //
-// It owns the placement rules: owners stay where they are while they live, new ones go to the
-// least loaded eligible node, relays and single-owner nodes have one primary, nodes with branch
-// state have replicas, and endpoint ingestors run on every live node. The result is a complete
-// DomainSchedule, the only durable definition of an execution. It publishes and moves nothing.
-// Main entry points: Place, Moved.
+// The result is a complete DomainSchedule, the only durable definition of an execution. The package publishes and
+// moves nothing. Its rules, the strongest first:
+//
+//  1. An endpoint runs on every live node.
+//  2. A group of REQUIRE COLOCATION has one owner: where its state is, or else most of its members.
+//  3. An owner stays where it is while it lives.
+//  4. A new owner is eligible, and follows PREFER COLOCATION and SUGGEST SEPARATION by rank.
+//  5. A materialized relay and its readers stay together.
+//  6. The default policy of the domain counts.
+//  7. The node that owns least takes the rest. A relay without state goes to its consumers and producers instead.
+//
+// Main entry points: Place, Repair, Outdated, Moved.
 package scheduler

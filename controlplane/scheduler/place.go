@@ -13,48 +13,107 @@ import (
 
 // Members are the cluster nodes that count for a schedule.
 type Members struct {
-	// Live are the voters that are up; their owners stay, and listeners follow them.
+	// Live are the voters that are up, in order; their owners stay, and listeners follow them.
 	Live []string
-	// Eligible are those of them that may take new owners: not cordoned, not terminating.
+	// Away are the other voters. They keep what they own of a stopped domain, and so its state.
+	Away []string
+	// Eligible are those of the live ones that may take new owners: not cordoned, not terminating.
 	Eligible []string
+	// Load counts what each owns of other domains; see Load.
+	Load map[string]int
 	// Replicas is the number of state copies besides the primary, as far as nodes are eligible.
 	Replicas int
 }
 
-// Lifecycle is the part of a schedule that START and STOP change.
+// holds reports whether a cluster node keeps what it owns of a domain.
+func (m Members) holds(node string, status record.DomainStatus) bool {
+	return slices.Contains(m.Live, node) || status != record.DomainStatusRunning && slices.Contains(m.Away, node)
+}
+
+// listeners returns record.ScheduledNode.Listeners.
+func (m Members) listeners() []string {
+	if len(m.Live) < 2 {
+		return nil
+	}
+	return m.Live
+}
+
+// Lifecycle is what a schedule takes from its domain.
 type Lifecycle struct {
 	Status       record.DomainStatus
 	StartVersion uint64
+	// Policy holds between nodes that no placement decides about.
+	Policy model.PlacementPolicy
 }
 
-// Place computes the schedule of a graph. Owners of the previous schedule, which may be nil, stay
-// on their node while it lives (CP-207). The same input gives the same schedule. It fails with
-// failure.NoSchedulableNode when a node needs an owner and none is eligible.
+// Place computes the schedule of a graph. Owners of the previous schedule, which may be nil, stay on their node while
+// it lives (CP-207), unless REQUIRE COLOCATION joins them with others. The same input gives the same schedule. It fails
+// with failure.NoSchedulableNode when a node needs an owner and none is eligible, and with failure.StateImmovable.
 func Place(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lifecycle, members Members) (*record.DomainSchedule, error) {
-	next := &record.DomainSchedule{
-		Domain: graph.Domain(), Status: lifecycle.Status, StartVersion: lifecycle.StartVersion, Models: graph.Models(),
+	return newPlacement(previous, graph, lifecycle, members).complete()
+}
+
+// Repair is Place for a change of the members. It moves nothing that has its owner.
+func Repair(previous *record.DomainSchedule, graph *registry.Graph, policy model.PlacementPolicy, members Members) (*record.DomainSchedule, error) {
+	p := newPlacement(previous, graph, Lifecycle{previous.Status, previous.StartVersion, policy}, members)
+	p.repairing = true
+	return p.complete()
+}
+
+// Outdated reports whether Repair would change a schedule.
+func Outdated(s *record.DomainSchedule, members Members) bool {
+	return slices.ContainsFunc(s.Nodes, func(n record.ScheduledNode) bool {
+		if n.EveryNode {
+			return s.Status == record.DomainStatusRunning && !slices.Equal(n.Listeners, members.listeners())
+		}
+		return !members.holds(n.Primary, s.Status)
+	})
+}
+
+// Load adds to each cluster node the number of nodes that it owns of a schedule. Relays and hash maps do no work.
+func Load(s *record.DomainSchedule, load map[string]int) {
+	for i := range s.Nodes {
+		if works(&s.Nodes[i]) && s.Nodes[i].Primary != "" {
+			load[s.Nodes[i].Primary]++
+		}
 	}
-	p := &placement{members: members, owned: map[string]int{}}
-	for _, m := range next.Models {
+}
+
+func works(n *record.ScheduledNode) bool {
+	return n.Key.Kind != model.KindRelay && n.Key.Kind != model.KindHashMap
+}
+
+// placement distributes owners.
+type placement struct {
+	previous, next *record.DomainSchedule
+	graph          *registry.Graph
+	policy         model.PlacementPolicy
+	members        Members
+	repairing      bool
+	// owned counts the nodes of this domain that each cluster node owns.
+	owned map[string]int
+	rules *registry.Rules // nil while there is no choice
+}
+
+func newPlacement(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lifecycle, members Members) *placement {
+	p := &placement{previous: previous, graph: graph, policy: lifecycle.Policy, members: members, owned: map[string]int{}}
+	p.next = &record.DomainSchedule{Domain: graph.Domain(), Status: lifecycle.Status, StartVersion: lifecycle.StartVersion, Models: graph.Models()}
+	starts := previous != nil && previous.StartVersion != lifecycle.StartVersion
+	for _, m := range p.next.Models {
 		if !registry.IsNode(m.ModelKind()) {
 			continue
 		}
 		entry := record.ScheduledNode{Key: m.ModelKey(), EveryNode: everywhere(m)}
-		if old := Find(previous, entry.Key); old != nil && !entry.EveryNode {
+		switch old := Find(previous, entry.Key); {
+		case entry.EveryNode:
+			entry.Listeners = members.listeners()
+		case old != nil && !(starts && plain(m) && len(members.Eligible) > 0):
 			p.keep(&entry, old)
 		}
-		next.Nodes = append(next.Nodes, entry)
+		p.next.Nodes = append(p.next.Nodes, entry)
 	}
-	for i := range next.Nodes {
-		entry := &next.Nodes[i]
-		if !entry.EveryNode && entry.Primary == "" && !p.choose(entry) {
-			return nil, &failure.NoSchedulableNode{Domain: graph.Domain()}
-		}
-	}
-	for i := range next.Nodes {
-		p.replicate(&next.Nodes[i])
-	}
-	return next, nil
+	Load(p.next, p.owned)
+	return p
 }
 
 // everywhere reports whether a node listens and therefore runs on every live node (CP-209).
@@ -64,6 +123,13 @@ func everywhere(m model.Model) bool {
 		return false
 	}
 	return !connector.UseSource(ingestor.Source).Placed
+}
+
+// plain reports whether a node is a relay without state. It holds nothing while its domain is stopped, so each START
+// places it anew: it is declared before the nodes that it should be near.
+func plain(m model.Model) bool {
+	relay, is := m.(*model.Relay)
+	return is && !relay.Materialized
 }
 
 // Find returns the entry of a node in a schedule, which may be nil; nil for none.
@@ -80,42 +146,82 @@ func Find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode 
 	return nil
 }
 
-// placement distributes owners.
-type placement struct {
-	members Members
-	// owned counts the nodes that each cluster node owns.
-	owned map[string]int
-}
-
 // keep takes over the owner and the replicas that still live. When the owner is gone, a replica
 // that lives succeeds it, because it has the state.
 func (p *placement) keep(entry, old *record.ScheduledNode) {
-	entry.Former = old.Former
+	entry.Former, entry.Failovers = old.Former, old.Failovers
 	for _, replica := range old.Replicas {
 		if slices.Contains(p.members.Live, replica) {
 			entry.Replicas = append(entry.Replicas, replica)
 		}
 	}
-	switch {
-	case slices.Contains(p.members.Live, old.Primary):
+	if old.EveryNode || p.members.holds(old.Primary, p.next.Status) {
 		entry.Primary = old.Primary
-	case len(entry.Replicas) > 0:
-		entry.Primary, entry.Replicas = entry.Replicas[0], entry.Replicas[1:]
-	default:
 		return
 	}
-	p.owned[entry.Primary]++
+	if entry.Failovers++; !slices.Contains(entry.Former, old.Primary) {
+		entry.Former = append(slices.Clone(entry.Former), old.Primary)
+	}
+	if len(entry.Replicas) > 0 {
+		entry.Primary, entry.Replicas = entry.Replicas[0], entry.Replicas[1:]
+	}
 }
 
-// choose gives a node to the eligible cluster node that owns least, by name among equals.
-func (p *placement) choose(entry *record.ScheduledNode) bool {
+// complete gives an owner to every node that lacks one: groups first, and relays without state last.
+func (p *placement) complete() (*record.DomainSchedule, error) {
+	if len(p.members.Live)+len(p.members.Away) > 1 {
+		p.rules = registry.NewRules(p.graph, p.policy)
+		for _, group := range p.rules.Groups() {
+			if err := p.gather(group.Members); err != nil {
+				return nil, err
+			}
+		}
+	}
+	for _, last := range []bool{false, true} {
+		for i := range p.next.Nodes {
+			entry := &p.next.Nodes[i]
+			if entry.EveryNode || entry.Primary != "" || plain(p.model(entry.Key)) != last {
+				continue
+			}
+			if err := p.choose(entry); err != nil {
+				return nil, err
+			}
+		}
+	}
+	for i := range p.next.Nodes {
+		p.replicate(&p.next.Nodes[i])
+	}
+	return p.next, nil
+}
+
+func (p *placement) model(key model.Key) model.Model {
+	m, _ := p.graph.Find(key)
+	return m
+}
+
+// give makes a cluster node the owner of nodes.
+func (p *placement) give(node string, entries ...*record.ScheduledNode) {
+	for _, entry := range entries {
+		if works(entry) {
+			p.owned[entry.Primary]--
+			p.owned[node]++
+		}
+		entry.Primary, entry.Replicas = node, slices.DeleteFunc(entry.Replicas, func(replica string) bool { return replica == node })
+	}
+}
+
+// choose gives nodes to the eligible cluster node that suits them best, then to the one that owns least, then by name.
+func (p *placement) choose(entries ...*record.ScheduledNode) error {
 	candidates := p.ranked(nil)
 	if len(candidates) == 0 {
-		return false
+		return &failure.NoSchedulableNode{Domain: p.graph.Domain()}
 	}
-	entry.Primary = candidates[0]
-	p.owned[entry.Primary]++
-	return true
+	if p.rules != nil {
+		wishes := p.wishes(entries)
+		slices.SortStableFunc(candidates, wishes.compare)
+	}
+	p.give(candidates[0], entries...)
+	return nil
 }
 
 // replicate fills or cuts the replicas of a stateful node to the wanted number.
@@ -139,7 +245,8 @@ func (p *placement) ranked(taken []string) []string {
 			list = append(list, node)
 		}
 	}
-	slices.SortFunc(list, func(a, b string) int { return cmp.Or(cmp.Compare(p.owned[a], p.owned[b]), cmp.Compare(a, b)) })
+	load := func(node string) int { return p.owned[node] + p.members.Load[node] }
+	slices.SortFunc(list, func(a, b string) int { return cmp.Or(cmp.Compare(load(a), load(b)), cmp.Compare(a, b)) })
 	return list
 }
 
@@ -156,11 +263,16 @@ func Moved(previous, next *record.DomainSchedule) []model.Key {
 	return moved
 }
 
-// Moves reports whether Place gives the node of a model another owner than it had.
+// FailedOver reports whether a node that has moved between two schedules has lost its owner. Nothing is left to drain there.
+func FailedOver(previous, next *record.DomainSchedule, key model.Key) bool {
+	return Find(next, key).Failovers > Find(previous, key).Failovers
+}
+
+// Moves reports whether Place gives the node of a model another owner than it had, as far as no REQUIRE COLOCATION holds.
 func Moves(previous *record.DomainSchedule, m model.Model, members Members) bool {
 	old := Find(previous, m.ModelKey())
 	if old == nil || everywhere(m) {
 		return old != nil && old.Primary != ""
 	}
-	return !slices.Contains(members.Live, old.Primary)
+	return !members.holds(old.Primary, previous.Status)
 }

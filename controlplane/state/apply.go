@@ -126,7 +126,12 @@ func (c commands) VisitFinishStep(command *record.FinishStep) result {
 // VisitSweep removes what is due.
 func (c commands) VisitSweep(command *record.Sweep) result { return of(c.w.sweep(command)) }
 
-// VisitTakeover gives the domains to a new leader.
+// VisitReassignment follows a change of the live cluster nodes.
+func (c commands) VisitReassignment(command *record.Reassignment) result {
+	return of(c.w.reassign(command))
+}
+
+// VisitTakeover gives the domains to a server that runs alone.
 func (c commands) VisitTakeover(command *record.Takeover) result {
 	return of(Answer{}, c.w.takeover(command))
 }

@@ -2,7 +2,6 @@ package state
 
 import (
 	"bytes"
-	"errors"
 	"slices"
 
 	"nervix/generated/machine"
@@ -73,17 +72,7 @@ func (w *work) takeover(c *record.Takeover) error {
 			return err
 		}
 	}
-	for _, s := range steps {
-		s = s.Clone()
-		give(placementOf(s.Effect))
-		if s.Replaced != nil {
-			give(s.Replaced.Change.Nodes)
-		}
-		if err := errors.Join(w.keepRestorable(s.Replaced, former), w.putStep(s)); err != nil {
-			return err
-		}
-	}
-	return nil
+	return w.replace(steps, former, give)
 }
 
 // keepRestorable keeps a replacement valid, if it was so before the owners changed.

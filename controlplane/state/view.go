@@ -28,6 +28,8 @@ type View struct {
 	IntakeRevision uint64
 	// UserRevision is the revision that last changed a user.
 	UserRevision uint64
+	// Cordoned are the cluster nodes that get no new owners, in order.
+	Cordoned []string
 	// Fence is the retry fence in Unix milliseconds (CC-011).
 	Fence int64
 	// Settings are the limits that admission goes by. They are zero in a new store.

@@ -101,6 +101,8 @@ type openRun struct {
 	models registry.Run
 
 	differing, moving, unexecutable, pausingEntities, pausingDomain keySet
+	// colocating are the placements that may move nodes to others.
+	colocating keySet
 }
 
 type keySet map[model.Key]bool
@@ -114,7 +116,7 @@ func (s keySet) put(key model.Key, member bool) {
 }
 
 func newOpenRun(base *simulation) *openRun {
-	r := &openRun{base, base.graph.Run(base.options()), keySet{}, keySet{}, keySet{}, keySet{}, keySet{}}
+	r := &openRun{base, base.graph.Run(base.options()), keySet{}, keySet{}, keySet{}, keySet{}, keySet{}, keySet{}}
 	for _, m := range base.schedule.Models {
 		r.assess(m.ModelKey())
 	}
@@ -140,6 +142,8 @@ func (r *openRun) assess(key model.Key) {
 	m, exists := graph.Find(key)
 	level, differs := quiesce.LevelOf(r.base.graph, graph, key)
 	r.differing.put(key, differs)
+	rule, _ := m.(*model.Placement)
+	r.colocating.put(key, rule != nil && rule.Policy == model.PlacementPolicyRequireColocation)
 	r.moving.put(key, exists && scheduler.Moves(r.base.schedule, m, r.base.in.Members))
 	if r.base.domain.Status == record.DomainStatusRunning {
 		r.pausingDomain.put(key, level == model.LevelDomainPause)
@@ -148,7 +152,7 @@ func (r *openRun) assess(key model.Key) {
 	}
 }
 
-// answer returns the result of the last statement. It is not certain when anything speaks for a refusal.
+// answer returns the result of the last statement. It is not certain when anything speaks for a refusal, or groups may move.
 func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bool) {
 	level, moved := model.LevelDynamic, len(r.moving)
 	switch {
@@ -161,5 +165,7 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	}
 	outcome = modelOutcome(r.base.domain.Name, o)
 	AddLevel(&outcome, record.StepKindModels, level, moved)
-	return outcome, r.models.Valid() && len(r.unexecutable) == 0 && len(r.base.in.Members.Eligible) > 0
+	members := r.base.in.Members
+	mayGather := len(members.Live)+len(members.Away) > 1 && (len(r.colocating) > 0 || r.base.domain.Placement == model.PlacementPolicyRequireColocation)
+	return outcome, r.models.Valid() && len(r.unexecutable) == 0 && len(members.Eligible) > 0 && !mayGather
 }

@@ -38,7 +38,7 @@ func (s effectStep) VisitStopDomain(*statement.StopDomain) error {
 }
 
 func (s effectStep) lifecycle(to record.Lifecycle, point *statement.StartPoint) error {
-	change, next, err := lifecycle.Plan(s.domain, s.graph, s.schedule, to, point, s.in.Members)
+	change, next, err := lifecycle.Plan(s.domain, s.graph, s.schedule, to, point, s.members())
 	if err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (s effectStep) VisitAlterDomain(m *statement.AlterDomain) error {
 		return nil
 	}
 	placed, err := scheduler.Place(s.schedule, s.graph,
-		scheduler.Lifecycle{Status: s.domain.Status, StartVersion: s.domain.StartVersion}, s.in.Members)
+		scheduler.Lifecycle{Status: s.domain.Status, StartVersion: s.domain.StartVersion, Policy: m.Placement}, s.members())
 	if err != nil {
 		return err
 	}

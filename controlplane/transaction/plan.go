@@ -207,6 +207,15 @@ func (s *simulation) executable(graph *registry.Graph) error {
 	return errors.Join(missing...)
 }
 
+// members returns the cluster nodes with their load, where there is a choice between them.
+func (s *simulation) members() scheduler.Members {
+	members := s.in.Members
+	if len(members.Eligible) > 1 {
+		members.Load = s.in.View.Load(s.domain.Name)
+	}
+	return members
+}
+
 // models plans a run of model statements as one change.
 func (s *simulation) models(first int, run []statement.Statement, final bool) error {
 	options := s.options()
@@ -220,7 +229,7 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 		return err
 	}
 	placed, err := scheduler.Place(s.schedule, candidate.Graph,
-		scheduler.Lifecycle{Status: s.domain.Status, StartVersion: s.domain.StartVersion}, s.in.Members)
+		scheduler.Lifecycle{Status: s.domain.Status, StartVersion: s.domain.StartVersion, Policy: s.domain.Placement}, s.members())
 	if err != nil {
 		return err
 	}

@@ -152,7 +152,11 @@ func TestNothingIsUnused(t *testing.T) {
 		"revision":   {"ExecutionRevision", "ExecutionDelta"},
 		"checkpoint": {"Header", "Section", "Offsets", "Series"},
 		"sample":     {"Tree"}, // of the tests of growing shapes
-		"message":    {"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt", "ContentQuestion", "ContentAnswer"},
+		"message": {
+			"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt", "ContentQuestion", "ContentAnswer",
+			"Offer", "Verdict", "Report", "ReportAnswer", "Interests", "Probe", "ProbeAnswer", "Progresses", "BranchQuestion", "BranchAnswer",
+			"Subject", "Moves", "Roll", "Attendance", "Order", "Compliance", "Question", "Readings", "Notices",
+		},
 	}
 	for _, p := range packages {
 		names := roots[p.name]

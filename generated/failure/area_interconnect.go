@@ -1139,3 +1139,294 @@ func (f *RemoteFailed) WithCause(cause error) *RemoteFailed {
 	f.cause = cause
 	return f
 }
+
+// DeliveryIndeterminate reports: the batch may have been admitted. A source with an ACK mode
+// delivers its records again.
+//
+// Code delivery_indeterminate, class Unavailable. Basis: IC-341.
+type DeliveryIndeterminate struct {
+	Node  string
+	Relay string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *DeliveryIndeterminate) Message() string {
+	return "node '" + f.Node + "' ended its part of relay '" + f.Relay + "' while a batch was on its way"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DeliveryIndeterminate) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives delivery_indeterminate.
+func (f *DeliveryIndeterminate) Code() Code {
+	return CodeDeliveryIndeterminate
+}
+
+// Class gives Unavailable.
+func (f *DeliveryIndeterminate) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *DeliveryIndeterminate) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DeliveryIndeterminate) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Relay", f.Relay},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DeliveryIndeterminate) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DeliveryIndeterminate) Is(target error) bool {
+	return target == CodeDeliveryIndeterminate || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DeliveryIndeterminate) WithCause(cause error) *DeliveryIndeterminate {
+	f.cause = cause
+	return f
+}
+
+// DeliveryRefused reports: the batch was never admitted. A source with an ACK mode delivers its
+// records again.
+//
+// Code delivery_refused, class Unavailable. Basis: IC-270.
+type DeliveryRefused struct {
+	Node   string
+	Relay  string
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *DeliveryRefused) Message() string {
+	return "node '" + f.Node + "' does not take the batch of relay '" + f.Relay + "': " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DeliveryRefused) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives delivery_refused.
+func (f *DeliveryRefused) Code() Code {
+	return CodeDeliveryRefused
+}
+
+// Class gives Unavailable.
+func (f *DeliveryRefused) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *DeliveryRefused) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DeliveryRefused) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Relay", f.Relay},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DeliveryRefused) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DeliveryRefused) Is(target error) bool {
+	return target == CodeDeliveryRefused || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DeliveryRefused) WithCause(cause error) *DeliveryRefused {
+	f.cause = cause
+	return f
+}
+
+// OutcomeLost reports: the node was silent for 15 s, has restarted or is unavailable. A source
+// with an ACK mode delivers the records again.
+//
+// Code outcome_lost, class Unavailable. Basis: IC-291.
+type OutcomeLost struct {
+	Node  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *OutcomeLost) Message() string {
+	return "node '" + f.Node + "' has stopped reporting on rows that it took"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *OutcomeLost) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives outcome_lost.
+func (f *OutcomeLost) Code() Code {
+	return CodeOutcomeLost
+}
+
+// Class gives Unavailable.
+func (f *OutcomeLost) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *OutcomeLost) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *OutcomeLost) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *OutcomeLost) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *OutcomeLost) Is(target error) bool {
+	return target == CodeOutcomeLost || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *OutcomeLost) WithCause(cause error) *OutcomeLost {
+	f.cause = cause
+	return f
+}
+
+// OwnerUnreachable reports: a statement reads what only another node knows.
+//
+// Code owner_unreachable, class State.
+type OwnerUnreachable struct {
+	Node    string
+	Subject string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *OwnerUnreachable) Message() string {
+	return "node '" + f.Node + "' owns " + f.Subject + " and does not answer"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *OwnerUnreachable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives owner_unreachable.
+func (f *OwnerUnreachable) Code() Code {
+	return CodeOwnerUnreachable
+}
+
+// Class gives State.
+func (f *OwnerUnreachable) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *OwnerUnreachable) Hint() string {
+	return "SHOW CLUSTER STATUS tells whether it is available; a running domain gets another owner when it is not"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *OwnerUnreachable) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Subject", f.Subject},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *OwnerUnreachable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *OwnerUnreachable) Is(target error) bool {
+	return target == CodeOwnerUnreachable || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *OwnerUnreachable) WithCause(cause error) *OwnerUnreachable {
+	f.cause = cause
+	return f
+}
+
+// NodeFailed reports: names the node on which a change could not be applied; the cause says why.
+//
+// Code node_failed, class State.
+type NodeFailed struct {
+	Node  string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *NodeFailed) Message() string {
+	return "on node '" + f.Node + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *NodeFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives node_failed.
+func (f *NodeFailed) Code() Code {
+	return CodeNodeFailed
+}
+
+// Class gives State.
+func (f *NodeFailed) Class() Class {
+	return ClassState
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *NodeFailed) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *NodeFailed) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *NodeFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *NodeFailed) Is(target error) bool {
+	return target == CodeNodeFailed || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *NodeFailed) WithCause(cause error) *NodeFailed {
+	f.cause = cause
+	return f
+}

@@ -189,6 +189,11 @@ const (
 	CodeRemoteUnavailable      Code = "remote_unavailable"
 	CodeRemoteNotReady         Code = "remote_not_ready"
 	CodeRemoteFailed           Code = "remote_failed"
+	CodeDeliveryIndeterminate  Code = "delivery_indeterminate"
+	CodeDeliveryRefused        Code = "delivery_refused"
+	CodeOutcomeLost            Code = "outcome_lost"
+	CodeOwnerUnreachable       Code = "owner_unreachable"
+	CodeNodeFailed             Code = "node_failed"
 
 	// Area language.
 	CodeSyntax            Code = "syntax"
@@ -231,6 +236,7 @@ const (
 	CodeUnplacedNode      Code = "unplaced_node"
 	CodeDigestFailed      Code = "digest_failed"
 	CodeNoSchedulableNode Code = "no_schedulable_node"
+	CodeStateImmovable    Code = "state_immovable"
 	CodeEngineMissing     Code = "engine_missing"
 
 	// Area registry.
@@ -2272,6 +2278,62 @@ func All() []Description {
 			},
 		},
 		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodeDeliveryIndeterminate,
+			Meaning: "The batch may have been admitted. A source with an ACK mode delivers its records again.",
+			Message: "node '{Node}' ended its part of relay '{Relay}' while a batch was on its way",
+			Name:    "DeliveryIndeterminate",
+			New: func() Failure {
+				return &DeliveryIndeterminate{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodeDeliveryRefused,
+			Meaning: "The batch was never admitted. A source with an ACK mode delivers its records again.",
+			Message: "node '{Node}' does not take the batch of relay '{Relay}': {Reason}",
+			Name:    "DeliveryRefused",
+			New: func() Failure {
+				return &DeliveryRefused{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassUnavailable,
+			Code:    CodeOutcomeLost,
+			Meaning: "The node was silent for 15 s, has restarted or is unavailable. A source with an ACK mode delivers the records again.",
+			Message: "node '{Node}' has stopped reporting on rows that it took",
+			Name:    "OutcomeLost",
+			New: func() Failure {
+				return &OutcomeLost{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassState,
+			Code:    CodeOwnerUnreachable,
+			Hint:    "SHOW CLUSTER STATUS tells whether it is available; a running domain gets another owner when it is not",
+			Meaning: "A statement reads what only another node knows.",
+			Message: "node '{Node}' owns {Subject} and does not answer",
+			Name:    "OwnerUnreachable",
+			New: func() Failure {
+				return &OwnerUnreachable{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassState,
+			Code:    CodeNodeFailed,
+			Meaning: "Names the node on which a change could not be applied; the cause says why.",
+			Message: "on node '{Node}'",
+			Name:    "NodeFailed",
+			New: func() Failure {
+				return &NodeFailed{}
+			},
+		},
+		{
 			Area:    "language",
 			Class:   ClassSyntax,
 			Code:    CodeSyntax,
@@ -2684,6 +2746,18 @@ func All() []Description {
 			Name:    "NoSchedulableNode",
 			New: func() Failure {
 				return &NoSchedulableNode{}
+			},
+		},
+		{
+			Area:    "planner",
+			Class:   ClassUnsupported,
+			Code:    CodeStateImmovable,
+			Hint:    "use PREFER COLOCATION, or drop one of the two and create it again with the placement",
+			Meaning: "REQUIRE COLOCATION would take a node away from its saved state.",
+			Message: "{First} on node '{FirstNode}' and {Second} on node '{SecondNode}' must run together, but their state cannot move",
+			Name:    "StateImmovable",
+			New: func() Failure {
+				return &StateImmovable{}
 			},
 		},
 		{

@@ -204,3 +204,418 @@ func (v *ContentAnswer) Clone() *ContentAnswer {
 	}
 	return &c
 }
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Channel) Clone() *Channel {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Stamp) Clone() *Stamp {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Source = slices.Clone(v.Source)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SourceLog) Clone() *SourceLog {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Offer) Clone() *Offer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Channel = *v.Channel.Clone()
+	c.Stamp = *v.Stamp.Clone()
+	c.Logs = slices.Clone(v.Logs)
+	for i := range c.Logs {
+		c.Logs[i] = *v.Logs[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Fault) Clone() *Fault {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Verdict) Clone() *Verdict {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fault = v.Fault.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *FailedRows) Clone() *FailedRows {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fault = *v.Fault.Clone()
+	c.Rows = slices.Clone(v.Rows)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Outcomes) Clone() *Outcomes {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Succeeded = slices.Clone(v.Succeeded)
+	c.Failed = slices.Clone(v.Failed)
+	for i := range c.Failed {
+		c.Failed[i] = *v.Failed[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Report) Clone() *Report {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Outcomes = slices.Clone(v.Outcomes)
+	for i := range c.Outcomes {
+		c.Outcomes[i] = *v.Outcomes[i].Clone()
+	}
+	c.Held = slices.Clone(v.Held)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *AbandonedRows) Clone() *AbandonedRows {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Rows = slices.Clone(v.Rows)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ReportAnswer) Clone() *ReportAnswer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Abandoned = slices.Clone(v.Abandoned)
+	for i := range c.Abandoned {
+		c.Abandoned[i] = *v.Abandoned[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Interests) Clone() *Interests {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Channels = slices.Clone(v.Channels)
+	for i := range c.Channels {
+		c.Channels[i] = *v.Channels[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Passage) Clone() *Passage {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Channel = *v.Channel.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ListenerReading) Clone() *ListenerReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Barrier) Clone() *Barrier {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Listeners = slices.Clone(v.Listeners)
+	for i := range c.Listeners {
+		c.Listeners[i] = *v.Listeners[i].Clone()
+	}
+	c.Passed = slices.Clone(v.Passed)
+	for i := range c.Passed {
+		c.Passed[i] = *v.Passed[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Probe) Clone() *Probe {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Channel = *v.Channel.Clone()
+	c.Barrier = *v.Barrier.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ProbeAnswer) Clone() *ProbeAnswer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Barrier = v.Barrier.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SourceProgress) Clone() *SourceProgress {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Progresses) Clone() *Progresses {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Sources = slices.Clone(v.Sources)
+	for i := range c.Sources {
+		c.Sources[i] = *v.Sources[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *BranchQuestion) Clone() *BranchQuestion {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Keys = slices.Clone(v.Keys)
+	for i := range c.Keys {
+		c.Keys[i] = *v.Keys[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *BranchAnswer) Clone() *BranchAnswer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Times = slices.Clone(v.Times)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Subject) Clone() *Subject {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Moves) Clone() *Moves {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Roll) Clone() *Roll {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Attendance) Clone() *Attendance {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Pause) Clone() *Pause {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Relays = slices.Clone(v.Relays)
+	c.Entities = slices.Clone(v.Entities)
+	c.Forced = slices.Clone(v.Forced)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Order) Clone() *Order {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Pause = *v.Pause.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Handover) Clone() *Handover {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Compliance) Clone() *Compliance {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Outcome = slices.Clone(v.Outcome)
+	c.Handovers = slices.Clone(v.Handovers)
+	for i := range c.Handovers {
+		c.Handovers[i] = *v.Handovers[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Question) Clone() *Question {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Statement = slices.Clone(v.Statement)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *EdgeReading) Clone() *EdgeReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Flow = slices.Clone(v.Flow)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *NodeReading) Clone() *NodeReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Edges = slices.Clone(v.Edges)
+	for i := range c.Edges {
+		c.Edges[i] = *v.Edges[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Wait) Clone() *Wait {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Channel = *v.Channel.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Viewer) Clone() *Viewer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Readings) Clone() *Readings {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Nodes = slices.Clone(v.Nodes)
+	for i := range c.Nodes {
+		c.Nodes[i] = *v.Nodes[i].Clone()
+	}
+	c.Waits = slices.Clone(v.Waits)
+	for i := range c.Waits {
+		c.Waits[i] = *v.Waits[i].Clone()
+	}
+	c.Viewers = slices.Clone(v.Viewers)
+	for i := range c.Viewers {
+		c.Viewers[i] = *v.Viewers[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Notice) Clone() *Notice {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Notices) Clone() *Notices {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Notices = slices.Clone(v.Notices)
+	for i := range c.Notices {
+		c.Notices[i] = *v.Notices[i].Clone()
+	}
+	return &c
+}

@@ -367,3 +367,706 @@ func DecodeContentAnswer(data []byte) (*ContentAnswer, error) {
 func (v *ContentAnswer) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Channel) Encode() ([]byte, error) {
+	return canonical.Encode("Channel", messagewire.NewRootChannel, v.ToWire)
+}
+
+// DecodeChannel reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeChannel(data []byte) (*Channel, error) {
+	v := new(Channel)
+	if err := canonical.Decode("Channel", data, messagewire.ReadRootChannel, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Channel) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Stamp) Encode() ([]byte, error) {
+	return canonical.Encode("Stamp", messagewire.NewRootStamp, v.ToWire)
+}
+
+// DecodeStamp reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStamp(data []byte) (*Stamp, error) {
+	v := new(Stamp)
+	if err := canonical.Decode("Stamp", data, messagewire.ReadRootStamp, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Stamp) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SourceLog) Encode() ([]byte, error) {
+	return canonical.Encode("SourceLog", messagewire.NewRootSourceLog, v.ToWire)
+}
+
+// DecodeSourceLog reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSourceLog(data []byte) (*SourceLog, error) {
+	v := new(SourceLog)
+	if err := canonical.Decode("SourceLog", data, messagewire.ReadRootSourceLog, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SourceLog) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Offer) Encode() ([]byte, error) {
+	return canonical.Encode("Offer", messagewire.NewRootOffer, v.ToWire)
+}
+
+// DecodeOffer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeOffer(data []byte) (*Offer, error) {
+	v := new(Offer)
+	if err := canonical.Decode("Offer", data, messagewire.ReadRootOffer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Offer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Fault) Encode() ([]byte, error) {
+	return canonical.Encode("Fault", messagewire.NewRootFault, v.ToWire)
+}
+
+// DecodeFault reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeFault(data []byte) (*Fault, error) {
+	v := new(Fault)
+	if err := canonical.Decode("Fault", data, messagewire.ReadRootFault, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Fault) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Verdict) Encode() ([]byte, error) {
+	return canonical.Encode("Verdict", messagewire.NewRootVerdict, v.ToWire)
+}
+
+// DecodeVerdict reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeVerdict(data []byte) (*Verdict, error) {
+	v := new(Verdict)
+	if err := canonical.Decode("Verdict", data, messagewire.ReadRootVerdict, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Verdict) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *FailedRows) Encode() ([]byte, error) {
+	return canonical.Encode("FailedRows", messagewire.NewRootFailedRows, v.ToWire)
+}
+
+// DecodeFailedRows reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeFailedRows(data []byte) (*FailedRows, error) {
+	v := new(FailedRows)
+	if err := canonical.Decode("FailedRows", data, messagewire.ReadRootFailedRows, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *FailedRows) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Outcomes) Encode() ([]byte, error) {
+	return canonical.Encode("Outcomes", messagewire.NewRootOutcomes, v.ToWire)
+}
+
+// DecodeOutcomes reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeOutcomes(data []byte) (*Outcomes, error) {
+	v := new(Outcomes)
+	if err := canonical.Decode("Outcomes", data, messagewire.ReadRootOutcomes, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Outcomes) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Report) Encode() ([]byte, error) {
+	return canonical.Encode("Report", messagewire.NewRootReport, v.ToWire)
+}
+
+// DecodeReport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeReport(data []byte) (*Report, error) {
+	v := new(Report)
+	if err := canonical.Decode("Report", data, messagewire.ReadRootReport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Report) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *AbandonedRows) Encode() ([]byte, error) {
+	return canonical.Encode("AbandonedRows", messagewire.NewRootAbandonedRows, v.ToWire)
+}
+
+// DecodeAbandonedRows reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAbandonedRows(data []byte) (*AbandonedRows, error) {
+	v := new(AbandonedRows)
+	if err := canonical.Decode("AbandonedRows", data, messagewire.ReadRootAbandonedRows, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *AbandonedRows) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ReportAnswer) Encode() ([]byte, error) {
+	return canonical.Encode("ReportAnswer", messagewire.NewRootReportAnswer, v.ToWire)
+}
+
+// DecodeReportAnswer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeReportAnswer(data []byte) (*ReportAnswer, error) {
+	v := new(ReportAnswer)
+	if err := canonical.Decode("ReportAnswer", data, messagewire.ReadRootReportAnswer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ReportAnswer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Interests) Encode() ([]byte, error) {
+	return canonical.Encode("Interests", messagewire.NewRootInterests, v.ToWire)
+}
+
+// DecodeInterests reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeInterests(data []byte) (*Interests, error) {
+	v := new(Interests)
+	if err := canonical.Decode("Interests", data, messagewire.ReadRootInterests, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Interests) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Passage) Encode() ([]byte, error) {
+	return canonical.Encode("Passage", messagewire.NewRootPassage, v.ToWire)
+}
+
+// DecodePassage reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePassage(data []byte) (*Passage, error) {
+	v := new(Passage)
+	if err := canonical.Decode("Passage", data, messagewire.ReadRootPassage, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Passage) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ListenerReading) Encode() ([]byte, error) {
+	return canonical.Encode("ListenerReading", messagewire.NewRootListenerReading, v.ToWire)
+}
+
+// DecodeListenerReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeListenerReading(data []byte) (*ListenerReading, error) {
+	v := new(ListenerReading)
+	if err := canonical.Decode("ListenerReading", data, messagewire.ReadRootListenerReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ListenerReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Barrier) Encode() ([]byte, error) {
+	return canonical.Encode("Barrier", messagewire.NewRootBarrier, v.ToWire)
+}
+
+// DecodeBarrier reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeBarrier(data []byte) (*Barrier, error) {
+	v := new(Barrier)
+	if err := canonical.Decode("Barrier", data, messagewire.ReadRootBarrier, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Barrier) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Probe) Encode() ([]byte, error) {
+	return canonical.Encode("Probe", messagewire.NewRootProbe, v.ToWire)
+}
+
+// DecodeProbe reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeProbe(data []byte) (*Probe, error) {
+	v := new(Probe)
+	if err := canonical.Decode("Probe", data, messagewire.ReadRootProbe, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Probe) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ProbeAnswer) Encode() ([]byte, error) {
+	return canonical.Encode("ProbeAnswer", messagewire.NewRootProbeAnswer, v.ToWire)
+}
+
+// DecodeProbeAnswer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeProbeAnswer(data []byte) (*ProbeAnswer, error) {
+	v := new(ProbeAnswer)
+	if err := canonical.Decode("ProbeAnswer", data, messagewire.ReadRootProbeAnswer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ProbeAnswer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SourceProgress) Encode() ([]byte, error) {
+	return canonical.Encode("SourceProgress", messagewire.NewRootSourceProgress, v.ToWire)
+}
+
+// DecodeSourceProgress reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSourceProgress(data []byte) (*SourceProgress, error) {
+	v := new(SourceProgress)
+	if err := canonical.Decode("SourceProgress", data, messagewire.ReadRootSourceProgress, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SourceProgress) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Progresses) Encode() ([]byte, error) {
+	return canonical.Encode("Progresses", messagewire.NewRootProgresses, v.ToWire)
+}
+
+// DecodeProgresses reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeProgresses(data []byte) (*Progresses, error) {
+	v := new(Progresses)
+	if err := canonical.Decode("Progresses", data, messagewire.ReadRootProgresses, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Progresses) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *BranchQuestion) Encode() ([]byte, error) {
+	return canonical.Encode("BranchQuestion", messagewire.NewRootBranchQuestion, v.ToWire)
+}
+
+// DecodeBranchQuestion reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeBranchQuestion(data []byte) (*BranchQuestion, error) {
+	v := new(BranchQuestion)
+	if err := canonical.Decode("BranchQuestion", data, messagewire.ReadRootBranchQuestion, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *BranchQuestion) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *BranchAnswer) Encode() ([]byte, error) {
+	return canonical.Encode("BranchAnswer", messagewire.NewRootBranchAnswer, v.ToWire)
+}
+
+// DecodeBranchAnswer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeBranchAnswer(data []byte) (*BranchAnswer, error) {
+	v := new(BranchAnswer)
+	if err := canonical.Decode("BranchAnswer", data, messagewire.ReadRootBranchAnswer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *BranchAnswer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Subject) Encode() ([]byte, error) {
+	return canonical.Encode("Subject", messagewire.NewRootSubject, v.ToWire)
+}
+
+// DecodeSubject reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSubject(data []byte) (*Subject, error) {
+	v := new(Subject)
+	if err := canonical.Decode("Subject", data, messagewire.ReadRootSubject, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Subject) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Moves) Encode() ([]byte, error) {
+	return canonical.Encode("Moves", messagewire.NewRootMoves, v.ToWire)
+}
+
+// DecodeMoves reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeMoves(data []byte) (*Moves, error) {
+	v := new(Moves)
+	if err := canonical.Decode("Moves", data, messagewire.ReadRootMoves, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Moves) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Roll) Encode() ([]byte, error) {
+	return canonical.Encode("Roll", messagewire.NewRootRoll, v.ToWire)
+}
+
+// DecodeRoll reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRoll(data []byte) (*Roll, error) {
+	v := new(Roll)
+	if err := canonical.Decode("Roll", data, messagewire.ReadRootRoll, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Roll) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Attendance) Encode() ([]byte, error) {
+	return canonical.Encode("Attendance", messagewire.NewRootAttendance, v.ToWire)
+}
+
+// DecodeAttendance reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAttendance(data []byte) (*Attendance, error) {
+	v := new(Attendance)
+	if err := canonical.Decode("Attendance", data, messagewire.ReadRootAttendance, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Attendance) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Pause) Encode() ([]byte, error) {
+	return canonical.Encode("Pause", messagewire.NewRootPause, v.ToWire)
+}
+
+// DecodePause reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePause(data []byte) (*Pause, error) {
+	v := new(Pause)
+	if err := canonical.Decode("Pause", data, messagewire.ReadRootPause, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Pause) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Order) Encode() ([]byte, error) {
+	return canonical.Encode("Order", messagewire.NewRootOrder, v.ToWire)
+}
+
+// DecodeOrder reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeOrder(data []byte) (*Order, error) {
+	v := new(Order)
+	if err := canonical.Decode("Order", data, messagewire.ReadRootOrder, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Order) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Handover) Encode() ([]byte, error) {
+	return canonical.Encode("Handover", messagewire.NewRootHandover, v.ToWire)
+}
+
+// DecodeHandover reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandover(data []byte) (*Handover, error) {
+	v := new(Handover)
+	if err := canonical.Decode("Handover", data, messagewire.ReadRootHandover, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Handover) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Compliance) Encode() ([]byte, error) {
+	return canonical.Encode("Compliance", messagewire.NewRootCompliance, v.ToWire)
+}
+
+// DecodeCompliance reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCompliance(data []byte) (*Compliance, error) {
+	v := new(Compliance)
+	if err := canonical.Decode("Compliance", data, messagewire.ReadRootCompliance, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Compliance) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Question) Encode() ([]byte, error) {
+	return canonical.Encode("Question", messagewire.NewRootQuestion, v.ToWire)
+}
+
+// DecodeQuestion reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeQuestion(data []byte) (*Question, error) {
+	v := new(Question)
+	if err := canonical.Decode("Question", data, messagewire.ReadRootQuestion, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Question) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *EdgeReading) Encode() ([]byte, error) {
+	return canonical.Encode("EdgeReading", messagewire.NewRootEdgeReading, v.ToWire)
+}
+
+// DecodeEdgeReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeEdgeReading(data []byte) (*EdgeReading, error) {
+	v := new(EdgeReading)
+	if err := canonical.Decode("EdgeReading", data, messagewire.ReadRootEdgeReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *EdgeReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *NodeReading) Encode() ([]byte, error) {
+	return canonical.Encode("NodeReading", messagewire.NewRootNodeReading, v.ToWire)
+}
+
+// DecodeNodeReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeNodeReading(data []byte) (*NodeReading, error) {
+	v := new(NodeReading)
+	if err := canonical.Decode("NodeReading", data, messagewire.ReadRootNodeReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *NodeReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Wait) Encode() ([]byte, error) {
+	return canonical.Encode("Wait", messagewire.NewRootWait, v.ToWire)
+}
+
+// DecodeWait reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeWait(data []byte) (*Wait, error) {
+	v := new(Wait)
+	if err := canonical.Decode("Wait", data, messagewire.ReadRootWait, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Wait) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Viewer) Encode() ([]byte, error) {
+	return canonical.Encode("Viewer", messagewire.NewRootViewer, v.ToWire)
+}
+
+// DecodeViewer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeViewer(data []byte) (*Viewer, error) {
+	v := new(Viewer)
+	if err := canonical.Decode("Viewer", data, messagewire.ReadRootViewer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Viewer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Readings) Encode() ([]byte, error) {
+	return canonical.Encode("Readings", messagewire.NewRootReadings, v.ToWire)
+}
+
+// DecodeReadings reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeReadings(data []byte) (*Readings, error) {
+	v := new(Readings)
+	if err := canonical.Decode("Readings", data, messagewire.ReadRootReadings, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Readings) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Notice) Encode() ([]byte, error) {
+	return canonical.Encode("Notice", messagewire.NewRootNotice, v.ToWire)
+}
+
+// DecodeNotice reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeNotice(data []byte) (*Notice, error) {
+	v := new(Notice)
+	if err := canonical.Decode("Notice", data, messagewire.ReadRootNotice, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Notice) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Notices) Encode() ([]byte, error) {
+	return canonical.Encode("Notices", messagewire.NewRootNotices, v.ToWire)
+}
+
+// DecodeNotices reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeNotices(data []byte) (*Notices, error) {
+	v := new(Notices)
+	if err := canonical.Decode("Notices", data, messagewire.ReadRootNotices, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Notices) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}

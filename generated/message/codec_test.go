@@ -181,6 +181,339 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.ContentAnswer).Equal,
 		})
 	})
+	t.Run("Channel", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Channel]{
+			Clone:  (*message.Channel).Clone,
+			Decode: message.DecodeChannel,
+			Draw:   messagetest.Channel(),
+			Encode: (*message.Channel).Encode,
+			Equal:  (*message.Channel).Equal,
+		})
+	})
+	t.Run("Stamp", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Stamp]{
+			Clone:  (*message.Stamp).Clone,
+			Decode: message.DecodeStamp,
+			Draw:   messagetest.Stamp(),
+			Encode: (*message.Stamp).Encode,
+			Equal:  (*message.Stamp).Equal,
+		})
+	})
+	t.Run("SourceLog", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.SourceLog]{
+			Clone:  (*message.SourceLog).Clone,
+			Decode: message.DecodeSourceLog,
+			Draw:   messagetest.SourceLog(),
+			Encode: (*message.SourceLog).Encode,
+			Equal:  (*message.SourceLog).Equal,
+		})
+	})
+	t.Run("Offer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Offer]{
+			Clone:  (*message.Offer).Clone,
+			Decode: message.DecodeOffer,
+			Draw:   messagetest.Offer(),
+			Encode: (*message.Offer).Encode,
+			Equal:  (*message.Offer).Equal,
+		})
+	})
+	t.Run("Fault", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Fault]{
+			Clone:  (*message.Fault).Clone,
+			Decode: message.DecodeFault,
+			Draw:   messagetest.Fault(),
+			Encode: (*message.Fault).Encode,
+			Equal:  (*message.Fault).Equal,
+		})
+	})
+	t.Run("Verdict", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Verdict]{
+			Clone:  (*message.Verdict).Clone,
+			Decode: message.DecodeVerdict,
+			Draw:   messagetest.Verdict(),
+			Encode: (*message.Verdict).Encode,
+			Equal:  (*message.Verdict).Equal,
+		})
+	})
+	t.Run("FailedRows", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.FailedRows]{
+			Clone:  (*message.FailedRows).Clone,
+			Decode: message.DecodeFailedRows,
+			Draw:   messagetest.FailedRows(),
+			Encode: (*message.FailedRows).Encode,
+			Equal:  (*message.FailedRows).Equal,
+		})
+	})
+	t.Run("Outcomes", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Outcomes]{
+			Clone:  (*message.Outcomes).Clone,
+			Decode: message.DecodeOutcomes,
+			Draw:   messagetest.Outcomes(),
+			Encode: (*message.Outcomes).Encode,
+			Equal:  (*message.Outcomes).Equal,
+		})
+	})
+	t.Run("Report", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Report]{
+			Clone:  (*message.Report).Clone,
+			Decode: message.DecodeReport,
+			Draw:   messagetest.Report(),
+			Encode: (*message.Report).Encode,
+			Equal:  (*message.Report).Equal,
+		})
+	})
+	t.Run("AbandonedRows", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.AbandonedRows]{
+			Clone:  (*message.AbandonedRows).Clone,
+			Decode: message.DecodeAbandonedRows,
+			Draw:   messagetest.AbandonedRows(),
+			Encode: (*message.AbandonedRows).Encode,
+			Equal:  (*message.AbandonedRows).Equal,
+		})
+	})
+	t.Run("ReportAnswer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ReportAnswer]{
+			Clone:  (*message.ReportAnswer).Clone,
+			Decode: message.DecodeReportAnswer,
+			Draw:   messagetest.ReportAnswer(),
+			Encode: (*message.ReportAnswer).Encode,
+			Equal:  (*message.ReportAnswer).Equal,
+		})
+	})
+	t.Run("Interests", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Interests]{
+			Clone:  (*message.Interests).Clone,
+			Decode: message.DecodeInterests,
+			Draw:   messagetest.Interests(),
+			Encode: (*message.Interests).Encode,
+			Equal:  (*message.Interests).Equal,
+		})
+	})
+	t.Run("Passage", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Passage]{
+			Clone:  (*message.Passage).Clone,
+			Decode: message.DecodePassage,
+			Draw:   messagetest.Passage(),
+			Encode: (*message.Passage).Encode,
+			Equal:  (*message.Passage).Equal,
+		})
+	})
+	t.Run("ListenerReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ListenerReading]{
+			Clone:  (*message.ListenerReading).Clone,
+			Decode: message.DecodeListenerReading,
+			Draw:   messagetest.ListenerReading(),
+			Encode: (*message.ListenerReading).Encode,
+			Equal:  (*message.ListenerReading).Equal,
+		})
+	})
+	t.Run("Barrier", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Barrier]{
+			Clone:  (*message.Barrier).Clone,
+			Decode: message.DecodeBarrier,
+			Draw:   messagetest.Barrier(),
+			Encode: (*message.Barrier).Encode,
+			Equal:  (*message.Barrier).Equal,
+		})
+	})
+	t.Run("Probe", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Probe]{
+			Clone:  (*message.Probe).Clone,
+			Decode: message.DecodeProbe,
+			Draw:   messagetest.Probe(),
+			Encode: (*message.Probe).Encode,
+			Equal:  (*message.Probe).Equal,
+		})
+	})
+	t.Run("ProbeAnswer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ProbeAnswer]{
+			Clone:  (*message.ProbeAnswer).Clone,
+			Decode: message.DecodeProbeAnswer,
+			Draw:   messagetest.ProbeAnswer(),
+			Encode: (*message.ProbeAnswer).Encode,
+			Equal:  (*message.ProbeAnswer).Equal,
+		})
+	})
+	t.Run("SourceProgress", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.SourceProgress]{
+			Clone:  (*message.SourceProgress).Clone,
+			Decode: message.DecodeSourceProgress,
+			Draw:   messagetest.SourceProgress(),
+			Encode: (*message.SourceProgress).Encode,
+			Equal:  (*message.SourceProgress).Equal,
+		})
+	})
+	t.Run("Progresses", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Progresses]{
+			Clone:  (*message.Progresses).Clone,
+			Decode: message.DecodeProgresses,
+			Draw:   messagetest.Progresses(),
+			Encode: (*message.Progresses).Encode,
+			Equal:  (*message.Progresses).Equal,
+		})
+	})
+	t.Run("BranchQuestion", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.BranchQuestion]{
+			Clone:  (*message.BranchQuestion).Clone,
+			Decode: message.DecodeBranchQuestion,
+			Draw:   messagetest.BranchQuestion(),
+			Encode: (*message.BranchQuestion).Encode,
+			Equal:  (*message.BranchQuestion).Equal,
+		})
+	})
+	t.Run("BranchAnswer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.BranchAnswer]{
+			Clone:  (*message.BranchAnswer).Clone,
+			Decode: message.DecodeBranchAnswer,
+			Draw:   messagetest.BranchAnswer(),
+			Encode: (*message.BranchAnswer).Encode,
+			Equal:  (*message.BranchAnswer).Equal,
+		})
+	})
+	t.Run("Subject", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Subject]{
+			Clone:  (*message.Subject).Clone,
+			Decode: message.DecodeSubject,
+			Draw:   messagetest.Subject(),
+			Encode: (*message.Subject).Encode,
+			Equal:  (*message.Subject).Equal,
+		})
+	})
+	t.Run("Moves", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Moves]{
+			Clone:  (*message.Moves).Clone,
+			Decode: message.DecodeMoves,
+			Draw:   messagetest.Moves(),
+			Encode: (*message.Moves).Encode,
+			Equal:  (*message.Moves).Equal,
+		})
+	})
+	t.Run("Roll", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Roll]{
+			Clone:  (*message.Roll).Clone,
+			Decode: message.DecodeRoll,
+			Draw:   messagetest.Roll(),
+			Encode: (*message.Roll).Encode,
+			Equal:  (*message.Roll).Equal,
+		})
+	})
+	t.Run("Attendance", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Attendance]{
+			Clone:  (*message.Attendance).Clone,
+			Decode: message.DecodeAttendance,
+			Draw:   messagetest.Attendance(),
+			Encode: (*message.Attendance).Encode,
+			Equal:  (*message.Attendance).Equal,
+		})
+	})
+	t.Run("Pause", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Pause]{
+			Clone:  (*message.Pause).Clone,
+			Decode: message.DecodePause,
+			Draw:   messagetest.Pause(),
+			Encode: (*message.Pause).Encode,
+			Equal:  (*message.Pause).Equal,
+		})
+	})
+	t.Run("Order", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Order]{
+			Clone:  (*message.Order).Clone,
+			Decode: message.DecodeOrder,
+			Draw:   messagetest.Order(),
+			Encode: (*message.Order).Encode,
+			Equal:  (*message.Order).Equal,
+		})
+	})
+	t.Run("Handover", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Handover]{
+			Clone:  (*message.Handover).Clone,
+			Decode: message.DecodeHandover,
+			Draw:   messagetest.Handover(),
+			Encode: (*message.Handover).Encode,
+			Equal:  (*message.Handover).Equal,
+		})
+	})
+	t.Run("Compliance", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Compliance]{
+			Clone:  (*message.Compliance).Clone,
+			Decode: message.DecodeCompliance,
+			Draw:   messagetest.Compliance(),
+			Encode: (*message.Compliance).Encode,
+			Equal:  (*message.Compliance).Equal,
+		})
+	})
+	t.Run("Question", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Question]{
+			Clone:  (*message.Question).Clone,
+			Decode: message.DecodeQuestion,
+			Draw:   messagetest.Question(),
+			Encode: (*message.Question).Encode,
+			Equal:  (*message.Question).Equal,
+		})
+	})
+	t.Run("EdgeReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.EdgeReading]{
+			Clone:  (*message.EdgeReading).Clone,
+			Decode: message.DecodeEdgeReading,
+			Draw:   messagetest.EdgeReading(),
+			Encode: (*message.EdgeReading).Encode,
+			Equal:  (*message.EdgeReading).Equal,
+		})
+	})
+	t.Run("NodeReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.NodeReading]{
+			Clone:  (*message.NodeReading).Clone,
+			Decode: message.DecodeNodeReading,
+			Draw:   messagetest.NodeReading(),
+			Encode: (*message.NodeReading).Encode,
+			Equal:  (*message.NodeReading).Equal,
+		})
+	})
+	t.Run("Wait", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Wait]{
+			Clone:  (*message.Wait).Clone,
+			Decode: message.DecodeWait,
+			Draw:   messagetest.Wait(),
+			Encode: (*message.Wait).Encode,
+			Equal:  (*message.Wait).Equal,
+		})
+	})
+	t.Run("Viewer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Viewer]{
+			Clone:  (*message.Viewer).Clone,
+			Decode: message.DecodeViewer,
+			Draw:   messagetest.Viewer(),
+			Encode: (*message.Viewer).Encode,
+			Equal:  (*message.Viewer).Equal,
+		})
+	})
+	t.Run("Readings", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Readings]{
+			Clone:  (*message.Readings).Clone,
+			Decode: message.DecodeReadings,
+			Draw:   messagetest.Readings(),
+			Encode: (*message.Readings).Encode,
+			Equal:  (*message.Readings).Equal,
+		})
+	})
+	t.Run("Notice", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Notice]{
+			Clone:  (*message.Notice).Clone,
+			Decode: message.DecodeNotice,
+			Draw:   messagetest.Notice(),
+			Encode: (*message.Notice).Encode,
+			Equal:  (*message.Notice).Equal,
+		})
+	})
+	t.Run("Notices", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Notices]{
+			Clone:  (*message.Notices).Clone,
+			Decode: message.DecodeNotices,
+			Draw:   messagetest.Notices(),
+			Encode: (*message.Notices).Encode,
+			Equal:  (*message.Notices).Equal,
+		})
+	})
 }
 func FuzzDecodeHello(f *testing.F) {
 	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Hello]{
@@ -245,15 +578,6 @@ func FuzzDecodeRaftRoute(f *testing.F) {
 		Equal:  (*message.RaftRoute).Equal,
 	})
 }
-func FuzzDecodeChunk(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Chunk]{
-		Clone:  (*message.Chunk).Clone,
-		Decode: message.DecodeChunk,
-		Draw:   messagetest.Chunk(),
-		Encode: (*message.Chunk).Encode,
-		Equal:  (*message.Chunk).Equal,
-	})
-}
 func FuzzDecodeReceipt(f *testing.F) {
 	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Receipt]{
 		Clone:  (*message.Receipt).Clone,
@@ -279,5 +603,176 @@ func FuzzDecodeContentAnswer(f *testing.F) {
 		Draw:   messagetest.ContentAnswer(),
 		Encode: (*message.ContentAnswer).Encode,
 		Equal:  (*message.ContentAnswer).Equal,
+	})
+}
+func FuzzDecodeOffer(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Offer]{
+		Clone:  (*message.Offer).Clone,
+		Decode: message.DecodeOffer,
+		Draw:   messagetest.Offer(),
+		Encode: (*message.Offer).Encode,
+		Equal:  (*message.Offer).Equal,
+	})
+}
+func FuzzDecodeVerdict(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Verdict]{
+		Clone:  (*message.Verdict).Clone,
+		Decode: message.DecodeVerdict,
+		Draw:   messagetest.Verdict(),
+		Encode: (*message.Verdict).Encode,
+		Equal:  (*message.Verdict).Equal,
+	})
+}
+func FuzzDecodeReport(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Report]{
+		Clone:  (*message.Report).Clone,
+		Decode: message.DecodeReport,
+		Draw:   messagetest.Report(),
+		Encode: (*message.Report).Encode,
+		Equal:  (*message.Report).Equal,
+	})
+}
+func FuzzDecodeReportAnswer(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ReportAnswer]{
+		Clone:  (*message.ReportAnswer).Clone,
+		Decode: message.DecodeReportAnswer,
+		Draw:   messagetest.ReportAnswer(),
+		Encode: (*message.ReportAnswer).Encode,
+		Equal:  (*message.ReportAnswer).Equal,
+	})
+}
+func FuzzDecodeInterests(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Interests]{
+		Clone:  (*message.Interests).Clone,
+		Decode: message.DecodeInterests,
+		Draw:   messagetest.Interests(),
+		Encode: (*message.Interests).Encode,
+		Equal:  (*message.Interests).Equal,
+	})
+}
+func FuzzDecodeProbe(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Probe]{
+		Clone:  (*message.Probe).Clone,
+		Decode: message.DecodeProbe,
+		Draw:   messagetest.Probe(),
+		Encode: (*message.Probe).Encode,
+		Equal:  (*message.Probe).Equal,
+	})
+}
+func FuzzDecodeProbeAnswer(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ProbeAnswer]{
+		Clone:  (*message.ProbeAnswer).Clone,
+		Decode: message.DecodeProbeAnswer,
+		Draw:   messagetest.ProbeAnswer(),
+		Encode: (*message.ProbeAnswer).Encode,
+		Equal:  (*message.ProbeAnswer).Equal,
+	})
+}
+func FuzzDecodeProgresses(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Progresses]{
+		Clone:  (*message.Progresses).Clone,
+		Decode: message.DecodeProgresses,
+		Draw:   messagetest.Progresses(),
+		Encode: (*message.Progresses).Encode,
+		Equal:  (*message.Progresses).Equal,
+	})
+}
+func FuzzDecodeBranchQuestion(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.BranchQuestion]{
+		Clone:  (*message.BranchQuestion).Clone,
+		Decode: message.DecodeBranchQuestion,
+		Draw:   messagetest.BranchQuestion(),
+		Encode: (*message.BranchQuestion).Encode,
+		Equal:  (*message.BranchQuestion).Equal,
+	})
+}
+func FuzzDecodeBranchAnswer(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.BranchAnswer]{
+		Clone:  (*message.BranchAnswer).Clone,
+		Decode: message.DecodeBranchAnswer,
+		Draw:   messagetest.BranchAnswer(),
+		Encode: (*message.BranchAnswer).Encode,
+		Equal:  (*message.BranchAnswer).Equal,
+	})
+}
+func FuzzDecodeSubject(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Subject]{
+		Clone:  (*message.Subject).Clone,
+		Decode: message.DecodeSubject,
+		Draw:   messagetest.Subject(),
+		Encode: (*message.Subject).Encode,
+		Equal:  (*message.Subject).Equal,
+	})
+}
+func FuzzDecodeMoves(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Moves]{
+		Clone:  (*message.Moves).Clone,
+		Decode: message.DecodeMoves,
+		Draw:   messagetest.Moves(),
+		Encode: (*message.Moves).Encode,
+		Equal:  (*message.Moves).Equal,
+	})
+}
+func FuzzDecodeRoll(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Roll]{
+		Clone:  (*message.Roll).Clone,
+		Decode: message.DecodeRoll,
+		Draw:   messagetest.Roll(),
+		Encode: (*message.Roll).Encode,
+		Equal:  (*message.Roll).Equal,
+	})
+}
+func FuzzDecodeAttendance(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Attendance]{
+		Clone:  (*message.Attendance).Clone,
+		Decode: message.DecodeAttendance,
+		Draw:   messagetest.Attendance(),
+		Encode: (*message.Attendance).Encode,
+		Equal:  (*message.Attendance).Equal,
+	})
+}
+func FuzzDecodeOrder(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Order]{
+		Clone:  (*message.Order).Clone,
+		Decode: message.DecodeOrder,
+		Draw:   messagetest.Order(),
+		Encode: (*message.Order).Encode,
+		Equal:  (*message.Order).Equal,
+	})
+}
+func FuzzDecodeCompliance(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Compliance]{
+		Clone:  (*message.Compliance).Clone,
+		Decode: message.DecodeCompliance,
+		Draw:   messagetest.Compliance(),
+		Encode: (*message.Compliance).Encode,
+		Equal:  (*message.Compliance).Equal,
+	})
+}
+func FuzzDecodeQuestion(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Question]{
+		Clone:  (*message.Question).Clone,
+		Decode: message.DecodeQuestion,
+		Draw:   messagetest.Question(),
+		Encode: (*message.Question).Encode,
+		Equal:  (*message.Question).Equal,
+	})
+}
+func FuzzDecodeReadings(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Readings]{
+		Clone:  (*message.Readings).Clone,
+		Decode: message.DecodeReadings,
+		Draw:   messagetest.Readings(),
+		Encode: (*message.Readings).Encode,
+		Equal:  (*message.Readings).Equal,
+	})
+}
+func FuzzDecodeNotices(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Notices]{
+		Clone:  (*message.Notices).Clone,
+		Decode: message.DecodeNotices,
+		Draw:   messagetest.Notices(),
+		Encode: (*message.Notices).Encode,
+		Equal:  (*message.Notices).Equal,
 	})
 }

@@ -144,3 +144,255 @@ func ParseGossipVerdict(name string) (GossipVerdict, bool) {
 	}
 	return 0, false
 }
+
+// Role: What the batches of a channel are to their relay.
+type Role uint8
+
+// Values of Role.
+const (
+	// They go from a producer to the owner of the relay.
+	RoleProduced Role = iota
+	// They go from the owner to consumers and to readers of its state.
+	RoleRouted
+	// They go from the owner to subscriptions.
+	RoleWatched
+)
+
+// roleTotal is the number of values of Role.
+const roleTotal = 3
+
+var roleNames = [roleTotal]string{
+	"PRODUCED",
+	"ROUTED",
+	"WATCHED",
+}
+var roleTexts = [roleTotal]string{
+	"PRODUCED",
+	"ROUTED",
+	"WATCHED",
+}
+
+// Valid tells whether v is a declared value.
+func (v Role) Valid() bool {
+	return int(v) < roleTotal
+}
+
+// String gives the name in the spec.
+func (v Role) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Role(%d)", uint8(v))
+	}
+	return roleNames[v]
+}
+
+// Text gives the form that people read.
+func (v Role) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Role(%d)", uint8(v))
+	}
+	return roleTexts[v]
+}
+
+// ParseRole finds a value by the name in the spec.
+func ParseRole(name string) (Role, bool) {
+	for i, candidate := range roleNames {
+		if candidate == name {
+			return Role(i), true
+		}
+	}
+	return 0, false
+}
+
+// Standing: How far an offered batch has come on its receiver.
+type Standing uint8
+
+// Values of Standing.
+const (
+	// It is not admitted yet. The sender offers it again.
+	StandingWaiting Standing = iota
+	// The runtime has it.
+	StandingAdmitted
+	// It is not admitted, and never will be.
+	StandingRefused
+	// The offer names another receiver than the present one.
+	StandingStranger
+	// The domain does not run on the node. The sender may offer it again.
+	StandingAbsent
+)
+
+// standingTotal is the number of values of Standing.
+const standingTotal = 5
+
+var standingNames = [standingTotal]string{
+	"WAITING",
+	"ADMITTED",
+	"REFUSED",
+	"STRANGER",
+	"ABSENT",
+}
+var standingTexts = [standingTotal]string{
+	"WAITING",
+	"ADMITTED",
+	"REFUSED",
+	"STRANGER",
+	"ABSENT",
+}
+
+// Valid tells whether v is a declared value.
+func (v Standing) Valid() bool {
+	return int(v) < standingTotal
+}
+
+// String gives the name in the spec.
+func (v Standing) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Standing(%d)", uint8(v))
+	}
+	return standingNames[v]
+}
+
+// Text gives the form that people read.
+func (v Standing) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Standing(%d)", uint8(v))
+	}
+	return standingTexts[v]
+}
+
+// ParseStanding finds a value by the name in the spec.
+func ParseStanding(name string) (Standing, bool) {
+	for i, candidate := range standingNames {
+		if candidate == name {
+			return Standing(i), true
+		}
+	}
+	return 0, false
+}
+
+// Duty: What the leader asks of a node for one domain.
+type Duty uint8
+
+// Values of Duty.
+const (
+	// Pause and drain.
+	DutyEngage Duty = iota
+	// Install the committed state without starting sources.
+	DutyPrepare
+	// Start the sources.
+	DutyActivate
+	// Tell what is known of a pause.
+	DutyStatus
+	// End a pause.
+	DutyRelease
+)
+
+// dutyTotal is the number of values of Duty.
+const dutyTotal = 5
+
+var dutyNames = [dutyTotal]string{
+	"ENGAGE",
+	"PREPARE",
+	"ACTIVATE",
+	"STATUS",
+	"RELEASE",
+}
+var dutyTexts = [dutyTotal]string{
+	"ENGAGE",
+	"PREPARE",
+	"ACTIVATE",
+	"STATUS",
+	"RELEASE",
+}
+
+// Valid tells whether v is a declared value.
+func (v Duty) Valid() bool {
+	return int(v) < dutyTotal
+}
+
+// String gives the name in the spec.
+func (v Duty) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Duty(%d)", uint8(v))
+	}
+	return dutyNames[v]
+}
+
+// Text gives the form that people read.
+func (v Duty) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Duty(%d)", uint8(v))
+	}
+	return dutyTexts[v]
+}
+
+// ParseDuty finds a value by the name in the spec.
+func ParseDuty(name string) (Duty, bool) {
+	for i, candidate := range dutyNames {
+		if candidate == name {
+			return Duty(i), true
+		}
+	}
+	return 0, false
+}
+
+// Stage: How far a node has come with a duty.
+type Stage uint8
+
+// Values of Stage.
+const (
+	// Ask again.
+	StageWorking Stage = iota
+	// It waits for the other nodes.
+	StageMeeting
+	// It has ended, with or without faults.
+	StageDone
+	// The nodes did not see the same state of the domain. Nothing was done.
+	StageStale
+)
+
+// stageTotal is the number of values of Stage.
+const stageTotal = 4
+
+var stageNames = [stageTotal]string{
+	"WORKING",
+	"MEETING",
+	"DONE",
+	"STALE",
+}
+var stageTexts = [stageTotal]string{
+	"WORKING",
+	"MEETING",
+	"DONE",
+	"STALE",
+}
+
+// Valid tells whether v is a declared value.
+func (v Stage) Valid() bool {
+	return int(v) < stageTotal
+}
+
+// String gives the name in the spec.
+func (v Stage) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Stage(%d)", uint8(v))
+	}
+	return stageNames[v]
+}
+
+// Text gives the form that people read.
+func (v Stage) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Stage(%d)", uint8(v))
+	}
+	return stageTexts[v]
+}
+
+// ParseStage finds a value by the name in the spec.
+func ParseStage(name string) (Stage, bool) {
+	for i, candidate := range stageNames {
+		if candidate == name {
+			return Stage(i), true
+		}
+	}
+	return 0, false
+}

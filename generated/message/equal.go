@@ -191,3 +191,426 @@ func (a *ContentAnswer) Equal(b *ContentAnswer) bool {
 		return x.Equal(&y)
 	})
 }
+
+// Equal compares all fields deeply.
+func (a *Channel) Equal(b *Channel) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Relay == b.Relay &&
+		a.Role == b.Role
+}
+
+// Equal compares all fields deeply.
+func (a *Stamp) Equal(b *Stamp) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return bytes.Equal(a.Source, b.Source) &&
+		a.Revision == b.Revision
+}
+
+// Equal compares all fields deeply.
+func (a *SourceLog) Equal(b *SourceLog) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.ID == b.ID &&
+		a.Committed == b.Committed
+}
+
+// Equal compares all fields deeply.
+func (a *Offer) Equal(b *Offer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Channel.Equal(&b.Channel) &&
+		a.Stamp.Equal(&b.Stamp) &&
+		a.Sender == b.Sender &&
+		a.Sequence == b.Sequence &&
+		a.Receiver == b.Receiver &&
+		a.Registration == b.Registration &&
+		slices.EqualFunc(a.Logs, b.Logs, func(x, y SourceLog) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Fault) Equal(b *Fault) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Code == b.Code &&
+		a.Class == b.Class &&
+		a.Message == b.Message
+}
+
+// Equal compares all fields deeply.
+func (a *Verdict) Equal(b *Verdict) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Standing == b.Standing &&
+		a.Receiver == b.Receiver &&
+		a.Epoch == b.Epoch &&
+		a.Fault.Equal(b.Fault)
+}
+
+// Equal compares all fields deeply.
+func (a *FailedRows) Equal(b *FailedRows) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Fault.Equal(&b.Fault) &&
+		bytes.Equal(a.Rows, b.Rows)
+}
+
+// Equal compares all fields deeply.
+func (a *Outcomes) Equal(b *Outcomes) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Registration == b.Registration &&
+		bytes.Equal(a.Succeeded, b.Succeeded) &&
+		slices.EqualFunc(a.Failed, b.Failed, func(x, y FailedRows) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Report) Equal(b *Report) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Epoch == b.Epoch &&
+		slices.EqualFunc(a.Outcomes, b.Outcomes, func(x, y Outcomes) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.Equal(a.Held, b.Held)
+}
+
+// Equal compares all fields deeply.
+func (a *AbandonedRows) Equal(b *AbandonedRows) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Registration == b.Registration &&
+		bytes.Equal(a.Rows, b.Rows)
+}
+
+// Equal compares all fields deeply.
+func (a *ReportAnswer) Equal(b *ReportAnswer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Abandoned, b.Abandoned, func(x, y AbandonedRows) bool {
+		return x.Equal(&y)
+	})
+}
+
+// Equal compares all fields deeply.
+func (a *Interests) Equal(b *Interests) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Version == b.Version &&
+		slices.EqualFunc(a.Channels, b.Channels, func(x, y Channel) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Passage) Equal(b *Passage) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Channel.Equal(&b.Channel) &&
+		a.From == b.From &&
+		a.To == b.To
+}
+
+// Equal compares all fields deeply.
+func (a *ListenerReading) Equal(b *ListenerReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Ingestor == b.Ingestor &&
+		a.Node == b.Node &&
+		a.Latest == b.Latest &&
+		a.Mark == b.Mark &&
+		a.Busy == b.Busy
+}
+
+// Equal compares all fields deeply.
+func (a *Barrier) Equal(b *Barrier) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Window == b.Window &&
+		a.Aligned == b.Aligned &&
+		a.Mark == b.Mark &&
+		a.Held == b.Held &&
+		a.Floor == b.Floor &&
+		slices.EqualFunc(a.Listeners, b.Listeners, func(x, y ListenerReading) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Passed, b.Passed, func(x, y Passage) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Probe) Equal(b *Probe) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Channel.Equal(&b.Channel) &&
+		a.Number == b.Number &&
+		a.Barrier.Equal(&b.Barrier)
+}
+
+// Equal compares all fields deeply.
+func (a *ProbeAnswer) Equal(b *ProbeAnswer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Barrier.Equal(b.Barrier)
+}
+
+// Equal compares all fields deeply.
+func (a *SourceProgress) Equal(b *SourceProgress) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Ingestor == b.Ingestor &&
+		a.Run == b.Run &&
+		a.Started == b.Started &&
+		a.Stalled == b.Stalled &&
+		a.Latest == b.Latest
+}
+
+// Equal compares all fields deeply.
+func (a *Progresses) Equal(b *Progresses) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		slices.EqualFunc(a.Sources, b.Sources, func(x, y SourceProgress) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *BranchQuestion) Equal(b *BranchQuestion) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Branch == b.Branch &&
+		slices.EqualFunc(a.Keys, b.Keys, func(x, y Chunk) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *BranchAnswer) Equal(b *BranchAnswer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.Equal(a.Times, b.Times)
+}
+
+// Equal compares all fields deeply.
+func (a *Subject) Equal(b *Subject) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain
+}
+
+// Equal compares all fields deeply.
+func (a *Moves) Equal(b *Moves) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Count == b.Count
+}
+
+// Equal compares all fields deeply.
+func (a *Roll) Equal(b *Roll) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Term == b.Term &&
+		a.Current == b.Current
+}
+
+// Equal compares all fields deeply.
+func (a *Attendance) Equal(b *Attendance) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Run == b.Run &&
+		a.Arrivals == b.Arrivals
+}
+
+// Equal compares all fields deeply.
+func (a *Pause) Equal(b *Pause) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Number == b.Number &&
+		a.Whole == b.Whole &&
+		slices.Equal(a.Relays, b.Relays) &&
+		slices.Equal(a.Entities, b.Entities) &&
+		slices.Equal(a.Forced, b.Forced)
+}
+
+// Equal compares all fields deeply.
+func (a *Order) Equal(b *Order) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Term == b.Term &&
+		a.Number == b.Number &&
+		a.Duty == b.Duty &&
+		a.Domain == b.Domain &&
+		a.Index == b.Index &&
+		a.Base == b.Base &&
+		a.Pause.Equal(&b.Pause) &&
+		a.Met == b.Met &&
+		a.Busy == b.Busy
+}
+
+// Equal compares all fields deeply.
+func (a *Handover) Equal(b *Handover) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Emitter == b.Emitter &&
+		a.Rows == b.Rows &&
+		a.Unconfirmed == b.Unconfirmed &&
+		a.From == b.From &&
+		a.To == b.To &&
+		a.Dropped == b.Dropped &&
+		a.Undelivered == b.Undelivered
+}
+
+// Equal compares all fields deeply.
+func (a *Compliance) Equal(b *Compliance) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Run == b.Run &&
+		a.Stage == b.Stage &&
+		a.Meeting == b.Meeting &&
+		a.Busy == b.Busy &&
+		a.Waited == b.Waited &&
+		a.Widened == b.Widened &&
+		bytes.Equal(a.Outcome, b.Outcome) &&
+		a.State == b.State &&
+		slices.EqualFunc(a.Handovers, b.Handovers, func(x, y Handover) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Question) Equal(b *Question) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		bytes.Equal(a.Statement, b.Statement)
+}
+
+// Equal compares all fields deeply.
+func (a *EdgeReading) Equal(b *EdgeReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Relay == b.Relay &&
+		a.Sent == b.Sent &&
+		bytes.Equal(a.Flow, b.Flow)
+}
+
+// Equal compares all fields deeply.
+func (a *NodeReading) Equal(b *NodeReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Kind == b.Kind &&
+		a.Name == b.Name &&
+		a.MessageErrors == b.MessageErrors &&
+		a.GeneralErrors == b.GeneralErrors &&
+		a.Retained == b.Retained &&
+		a.Pressed == b.Pressed &&
+		slices.EqualFunc(a.Edges, b.Edges, func(x, y EdgeReading) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Wait) Equal(b *Wait) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Channel.Equal(&b.Channel) &&
+		a.From == b.From &&
+		a.To == b.To &&
+		a.Duration == b.Duration &&
+		a.Reason == b.Reason &&
+		a.Branch == b.Branch
+}
+
+// Equal compares all fields deeply.
+func (a *Viewer) Equal(b *Viewer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Relay == b.Relay &&
+		a.User == b.User &&
+		a.Address == b.Address &&
+		a.Lost == b.Lost
+}
+
+// Equal compares all fields deeply.
+func (a *Readings) Equal(b *Readings) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Nodes, b.Nodes, func(x, y NodeReading) bool {
+		return x.Equal(&y)
+	}) &&
+		slices.EqualFunc(a.Waits, b.Waits, func(x, y Wait) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Viewers, b.Viewers, func(x, y Viewer) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Absent == b.Absent
+}
+
+// Equal compares all fields deeply.
+func (a *Notice) Equal(b *Notice) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Severity == b.Severity &&
+		a.Time == b.Time &&
+		a.Last == b.Last &&
+		a.Domain == b.Domain &&
+		a.Code == b.Code &&
+		a.Text == b.Text
+}
+
+// Equal compares all fields deeply.
+func (a *Notices) Equal(b *Notices) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Notices, b.Notices, func(x, y Notice) bool {
+		return x.Equal(&y)
+	})
+}

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7782c21b5104093dd15f647e26abb5fb4dbf1387311d6527a81c629d844102b4"
+const Fingerprint = "318282ddbad313bd3d898b028d43592f54696bf1a355ad6e2e3d59308de634b0"

@@ -160,3 +160,420 @@ type ContentAnswer struct {
 	// Contents: In the order of the question.
 	Contents []ContentStatus
 }
+
+// Channel: One way of the batches of a relay between two nodes.
+type Channel struct {
+	// Domain: The domain.
+	Domain string
+	// Relay: The relay.
+	Relay string
+	// Role: What the batches are.
+	Role Role
+}
+
+// Stamp: The revision of a domain that a node runs.
+type Stamp struct {
+	// Source: Its source digest.
+	Source []byte
+	// Revision: The cluster revision at which the node planned it.
+	Revision uint64
+}
+
+// SourceLog: A sequence of records that its source can deliver again.
+type SourceLog struct {
+	// ID: The same in every process.
+	ID uint64
+	// Committed: The first offset that may come again.
+	Committed int64
+}
+
+// Offer: Announces a batch, or asks what became of it.
+type Offer struct {
+	// Channel: Its way.
+	Channel Channel
+	// Stamp: What the sender runs.
+	Stamp Stamp
+	// Sender: Higher for a later sender of the process.
+	Sender uint64
+	// Sequence: Higher for a later batch of the sender.
+	Sequence uint64
+	// Receiver: The receiver that the sender knows; 0 for none.
+	Receiver uint64
+	// Registration: The number under which outcomes are reported; 0 when no row is awaited.
+	Registration uint64
+	// Logs: What the positions of the rows refer to.
+	Logs []SourceLog
+}
+
+// Fault: Why rows failed.
+type Fault struct {
+	// Code: Stable code; empty for a failure without one.
+	Code string
+	// Class: How callers decide on it.
+	Class string
+	// Message: Text without values.
+	Message string
+}
+
+// Verdict: Answers an offer or its cancellation.
+type Verdict struct {
+	// Standing: How far the batch has come.
+	Standing Standing
+	// Receiver: The present receiver.
+	Receiver uint64
+	// Epoch: Its process.
+	Epoch uint64
+	// Fault: Why the batch is refused.
+	Fault *Fault
+}
+
+// FailedRows: Rows with one kind of failure.
+type FailedRows struct {
+	// Fault: The failure of the first of them.
+	Fault Fault
+	// Rows: One bit for each awaited row.
+	Rows []byte
+}
+
+// Outcomes: Everything that is known of the awaited rows of one batch. It may be told again.
+type Outcomes struct {
+	// Registration: The batch.
+	Registration uint64
+	// Succeeded: One bit for each awaited row.
+	Succeeded []byte
+	// Failed: The failures.
+	Failed []FailedRows
+}
+
+// Report: Tells a sender what became of its rows.
+type Report struct {
+	// Epoch: The process that registered them.
+	Epoch uint64
+	// Outcomes: The batches with news.
+	Outcomes []Outcomes
+	// Held: The registrations that still have open rows.
+	Held []uint64
+}
+
+// AbandonedRows: Rows for which nobody waits any more.
+type AbandonedRows struct {
+	// Registration: The batch.
+	Registration uint64
+	// Rows: One bit for each awaited row; empty for all.
+	Rows []byte
+}
+
+// ReportAnswer: Confirms a report.
+type ReportAnswer struct {
+	// Abandoned: Of the batches that are held.
+	Abandoned []AbandonedRows
+}
+
+// Interests: All relays that sessions of a process subscribe to.
+type Interests struct {
+	// Version: Higher for a later list of the process.
+	Version uint64
+	// Channels: The relays.
+	Channels []Channel
+}
+
+// Passage: A channel that a barrier has passed.
+type Passage struct {
+	// Channel: The relay and the role.
+	Channel Channel
+	// From: The sending node.
+	From string
+	// To: The receiving node.
+	To string
+}
+
+// ListenerReading: How far in time an endpoint has come on one node.
+type ListenerReading struct {
+	// Ingestor: Its name.
+	Ingestor string
+	// Node: The cluster node.
+	Node string
+	// Latest: The latest time that it has read.
+	Latest int64
+	// Mark: Its watermark.
+	Mark int64
+	// Busy: It may still bring rows from before the times of other nodes.
+	Busy bool
+}
+
+// Barrier: What a window processor learns on the way from its sources.
+type Barrier struct {
+	// Window: The processor that asks.
+	Window string
+	// Aligned: It asks for the watermark.
+	Aligned bool
+	// Mark: The smallest watermark of the sources so far.
+	Mark int64
+	// Held: The earliest time of what nodes on the way retain.
+	Held int64
+	// Floor: The time before which an idle source holds nobody back.
+	Floor int64
+	// Listeners: The endpoints so far.
+	Listeners []ListenerReading
+	// Passed: The channels so far.
+	Passed []Passage
+}
+
+// Probe: Asks the sender of a channel to send a barrier through all that lies before it.
+type Probe struct {
+	// Channel: The channel.
+	Channel Channel
+	// Number: The same in every repetition of the question.
+	Number uint64
+	// Barrier: What is known so far.
+	Barrier Barrier
+}
+
+// ProbeAnswer: Tells whether a barrier has arrived.
+type ProbeAnswer struct {
+	// Barrier: Absent while it is on its way.
+	Barrier *Barrier
+}
+
+// SourceProgress: What windows on other nodes need of an ingestor.
+type SourceProgress struct {
+	// Ingestor: Its name.
+	Ingestor string
+	// Run: Differs for each of its starts.
+	Run uint64
+	// Started: It has come far enough to deliver.
+	Started bool
+	// Stalled: The domain time that this run has been stalled for.
+	Stalled int64
+	// Latest: The latest time that it has read. In a question, the time from which it shall go on.
+	Latest int64
+}
+
+// Progresses: Asks for the progress of ingestors, and answers for those that run.
+type Progresses struct {
+	// Domain: The domain.
+	Domain string
+	// Sources: The ingestors.
+	Sources []SourceProgress
+}
+
+// BranchQuestion: Asks when concrete branches were last ingested.
+type BranchQuestion struct {
+	// Domain: The domain.
+	Domain string
+	// Branch: The declared branch.
+	Branch string
+	// Keys: The encoded keys.
+	Keys []Chunk
+}
+
+// BranchAnswer: Tells when concrete branches were last ingested.
+type BranchAnswer struct {
+	// Times: In the order of the question; the smallest number for an unknown branch.
+	Times []int64
+}
+
+// Subject: Names a domain.
+type Subject struct {
+	// Domain: The domain.
+	Domain string
+}
+
+// Moves: Tells how much a domain has moved on a node.
+type Moves struct {
+	// Count: It stands still while no row goes from one task to another.
+	Count uint64
+}
+
+// Roll: Tells a node that it takes part.
+type Roll struct {
+	// Term: The term of the leader.
+	Term uint64
+	// Current: The run of the node on which every domain has been installed; 0 for none.
+	Current uint64
+}
+
+// Attendance: Answers a roll call.
+type Attendance struct {
+	// Run: Differs for each process and after each time that the node has ended its domains.
+	Run uint64
+	// Arrivals: It grows when the content of a resource arrives.
+	Arrivals uint64
+}
+
+// Pause: What a pause engages.
+type Pause struct {
+	// Number: With the leader and its term it names the pause.
+	Number uint64
+	// Whole: The domain pauses.
+	Whole bool
+	// Relays: Otherwise the gates that close.
+	Relays []string
+	// Entities: The affected nodes.
+	Entities []string
+	// Forced: The emitters that do not drain.
+	Forced []string
+}
+
+// Order: Gives a node a duty, or asks how far it has come.
+type Order struct {
+	// Term: The term of the leader.
+	Term uint64
+	// Number: Higher for a later order of the term; the same in every repetition.
+	Number uint64
+	// Duty: What to do.
+	Duty Duty
+	// Domain: The domain.
+	Domain string
+	// Index: The log index that the node must have applied.
+	Index uint64
+	// Base: The revision of the domain that the leader sees; 0 for a dropped one.
+	Base uint64
+	// Pause: For the duties of a pause.
+	Pause Pause
+	// Met: The number of the last meeting that all nodes have come to.
+	Met uint64
+	// Busy: Whether any node was busy at it.
+	Busy bool
+}
+
+// Handover: The rows that a forced emitter left.
+type Handover struct {
+	// Emitter: Its name.
+	Emitter string
+	// Rows: They went to the successor.
+	Rows uint64
+	// Unconfirmed: They were sent to the old sink.
+	Unconfirmed uint64
+	// From: The earliest ingestion time of those.
+	From int64
+	// To: The latest one.
+	To int64
+	// Dropped: The successor does not read their relay.
+	Dropped uint64
+	// Undelivered: A NO_ACK sink took them without a confirmation.
+	Undelivered uint64
+}
+
+// Compliance: Answers an order.
+type Compliance struct {
+	// Run: As in Attendance.
+	Run uint64
+	// Stage: How far the node has come.
+	Stage Stage
+	// Meeting: The number of the meeting at which it waits.
+	Meeting uint64
+	// Busy: What it says there.
+	Busy bool
+	// Waited: It has left a meeting because its time was over.
+	Waited bool
+	// Widened: The domain was rebuilt in place of a narrower change.
+	Widened bool
+	// Outcome: A record.Outcome with the faults; empty without any.
+	Outcome []byte
+	// State: That of a pause.
+	State uint8
+	// Handovers: Those of a pause.
+	Handovers []Handover
+}
+
+// Question: Asks a node for the answer to a statement that reads. The asking node has checked the
+// right.
+type Question struct {
+	// Domain: The selected domain.
+	Domain string
+	// Statement: A statement.Statement.
+	Statement []byte
+}
+
+// EdgeReading: The traffic of one edge of a node.
+type EdgeReading struct {
+	// Relay: The other end.
+	Relay string
+	// Sent: The direction.
+	Sent bool
+	// Flow: A checkpoint.Flow.
+	Flow []byte
+}
+
+// NodeReading: What one node of a graph has done on a cluster node.
+type NodeReading struct {
+	// Kind: Its revision.NodeKind.
+	Kind uint8
+	// Name: Its name.
+	Name string
+	// MessageErrors: Since its start.
+	MessageErrors uint64
+	// GeneralErrors: Since its start.
+	GeneralErrors uint64
+	// Retained: The rows in its state.
+	Retained uint64
+	// Pressed: Memory pressure pauses it.
+	Pressed bool
+	// Edges: Its traffic.
+	Edges []EdgeReading
+}
+
+// Wait: A batch that waits for its admission on another node, or for room on this one.
+type Wait struct {
+	// Channel: Its way.
+	Channel Channel
+	// From: The sending node.
+	From string
+	// To: The receiving node.
+	To string
+	// Duration: Nanoseconds so far.
+	Duration int64
+	// Reason: What it waits for.
+	Reason string
+	// Branch: The concrete branch that is full, with sensitive values masked; empty for none.
+	Branch string
+}
+
+// Viewer: A subscription for which its relay waits no more.
+type Viewer struct {
+	// Name: Its name.
+	Name string
+	// Relay: The relay.
+	Relay string
+	// User: Its user.
+	User string
+	// Address: That of the client.
+	Address string
+	// Lost: Rows so far.
+	Lost uint64
+}
+
+// Readings: What a domain has done on a cluster node.
+type Readings struct {
+	// Nodes: The nodes with anything to tell.
+	Nodes []NodeReading
+	// Waits: What waits between the cluster nodes.
+	Waits []Wait
+	// Viewers: The slow subscriptions.
+	Viewers []Viewer
+	// Absent: Why the domain is not up there; empty when it is.
+	Absent string
+}
+
+// Notice: A runtime event for sessions.
+type Notice struct {
+	// Severity: As in package report.
+	Severity uint8
+	// Time: Unix nanoseconds.
+	Time int64
+	// Last: Sessions that began later do not get it; 0 for all sessions.
+	Last int64
+	// Domain: The domain.
+	Domain string
+	// Code: Stable code of the cause.
+	Code string
+	// Text: The line that people read.
+	Text string
+}
+
+// Notices: Events of one node.
+type Notices struct {
+	// Notices: Oldest first.
+	Notices []Notice
+}

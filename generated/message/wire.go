@@ -238,3 +238,577 @@ func (v *ContentAnswer) ToWire(w messagewire.ContentAnswer, e *canonical.Encoder
 func (v *ContentAnswer) FromWire(w messagewire.ContentAnswer, d *canonical.Decoder) {
 	v.Contents = canonical.Structs(d, "contents", w.Contents, (*ContentStatus).FromWire)
 }
+
+// ToWire fills the wire form of the record.
+func (v *Channel) ToWire(w messagewire.Channel, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Text("relay", v.Relay, w.SetRelay)
+	canonical.PutEnum(e, "role", v.Role, w.SetRole)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Channel) FromWire(w messagewire.Channel, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Relay = d.Text("relay", w.Relay)
+	v.Role = canonical.Enum[Role](d, "role", w.Role())
+}
+
+// ToWire fills the wire form of the record.
+func (v *Stamp) ToWire(w messagewire.Stamp, e *canonical.Encoder) {
+	e.Bytes("source", v.Source, w.SetSource)
+	w.SetRevision(v.Revision)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Stamp) FromWire(w messagewire.Stamp, d *canonical.Decoder) {
+	v.Source = d.Bytes("source", w.Source)
+	v.Revision = w.Revision()
+}
+
+// ToWire fills the wire form of the record.
+func (v *SourceLog) ToWire(w messagewire.SourceLog, e *canonical.Encoder) {
+	w.SetId(v.ID)
+	w.SetCommitted(v.Committed)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SourceLog) FromWire(w messagewire.SourceLog, d *canonical.Decoder) {
+	v.ID = w.Id()
+	v.Committed = w.Committed()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Offer) ToWire(w messagewire.Offer, e *canonical.Encoder) {
+	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
+	canonical.PutStruct(e, "stamp", w.NewStamp, v.Stamp.ToWire)
+	w.SetSender(v.Sender)
+	w.SetSequence(v.Sequence)
+	w.SetReceiver(v.Receiver)
+	w.SetRegistration(v.Registration)
+	canonical.PutStructs(e, "logs", v.Logs, w.NewLogs, (*SourceLog).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Offer) FromWire(w messagewire.Offer, d *canonical.Decoder) {
+	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
+	canonical.Struct(d, "stamp", w.Stamp, v.Stamp.FromWire)
+	v.Sender = w.Sender()
+	v.Sequence = w.Sequence()
+	v.Receiver = w.Receiver()
+	v.Registration = w.Registration()
+	v.Logs = canonical.Structs(d, "logs", w.Logs, (*SourceLog).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Fault) ToWire(w messagewire.Fault, e *canonical.Encoder) {
+	e.Text("code", v.Code, w.SetCode)
+	e.Text("class", v.Class, w.SetClass)
+	e.Text("message", v.Message, w.SetMessageField)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Fault) FromWire(w messagewire.Fault, d *canonical.Decoder) {
+	v.Code = d.Text("code", w.Code)
+	v.Class = d.Text("class", w.Class)
+	v.Message = d.Text("message", w.MessageField)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Verdict) ToWire(w messagewire.Verdict, e *canonical.Encoder) {
+	canonical.PutEnum(e, "standing", v.Standing, w.SetStanding)
+	w.SetReceiver(v.Receiver)
+	w.SetEpoch(v.Epoch)
+	if v.Fault != nil {
+		canonical.PutStruct(e, "fault", w.NewFault, v.Fault.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *Verdict) FromWire(w messagewire.Verdict, d *canonical.Decoder) {
+	v.Standing = canonical.Enum[Standing](d, "standing", w.Standing())
+	v.Receiver = w.Receiver()
+	v.Epoch = w.Epoch()
+	if w.HasFault() {
+		v.Fault = new(Fault)
+		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *FailedRows) ToWire(w messagewire.FailedRows, e *canonical.Encoder) {
+	canonical.PutStruct(e, "fault", w.NewFault, v.Fault.ToWire)
+	e.Bytes("rows", v.Rows, w.SetRows)
+}
+
+// FromWire reads the wire form of the record.
+func (v *FailedRows) FromWire(w messagewire.FailedRows, d *canonical.Decoder) {
+	canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+	v.Rows = d.Bytes("rows", w.Rows)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Outcomes) ToWire(w messagewire.Outcomes, e *canonical.Encoder) {
+	w.SetRegistration(v.Registration)
+	e.Bytes("succeeded", v.Succeeded, w.SetSucceeded)
+	canonical.PutStructs(e, "failed", v.Failed, w.NewFailed, (*FailedRows).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Outcomes) FromWire(w messagewire.Outcomes, d *canonical.Decoder) {
+	v.Registration = w.Registration()
+	v.Succeeded = d.Bytes("succeeded", w.Succeeded)
+	v.Failed = canonical.Structs(d, "failed", w.Failed, (*FailedRows).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Report) ToWire(w messagewire.Report, e *canonical.Encoder) {
+	w.SetEpoch(v.Epoch)
+	canonical.PutStructs(e, "outcomes", v.Outcomes, w.NewOutcomes, (*Outcomes).ToWire)
+	canonical.PutScalars(e, "held", v.Held, w.NewHeld)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Report) FromWire(w messagewire.Report, d *canonical.Decoder) {
+	v.Epoch = w.Epoch()
+	v.Outcomes = canonical.Structs(d, "outcomes", w.Outcomes, (*Outcomes).FromWire)
+	v.Held = canonical.Scalars[uint64](d, "held", w.Held)
+}
+
+// ToWire fills the wire form of the record.
+func (v *AbandonedRows) ToWire(w messagewire.AbandonedRows, e *canonical.Encoder) {
+	w.SetRegistration(v.Registration)
+	e.Bytes("rows", v.Rows, w.SetRows)
+}
+
+// FromWire reads the wire form of the record.
+func (v *AbandonedRows) FromWire(w messagewire.AbandonedRows, d *canonical.Decoder) {
+	v.Registration = w.Registration()
+	v.Rows = d.Bytes("rows", w.Rows)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ReportAnswer) ToWire(w messagewire.ReportAnswer, e *canonical.Encoder) {
+	canonical.PutStructs(e, "abandoned", v.Abandoned, w.NewAbandoned, (*AbandonedRows).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ReportAnswer) FromWire(w messagewire.ReportAnswer, d *canonical.Decoder) {
+	v.Abandoned = canonical.Structs(d, "abandoned", w.Abandoned, (*AbandonedRows).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Interests) ToWire(w messagewire.Interests, e *canonical.Encoder) {
+	w.SetVersion(v.Version)
+	canonical.PutStructs(e, "channels", v.Channels, w.NewChannels, (*Channel).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Interests) FromWire(w messagewire.Interests, d *canonical.Decoder) {
+	v.Version = w.Version()
+	v.Channels = canonical.Structs(d, "channels", w.Channels, (*Channel).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Passage) ToWire(w messagewire.Passage, e *canonical.Encoder) {
+	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
+	e.Text("from", v.From, w.SetFrom)
+	e.Text("to", v.To, w.SetTo)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Passage) FromWire(w messagewire.Passage, d *canonical.Decoder) {
+	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
+	v.From = d.Text("from", w.From)
+	v.To = d.Text("to", w.To)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ListenerReading) ToWire(w messagewire.ListenerReading, e *canonical.Encoder) {
+	e.Text("ingestor", v.Ingestor, w.SetIngestor)
+	e.Text("node", v.Node, w.SetNode)
+	w.SetLatest(v.Latest)
+	w.SetMark(v.Mark)
+	w.SetBusy(v.Busy)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ListenerReading) FromWire(w messagewire.ListenerReading, d *canonical.Decoder) {
+	v.Ingestor = d.Text("ingestor", w.Ingestor)
+	v.Node = d.Text("node", w.Node)
+	v.Latest = w.Latest()
+	v.Mark = w.Mark()
+	v.Busy = w.Busy()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Barrier) ToWire(w messagewire.Barrier, e *canonical.Encoder) {
+	e.Text("window", v.Window, w.SetWindow)
+	w.SetAligned(v.Aligned)
+	w.SetMark(v.Mark)
+	w.SetHeld(v.Held)
+	w.SetFloor(v.Floor)
+	canonical.PutStructs(e, "listeners", v.Listeners, w.NewListeners, (*ListenerReading).ToWire)
+	canonical.PutStructs(e, "passed", v.Passed, w.NewPassed, (*Passage).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Barrier) FromWire(w messagewire.Barrier, d *canonical.Decoder) {
+	v.Window = d.Text("window", w.Window)
+	v.Aligned = w.Aligned()
+	v.Mark = w.Mark()
+	v.Held = w.Held()
+	v.Floor = w.Floor()
+	v.Listeners = canonical.Structs(d, "listeners", w.Listeners, (*ListenerReading).FromWire)
+	v.Passed = canonical.Structs(d, "passed", w.Passed, (*Passage).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Probe) ToWire(w messagewire.Probe, e *canonical.Encoder) {
+	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
+	w.SetNumber(v.Number)
+	canonical.PutStruct(e, "barrier", w.NewBarrier, v.Barrier.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Probe) FromWire(w messagewire.Probe, d *canonical.Decoder) {
+	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
+	v.Number = w.Number()
+	canonical.Struct(d, "barrier", w.Barrier, v.Barrier.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ProbeAnswer) ToWire(w messagewire.ProbeAnswer, e *canonical.Encoder) {
+	if v.Barrier != nil {
+		canonical.PutStruct(e, "barrier", w.NewBarrier, v.Barrier.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *ProbeAnswer) FromWire(w messagewire.ProbeAnswer, d *canonical.Decoder) {
+	if w.HasBarrier() {
+		v.Barrier = new(Barrier)
+		canonical.Struct(d, "barrier", w.Barrier, v.Barrier.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *SourceProgress) ToWire(w messagewire.SourceProgress, e *canonical.Encoder) {
+	e.Text("ingestor", v.Ingestor, w.SetIngestor)
+	w.SetRun(v.Run)
+	w.SetStarted(v.Started)
+	w.SetStalled(v.Stalled)
+	w.SetLatest(v.Latest)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SourceProgress) FromWire(w messagewire.SourceProgress, d *canonical.Decoder) {
+	v.Ingestor = d.Text("ingestor", w.Ingestor)
+	v.Run = w.Run()
+	v.Started = w.Started()
+	v.Stalled = w.Stalled()
+	v.Latest = w.Latest()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Progresses) ToWire(w messagewire.Progresses, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStructs(e, "sources", v.Sources, w.NewSources, (*SourceProgress).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Progresses) FromWire(w messagewire.Progresses, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Sources = canonical.Structs(d, "sources", w.Sources, (*SourceProgress).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *BranchQuestion) ToWire(w messagewire.BranchQuestion, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Text("branch", v.Branch, w.SetBranch)
+	canonical.PutStructs(e, "keys", v.Keys, w.NewKeys, (*Chunk).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *BranchQuestion) FromWire(w messagewire.BranchQuestion, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Branch = d.Text("branch", w.Branch)
+	v.Keys = canonical.Structs(d, "keys", w.Keys, (*Chunk).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *BranchAnswer) ToWire(w messagewire.BranchAnswer, e *canonical.Encoder) {
+	canonical.PutScalars(e, "times", v.Times, w.NewTimes)
+}
+
+// FromWire reads the wire form of the record.
+func (v *BranchAnswer) FromWire(w messagewire.BranchAnswer, d *canonical.Decoder) {
+	v.Times = canonical.Scalars[int64](d, "times", w.Times)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Subject) ToWire(w messagewire.Subject, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Subject) FromWire(w messagewire.Subject, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Moves) ToWire(w messagewire.Moves, e *canonical.Encoder) {
+	w.SetCount(v.Count)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Moves) FromWire(w messagewire.Moves, d *canonical.Decoder) {
+	v.Count = w.Count()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Roll) ToWire(w messagewire.Roll, e *canonical.Encoder) {
+	w.SetTerm(v.Term)
+	w.SetCurrent(v.Current)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Roll) FromWire(w messagewire.Roll, d *canonical.Decoder) {
+	v.Term = w.Term()
+	v.Current = w.Current()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Attendance) ToWire(w messagewire.Attendance, e *canonical.Encoder) {
+	w.SetRun(v.Run)
+	w.SetArrivals(v.Arrivals)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Attendance) FromWire(w messagewire.Attendance, d *canonical.Decoder) {
+	v.Run = w.Run()
+	v.Arrivals = w.Arrivals()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Pause) ToWire(w messagewire.Pause, e *canonical.Encoder) {
+	w.SetNumber(v.Number)
+	w.SetWhole(v.Whole)
+	canonical.PutTexts(e, "relays", v.Relays, w.NewRelays)
+	canonical.PutTexts(e, "entities", v.Entities, w.NewEntities)
+	canonical.PutTexts(e, "forced", v.Forced, w.NewForced)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Pause) FromWire(w messagewire.Pause, d *canonical.Decoder) {
+	v.Number = w.Number()
+	v.Whole = w.Whole()
+	v.Relays = canonical.Texts(d, "relays", w.Relays)
+	v.Entities = canonical.Texts(d, "entities", w.Entities)
+	v.Forced = canonical.Texts(d, "forced", w.Forced)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Order) ToWire(w messagewire.Order, e *canonical.Encoder) {
+	w.SetTerm(v.Term)
+	w.SetNumber(v.Number)
+	canonical.PutEnum(e, "duty", v.Duty, w.SetDuty)
+	e.Text("domain", v.Domain, w.SetDomain)
+	w.SetIndex(v.Index)
+	w.SetBase(v.Base)
+	canonical.PutStruct(e, "pause", w.NewPause, v.Pause.ToWire)
+	w.SetMet(v.Met)
+	w.SetBusy(v.Busy)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Order) FromWire(w messagewire.Order, d *canonical.Decoder) {
+	v.Term = w.Term()
+	v.Number = w.Number()
+	v.Duty = canonical.Enum[Duty](d, "duty", w.Duty())
+	v.Domain = d.Text("domain", w.Domain)
+	v.Index = w.Index()
+	v.Base = w.Base()
+	canonical.Struct(d, "pause", w.Pause, v.Pause.FromWire)
+	v.Met = w.Met()
+	v.Busy = w.Busy()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Handover) ToWire(w messagewire.Handover, e *canonical.Encoder) {
+	e.Text("emitter", v.Emitter, w.SetEmitter)
+	w.SetRows(v.Rows)
+	w.SetUnconfirmed(v.Unconfirmed)
+	w.SetFrom(v.From)
+	w.SetTo(v.To)
+	w.SetDropped(v.Dropped)
+	w.SetUndelivered(v.Undelivered)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Handover) FromWire(w messagewire.Handover, d *canonical.Decoder) {
+	v.Emitter = d.Text("emitter", w.Emitter)
+	v.Rows = w.Rows()
+	v.Unconfirmed = w.Unconfirmed()
+	v.From = w.From()
+	v.To = w.To()
+	v.Dropped = w.Dropped()
+	v.Undelivered = w.Undelivered()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Compliance) ToWire(w messagewire.Compliance, e *canonical.Encoder) {
+	w.SetRun(v.Run)
+	canonical.PutEnum(e, "stage", v.Stage, w.SetStage)
+	w.SetMeeting(v.Meeting)
+	w.SetBusy(v.Busy)
+	w.SetWaited(v.Waited)
+	w.SetWidened(v.Widened)
+	e.Bytes("outcome", v.Outcome, w.SetOutcome)
+	w.SetState(v.State)
+	canonical.PutStructs(e, "handovers", v.Handovers, w.NewHandovers, (*Handover).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Compliance) FromWire(w messagewire.Compliance, d *canonical.Decoder) {
+	v.Run = w.Run()
+	v.Stage = canonical.Enum[Stage](d, "stage", w.Stage())
+	v.Meeting = w.Meeting()
+	v.Busy = w.Busy()
+	v.Waited = w.Waited()
+	v.Widened = w.Widened()
+	v.Outcome = d.Bytes("outcome", w.Outcome)
+	v.State = w.State()
+	v.Handovers = canonical.Structs(d, "handovers", w.Handovers, (*Handover).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Question) ToWire(w messagewire.Question, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Bytes("statement", v.Statement, w.SetStatement)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Question) FromWire(w messagewire.Question, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Statement = d.Bytes("statement", w.Statement)
+}
+
+// ToWire fills the wire form of the record.
+func (v *EdgeReading) ToWire(w messagewire.EdgeReading, e *canonical.Encoder) {
+	e.Text("relay", v.Relay, w.SetRelay)
+	w.SetSent(v.Sent)
+	e.Bytes("flow", v.Flow, w.SetFlow)
+}
+
+// FromWire reads the wire form of the record.
+func (v *EdgeReading) FromWire(w messagewire.EdgeReading, d *canonical.Decoder) {
+	v.Relay = d.Text("relay", w.Relay)
+	v.Sent = w.Sent()
+	v.Flow = d.Bytes("flow", w.Flow)
+}
+
+// ToWire fills the wire form of the record.
+func (v *NodeReading) ToWire(w messagewire.NodeReading, e *canonical.Encoder) {
+	w.SetKind(v.Kind)
+	e.Text("name", v.Name, w.SetName)
+	w.SetMessageErrors(v.MessageErrors)
+	w.SetGeneralErrors(v.GeneralErrors)
+	w.SetRetained(v.Retained)
+	w.SetPressed(v.Pressed)
+	canonical.PutStructs(e, "edges", v.Edges, w.NewEdges, (*EdgeReading).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *NodeReading) FromWire(w messagewire.NodeReading, d *canonical.Decoder) {
+	v.Kind = w.Kind()
+	v.Name = d.Text("name", w.Name)
+	v.MessageErrors = w.MessageErrors()
+	v.GeneralErrors = w.GeneralErrors()
+	v.Retained = w.Retained()
+	v.Pressed = w.Pressed()
+	v.Edges = canonical.Structs(d, "edges", w.Edges, (*EdgeReading).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Wait) ToWire(w messagewire.Wait, e *canonical.Encoder) {
+	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
+	e.Text("from", v.From, w.SetFrom)
+	e.Text("to", v.To, w.SetTo)
+	w.SetDuration(v.Duration)
+	e.Text("reason", v.Reason, w.SetReason)
+	e.Text("branch", v.Branch, w.SetBranch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Wait) FromWire(w messagewire.Wait, d *canonical.Decoder) {
+	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
+	v.From = d.Text("from", w.From)
+	v.To = d.Text("to", w.To)
+	v.Duration = w.Duration()
+	v.Reason = d.Text("reason", w.Reason)
+	v.Branch = d.Text("branch", w.Branch)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Viewer) ToWire(w messagewire.Viewer, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	e.Text("relay", v.Relay, w.SetRelay)
+	e.Text("user", v.User, w.SetUser)
+	e.Text("address", v.Address, w.SetAddress)
+	w.SetLost(v.Lost)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Viewer) FromWire(w messagewire.Viewer, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Relay = d.Text("relay", w.Relay)
+	v.User = d.Text("user", w.User)
+	v.Address = d.Text("address", w.Address)
+	v.Lost = w.Lost()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Readings) ToWire(w messagewire.Readings, e *canonical.Encoder) {
+	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*NodeReading).ToWire)
+	canonical.PutStructs(e, "waits", v.Waits, w.NewWaits, (*Wait).ToWire)
+	canonical.PutStructs(e, "viewers", v.Viewers, w.NewViewers, (*Viewer).ToWire)
+	e.Text("absent", v.Absent, w.SetAbsent)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Readings) FromWire(w messagewire.Readings, d *canonical.Decoder) {
+	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*NodeReading).FromWire)
+	v.Waits = canonical.Structs(d, "waits", w.Waits, (*Wait).FromWire)
+	v.Viewers = canonical.Structs(d, "viewers", w.Viewers, (*Viewer).FromWire)
+	v.Absent = d.Text("absent", w.Absent)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Notice) ToWire(w messagewire.Notice, e *canonical.Encoder) {
+	w.SetSeverity(v.Severity)
+	w.SetTime(v.Time)
+	w.SetLast(v.Last)
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Text("code", v.Code, w.SetCode)
+	e.Text("text", v.Text, w.SetText)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Notice) FromWire(w messagewire.Notice, d *canonical.Decoder) {
+	v.Severity = w.Severity()
+	v.Time = w.Time()
+	v.Last = w.Last()
+	v.Domain = d.Text("domain", w.Domain)
+	v.Code = d.Text("code", w.Code)
+	v.Text = d.Text("text", w.Text)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Notices) ToWire(w messagewire.Notices, e *canonical.Encoder) {
+	canonical.PutStructs(e, "notices", v.Notices, w.NewNotices, (*Notice).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Notices) FromWire(w messagewire.Notices, d *canonical.Decoder) {
+	v.Notices = canonical.Structs(d, "notices", w.Notices, (*Notice).FromWire)
+}

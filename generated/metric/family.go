@@ -27,6 +27,16 @@ type Families struct {
 	// InterconnectCredentialsGeneration: number of the credentials in use; it grows by one with each
 	// rotation.
 	InterconnectCredentialsGeneration Watched
+	// ForwardedRowsTotal: rows that another cluster node has admitted.
+	ForwardedRowsTotal ChannelCounter
+	// ForwardedBytesTotal: bytes of their encoded batches.
+	ForwardedBytesTotal ChannelCounter
+	// ForwardWaitSeconds: how long the batch on its way has waited for its admission; 0 without one.
+	ForwardWaitSeconds ChannelWatched
+	// ForwardAwaitedBatches: batches whose rows other cluster nodes have yet to settle.
+	ForwardAwaitedBatches Watched
+	// FailoversTotal: nodes of a graph that this cluster node, as the leader, gave to another owner.
+	FailoversTotal DomainCounter
 	// Sessions: open sessions.
 	Sessions Watched
 	// SessionRequestsTotal: finished requests by failure class.
@@ -194,6 +204,11 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		InterconnectConnectionFailuresTotal:  ReasonCounter{r.counters("nervix_interconnect_connection_failures_total", "Outbound connections that failed or were lost.", "reason")},
 		InterconnectCredentialsExpirySeconds: Watched{r.watched("nervix_interconnect_credentials_expiry_seconds", "Unix time at which the certificate of the node ends.")},
 		InterconnectCredentialsGeneration:    Watched{r.watched("nervix_interconnect_credentials_generation", "Number of the credentials in use; it grows by one with each rotation.")},
+		ForwardedRowsTotal:                   ChannelCounter{r.counters("nervix_forwarded_rows_total", "Rows that another cluster node has admitted.", "domain", "relay", "node")},
+		ForwardedBytesTotal:                  ChannelCounter{r.counters("nervix_forwarded_bytes_total", "Bytes of their encoded batches.", "domain", "relay", "node")},
+		ForwardWaitSeconds:                   ChannelWatched{r.watched("nervix_forward_wait_seconds", "How long the batch on its way has waited for its admission; 0 without one.", "domain", "relay", "node")},
+		ForwardAwaitedBatches:                Watched{r.watched("nervix_forward_awaited_batches", "Batches whose rows other cluster nodes have yet to settle.")},
+		FailoversTotal:                       DomainCounter{r.counters("nervix_failovers_total", "Nodes of a graph that this cluster node, as the leader, gave to another owner.", "domain")},
 		Sessions:                             Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:                 ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},
 		SessionRequestSeconds:                r.histogram("nervix_session_request_seconds", "Time from the arrival of a request to its result.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 60.0}),

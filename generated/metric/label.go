@@ -67,11 +67,12 @@ const (
 	HoldingClients  = "clients"
 )
 
-// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, or their ingestor had no room for them.
+// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, or another cluster node did not confirm that it took them.
 const (
-	LossStopped = "stopped"
-	LossEvicted = "evicted"
-	LossDropped = "dropped"
+	LossStopped   = "stopped"
+	LossEvicted   = "evicted"
+	LossDropped   = "dropped"
+	LossForwarded = "forwarded"
 )
 
 // The values of the label listener: the listener that a client came to.
@@ -139,6 +140,42 @@ const (
 	WayInbound  = "inbound"
 	WayOutbound = "outbound"
 )
+
+// ChannelLabels: the batches of one relay on their way to another cluster node.
+type ChannelLabels struct {
+	// Domain: name of the domain.
+	Domain string
+	// Relay: name of the relay at the edge.
+	Relay string
+	// Node: the cluster node at the other end.
+	Node string
+}
+
+// values gives the label values in the order of the family.
+func (l ChannelLabels) values() []string {
+	return []string{l.Domain, l.Relay, l.Node}
+}
+
+// ChannelCounter is a counter family over ChannelLabels.
+type ChannelCounter struct {
+	vector *prometheus.CounterVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f ChannelCounter) With(labels ChannelLabels) prometheus.Counter {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
+// ChannelWatched is a gauge over ChannelLabels that is read when it is scraped.
+type ChannelWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f ChannelWatched) Watch(labels ChannelLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
 
 // ReasonLabels: failed connections by reason.
 type ReasonLabels struct {
@@ -542,8 +579,8 @@ func (f HoldGauge) With(labels HoldLabels) prometheus.Gauge {
 
 // LossLabels: lost rows by reason.
 type LossLabels struct {
-	// Loss: why rows were given up: their node ended before they had left it, their branch did, or
-	// their ingestor had no room for them.
+	// Loss: why rows were given up: their node ended before they had left it, their branch did, their
+	// ingestor had no room for them, or another cluster node did not confirm that it took them.
 	Loss string
 }
 

@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "1284b741a593e74ae9447a3ac1667039b34ea098c78f84b948ba7bf3e1503e80"
+const Fingerprint = "82782299063b8c376f45a45dc53d7f71287b4943b920af184869b0c3245852e5"
 
 // Bounds and timers of the transport.
 const (
@@ -282,4 +282,102 @@ var ResourceStatus = &Request[*message.ContentQuestion, *message.ContentAnswer]{
 var ResourceArchiveFetch = &Download[*message.Content]{
 	Operation: Operation{Name: "resource_archive_fetch", Quota: QuotaResource, Deadline: 30 * time.Second, Progress: 5 * time.Second, Limit: 1 << 10},
 	Request:   message.DecodeContent,
+}
+
+// RelayDelivery offers a batch to the receiver of a channel, and is answered with how far it has
+// come.
+var RelayDelivery = &Delivery[*message.Offer, *message.Verdict]{
+	Operation: Operation{Name: "relay_delivery", Quota: QuotaRelay, Deadline: 2 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10},
+	Request:   message.DecodeOffer,
+	Answer:    message.DecodeVerdict,
+}
+
+// RelayCancellation withdraws an offer, unless its batch is admitted.
+var RelayCancellation = &Request[*message.Offer, *message.Verdict]{
+	Operation: Operation{Name: "relay_cancellation", Quota: QuotaCancellation, Deadline: 1 * time.Second, Limit: 16 << 10},
+	Request:   message.DecodeOffer,
+	Answer:    message.DecodeVerdict,
+}
+
+// RelayReport tells a sender the outcomes of its rows, and which are still held.
+var RelayReport = &Request[*message.Report, *message.ReportAnswer]{
+	Operation: Operation{Name: "relay_report", Quota: QuotaTerminal, Deadline: 5 * time.Second, Limit: 256 << 10},
+	Request:   message.DecodeReport,
+	Answer:    message.DecodeReportAnswer,
+}
+
+// RelayInterests tells a node which relays are subscribed to.
+var RelayInterests = &Event[*message.Interests]{
+	Operation: Operation{Name: "relay_interests", Quota: QuotaManagement, Deadline: 2 * time.Second, Limit: 1024 << 10},
+	Request:   message.DecodeInterests,
+}
+
+// RelayProbe carries a barrier upstream.
+var RelayProbe = &Request[*message.Probe, *message.ProbeAnswer]{
+	Operation: Operation{Name: "relay_probe", Quota: QuotaManagement, Deadline: 2 * time.Second, Limit: 1024 << 10},
+	Request:   message.DecodeProbe,
+	Answer:    message.DecodeProbeAnswer,
+}
+
+// RelayStateFetch fetches the materialized rows of a relay from its owner, as bodies of batches
+// behind their lengths in four bytes.
+var RelayStateFetch = &Download[*message.Offer]{
+	Operation: Operation{Name: "relay_state_fetch", Quota: QuotaBulk, Deadline: 30 * time.Second, Progress: 5 * time.Second, Limit: 16 << 10},
+	Request:   message.DecodeOffer,
+}
+
+// SourceProgress asks how far ingestors have come.
+var SourceProgress = &Request[*message.Progresses, *message.Progresses]{
+	Operation: Operation{Name: "source_progress", Quota: QuotaProgress, Deadline: 2 * time.Second, Limit: 256 << 10},
+	Request:   message.DecodeProgresses,
+	Answer:    message.DecodeProgresses,
+}
+
+// BranchIngestions asks when branches were last ingested, before they expire.
+var BranchIngestions = &Request[*message.BranchQuestion, *message.BranchAnswer]{
+	Operation: Operation{Name: "branch_ingestions", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10},
+	Request:   message.DecodeBranchQuestion,
+	Answer:    message.DecodeBranchAnswer,
+}
+
+// DomainFlush lets the tasks of a domain publish what they hold, for a node that stops.
+var DomainFlush = &Request[*message.Subject, *message.Moves]{
+	Operation: Operation{Name: "domain_flush", Quota: QuotaCommands, Deadline: 5 * time.Second, Limit: 16 << 10},
+	Request:   message.DecodeSubject,
+	Answer:    message.DecodeMoves,
+}
+
+// RollCall tells a node that the leader counts on it.
+var RollCall = &Request[*message.Roll, *message.Attendance]{
+	Operation: Operation{Name: "roll_call", Quota: QuotaAdmission, Deadline: 1 * time.Second, Limit: 1 << 10},
+	Request:   message.DecodeRoll,
+	Answer:    message.DecodeAttendance,
+}
+
+// DomainOrder gives a node a duty, and is answered at its next meeting, at its end, or after a
+// while.
+var DomainOrder = &Request[*message.Order, *message.Compliance]{
+	Operation: Operation{Name: "domain_order", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10},
+	Request:   message.DecodeOrder,
+	Answer:    message.DecodeCompliance,
+}
+
+// DomainQuestion asks the owner of a node to describe it. The answer is a record.Outcome.
+var DomainQuestion = &Request[*message.Question, *message.Chunk]{
+	Operation: Operation{Name: "domain_question", Quota: QuotaCommands, Deadline: 10 * time.Second, Limit: 8192 << 10},
+	Request:   message.DecodeQuestion,
+	Answer:    message.DecodeChunk,
+}
+
+// DomainReadings asks what a domain has done on a node.
+var DomainReadings = &Request[*message.Subject, *message.Readings]{
+	Operation: Operation{Name: "domain_readings", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10},
+	Request:   message.DecodeSubject,
+	Answer:    message.DecodeReadings,
+}
+
+// RuntimeNotices carries events to the sessions of another node.
+var RuntimeNotices = &Event[*message.Notices]{
+	Operation: Operation{Name: "runtime_notices", Quota: QuotaManagement, Deadline: 2 * time.Second, Limit: 1024 << 10},
+	Request:   message.DecodeNotices,
 }

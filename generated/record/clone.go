@@ -24,6 +24,7 @@ func (v *Progress) Clone() *Progress {
 	}
 	c := *v
 	c.Membership = slices.Clone(v.Membership)
+	c.Cordoned = slices.Clone(v.Cordoned)
 	return &c
 }
 
@@ -753,6 +754,28 @@ func (v *ResourceRemoval) Clone() *ResourceRemoval {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Reassignment) Clone() *Reassignment {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Nodes = slices.Clone(v.Nodes)
+	for i := range c.Nodes {
+		c.Nodes[i] = *v.Nodes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Cordoning) Clone() *Cordoning {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -783,6 +806,7 @@ func (v *ScheduledNode) Clone() *ScheduledNode {
 	c.Key = *v.Key.Clone()
 	c.Replicas = slices.Clone(v.Replicas)
 	c.Former = slices.Clone(v.Former)
+	c.Listeners = slices.Clone(v.Listeners)
 	return &c
 }
 
@@ -832,6 +856,8 @@ func CloneEffect(value Effect) Effect {
 		return v.Clone()
 	case *ResourceRemoval:
 		return v.Clone()
+	case *Cordoning:
+		return v.Clone()
 	}
 	return nil
 }
@@ -870,6 +896,8 @@ func CloneCommand(value Command) Command {
 	case *StoreReport:
 		return v.Clone()
 	case *Takeover:
+		return v.Clone()
+	case *Reassignment:
 		return v.Clone()
 	}
 	return nil

@@ -33,6 +33,9 @@ func (v *Progress) WireSize() canonical.Size {
 	if v.UserRevision != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(6, 0))
 	}
+	if len(v.Cordoned) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
 	return size
 }
 
@@ -1193,6 +1196,44 @@ func (v *ResourceRemoval) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Reassignment) Encode() ([]byte, error) {
+	return canonical.Encode("Reassignment", recordwire.NewRootReassignment, v.ToWire)
+}
+
+// DecodeReassignment reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeReassignment(data []byte) (*Reassignment, error) {
+	v := new(Reassignment)
+	if err := canonical.Decode("Reassignment", data, recordwire.ReadRootReassignment, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Reassignment) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Cordoning) Encode() ([]byte, error) {
+	return canonical.Encode("Cordoning", recordwire.NewRootCordoning, v.ToWire)
+}
+
+// DecodeCordoning reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCordoning(data []byte) (*Cordoning, error) {
+	v := new(Cordoning)
+	if err := canonical.Decode("Cordoning", data, recordwire.ReadRootCordoning, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Cordoning) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DomainClock) Encode() ([]byte, error) {
 	return canonical.Encode("DomainClock", recordwire.NewRootDomainClock, v.ToWire)
 }
@@ -1236,6 +1277,12 @@ func (v *ScheduledNode) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 3)
 	if len(v.Former) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if len(v.Listeners) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	if v.Failovers != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
 	return size
 }

@@ -523,6 +523,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.ResourceRemoval).Equal,
 		})
 	})
+	t.Run("Reassignment", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Reassignment]{
+			Clone:  (*record.Reassignment).Clone,
+			Decode: record.DecodeReassignment,
+			Draw:   recordtest.Reassignment(),
+			Encode: (*record.Reassignment).Encode,
+			Equal:  (*record.Reassignment).Equal,
+		})
+	})
+	t.Run("Cordoning", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Cordoning]{
+			Clone:  (*record.Cordoning).Clone,
+			Decode: record.DecodeCordoning,
+			Draw:   recordtest.Cordoning(),
+			Encode: (*record.Cordoning).Encode,
+			Equal:  (*record.Cordoning).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,

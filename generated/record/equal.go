@@ -36,7 +36,8 @@ func (a *Progress) Equal(b *Progress) bool {
 		a.Revision == b.Revision &&
 		a.IntakeRevision == b.IntakeRevision &&
 		a.Fence == b.Fence &&
-		a.UserRevision == b.UserRevision
+		a.UserRevision == b.UserRevision &&
+		slices.Equal(a.Cordoned, b.Cordoned)
 }
 
 // Equal compares all fields deeply.
@@ -760,6 +761,27 @@ func (a *ResourceRemoval) Equal(b *ResourceRemoval) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Reassignment) Equal(b *Reassignment) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Base == b.Base &&
+		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Cordoning) Equal(b *Cordoning) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Node == b.Node &&
+		a.Cordoned == b.Cordoned
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -789,7 +811,9 @@ func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 		a.Primary == b.Primary &&
 		slices.Equal(a.Replicas, b.Replicas) &&
 		a.EveryNode == b.EveryNode &&
-		slices.Equal(a.Former, b.Former)
+		slices.Equal(a.Former, b.Former) &&
+		slices.Equal(a.Listeners, b.Listeners) &&
+		a.Failovers == b.Failovers
 }
 
 // Equal compares all fields deeply.
@@ -849,6 +873,9 @@ func EqualEffect(a, b Effect) bool {
 	case *ResourceRemoval:
 		y, same := b.(*ResourceRemoval)
 		return same && x.Equal(y)
+	case *Cordoning:
+		y, same := b.(*Cordoning)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -903,6 +930,9 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *Takeover:
 		y, same := b.(*Takeover)
+		return same && x.Equal(y)
+	case *Reassignment:
+		y, same := b.(*Reassignment)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f787897ba02aaa57cbf2dfa3d1c5674a562673663a9dd304b6ac6e6e5accb1b7"
+const Fingerprint = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

@@ -43,6 +43,8 @@ type Progress struct {
 	Fence int64
 	// UserRevision: Revision that last changed a user.
 	UserRevision uint64
+	// Cordoned: Cluster nodes that get no new owners, in order.
+	Cordoned []string
 }
 
 // User: A user that may open sessions.
@@ -808,6 +810,25 @@ type ResourceRemoval struct {
 	Name string
 }
 
+// Reassignment: Follows a change of the live cluster nodes in one domain, also in its frozen
+// steps.
+type Reassignment struct {
+	// Domain: The domain.
+	Domain string
+	// Base: Revision of the domain that it was planned against.
+	Base uint64
+	// Nodes: The placement of all nodes, in key order.
+	Nodes []ScheduledNode
+}
+
+// Cordoning: The effect of CORDON NODE and UNCORDON NODE.
+type Cordoning struct {
+	// Node: The cluster node.
+	Node string
+	// Cordoned: Whether it gets no new owners from now on.
+	Cordoned bool
+}
+
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the
 // UTC that has passed since Wall. All parts are nanoseconds.
 type DomainClock struct {
@@ -845,6 +866,11 @@ type ScheduledNode struct {
 	// Former: Cluster nodes from which it was taken over. State under its name on any other node
 	// belongs to a dropped namesake.
 	Former []string
+	// Listeners: The cluster nodes that run it when every live node does; empty while only one is
+	// live.
+	Listeners []string
+	// Failovers: How often it has lost its owner. A move that counts here waits for no pause.
+	Failovers uint64
 }
 
 // DomainSchedule: The committed schedule of a domain: the only durable definition from which

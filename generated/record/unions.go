@@ -21,6 +21,7 @@ func (*TransactionReversal) isEffect() {}
 func (*UserChange) isEffect()          {}
 func (*DomainRemoval) isEffect()       {}
 func (*ResourceRemoval) isEffect()     {}
+func (*Cordoning) isEffect()           {}
 
 // EffectVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -37,6 +38,7 @@ type EffectVisitor[R any] interface {
 	VisitUserChange(*UserChange) R
 	VisitDomainRemoval(*DomainRemoval) R
 	VisitResourceRemoval(*ResourceRemoval) R
+	VisitCordoning(*Cordoning) R
 }
 
 // VisitEffect calls the method of the value's variant; value must not be nil.
@@ -66,6 +68,8 @@ func VisitEffect[R any](value Effect, visitor EffectVisitor[R]) R {
 		return visitor.VisitDomainRemoval(v)
 	case *ResourceRemoval:
 		return visitor.VisitResourceRemoval(v)
+	case *Cordoning:
+		return visitor.VisitCordoning(v)
 	}
 	panic("record: nil Effect")
 }
@@ -93,6 +97,7 @@ func (*Sweep) isCommand()            {}
 func (*Freeze) isCommand()           {}
 func (*StoreReport) isCommand()      {}
 func (*Takeover) isCommand()         {}
+func (*Reassignment) isCommand()     {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -113,6 +118,7 @@ type CommandVisitor[R any] interface {
 	VisitFreeze(*Freeze) R
 	VisitStoreReport(*StoreReport) R
 	VisitTakeover(*Takeover) R
+	VisitReassignment(*Reassignment) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -150,6 +156,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitStoreReport(v)
 	case *Takeover:
 		return visitor.VisitTakeover(v)
+	case *Reassignment:
+		return visitor.VisitReassignment(v)
 	}
 	panic("record: nil Command")
 }

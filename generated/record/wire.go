@@ -44,6 +44,7 @@ func (v *Progress) ToWire(w recordwire.Progress, e *canonical.Encoder) {
 	if v.UserRevision != 0 {
 		w.SetUserRevision(v.UserRevision)
 	}
+	canonical.PutTexts(e, "cordoned", v.Cordoned, w.NewCordoned)
 }
 
 // FromWire reads the wire form of the record.
@@ -55,6 +56,7 @@ func (v *Progress) FromWire(w recordwire.Progress, d *canonical.Decoder) {
 	v.IntakeRevision = w.IntakeRevision()
 	v.Fence = w.Fence()
 	v.UserRevision = w.UserRevision()
+	v.Cordoned = canonical.Texts(d, "cordoned", w.Cordoned)
 }
 
 // ToWire fills the wire form of the record.
@@ -1171,6 +1173,32 @@ func (v *ResourceRemoval) FromWire(w recordwire.ResourceRemoval, d *canonical.De
 }
 
 // ToWire fills the wire form of the record.
+func (v *Reassignment) ToWire(w recordwire.Reassignment, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	w.SetBase(v.Base)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Reassignment) FromWire(w recordwire.Reassignment, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Base = w.Base()
+	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Cordoning) ToWire(w recordwire.Cordoning, e *canonical.Encoder) {
+	e.Text("node", v.Node, w.SetNode)
+	w.SetCordoned(v.Cordoned)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Cordoning) FromWire(w recordwire.Cordoning, d *canonical.Decoder) {
+	v.Node = d.Text("node", w.Node)
+	v.Cordoned = w.Cordoned()
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1213,6 +1241,10 @@ func (v *ScheduledNode) ToWire(w recordwire.ScheduledNode, e *canonical.Encoder)
 	canonical.PutTexts(e, "replicas", v.Replicas, w.NewReplicas)
 	w.SetEveryNode(v.EveryNode)
 	canonical.PutTexts(e, "former", v.Former, w.NewFormer)
+	canonical.PutTexts(e, "listeners", v.Listeners, w.NewListeners)
+	if v.Failovers != 0 {
+		w.SetFailovers(v.Failovers)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1222,6 +1254,8 @@ func (v *ScheduledNode) FromWire(w recordwire.ScheduledNode, d *canonical.Decode
 	v.Replicas = canonical.Texts(d, "replicas", w.Replicas)
 	v.EveryNode = w.EveryNode()
 	v.Former = canonical.Texts(d, "former", w.Former)
+	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
+	v.Failovers = w.Failovers()
 }
 
 // ToWire fills the wire form of the record.
@@ -1283,6 +1317,8 @@ func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewDomainRemoval, v.ToWire)
 	case *ResourceRemoval:
 		canonical.PutVariant(e, w.NewResourceRemoval, v.ToWire)
+	case *Cordoning:
+		canonical.PutVariant(e, w.NewCordoning, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1339,6 +1375,10 @@ func EffectFromWire(w recordwire.Effect, d *canonical.Decoder) Effect {
 		v := new(ResourceRemoval)
 		canonical.Variant(d, w.ResourceRemoval, v.FromWire)
 		return v
+	case recordwire.Effect_Which_cordoning:
+		v := new(Cordoning)
+		canonical.Variant(d, w.Cordoning, v.FromWire)
+		return v
 	}
 	d.Missing()
 	return nil
@@ -1379,6 +1419,8 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewStoreReport, v.ToWire)
 	case *Takeover:
 		canonical.PutVariant(e, w.NewTakeover, v.ToWire)
+	case *Reassignment:
+		canonical.PutVariant(e, w.NewReassignment, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1450,6 +1492,10 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_takeover:
 		v := new(Takeover)
 		canonical.Variant(d, w.Takeover, v.FromWire)
+		return v
+	case recordwire.Command_Which_reassignment:
+		v := new(Reassignment)
+		canonical.Variant(d, w.Reassignment, v.FromWire)
 		return v
 	}
 	d.Missing()

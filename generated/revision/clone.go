@@ -679,6 +679,8 @@ func (v *Placement) Clone() *Placement {
 	}
 	c := *v
 	c.Replicas = slices.Clone(v.Replicas)
+	c.Listeners = slices.Clone(v.Listeners)
+	c.Former = slices.Clone(v.Former)
 	return &c
 }
 

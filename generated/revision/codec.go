@@ -1185,9 +1185,22 @@ func (v *Identity) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Placement) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if len(v.Listeners) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if len(v.Former) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Placement) Encode() ([]byte, error) {
-	return canonical.Encode("Placement", revisionwire.NewRootPlacement, v.ToWire)
+	return canonical.Encode("Placement", canonical.Root[revisionwire.Placement](v.WireSize()), v.ToWire)
 }
 
 // DecodePlacement reads canonical bytes and refuses any others with a *canonical.Error.

@@ -623,7 +623,9 @@ func (a *Placement) Equal(b *Placement) bool {
 	}
 	return a.Primary == b.Primary &&
 		slices.Equal(a.Replicas, b.Replicas) &&
-		a.EveryNode == b.EveryNode
+		a.EveryNode == b.EveryNode &&
+		slices.Equal(a.Listeners, b.Listeners) &&
+		slices.Equal(a.Former, b.Former)
 }
 
 // Equal compares all fields deeply.

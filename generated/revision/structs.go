@@ -572,6 +572,10 @@ type Placement struct {
 	Replicas []string
 	// EveryNode: Endpoint ingestors run on every live node.
 	EveryNode bool
+	// Listeners: The nodes that run a listener; empty while only one is live.
+	Listeners []string
+	// Former: Earlier owners. They keep what they have saved.
+	Former []string
 }
 
 // BranchContract: The exact branch of a node's rows.

@@ -880,6 +880,8 @@ func (v *Placement) ToWire(w revisionwire.Placement, e *canonical.Encoder) {
 	e.Text("primary", v.Primary, w.SetPrimary)
 	canonical.PutTexts(e, "replicas", v.Replicas, w.NewReplicas)
 	w.SetEveryNode(v.EveryNode)
+	canonical.PutTexts(e, "listeners", v.Listeners, w.NewListeners)
+	canonical.PutTexts(e, "former", v.Former, w.NewFormer)
 }
 
 // FromWire reads the wire form of the record.
@@ -887,6 +889,8 @@ func (v *Placement) FromWire(w revisionwire.Placement, d *canonical.Decoder) {
 	v.Primary = d.Text("primary", w.Primary)
 	v.Replicas = canonical.Texts(d, "replicas", w.Replicas)
 	v.EveryNode = w.EveryNode()
+	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
+	v.Former = canonical.Texts(d, "former", w.Former)
 }
 
 // ToWire fills the wire form of the record.
@@ -1604,7 +1608,7 @@ func (v *Node) ToWire(w revisionwire.Node, e *canonical.Encoder) {
 	canonical.PutStruct(e, "identity", w.NewIdentity, v.Identity.ToWire)
 	e.Bytes("schema_fingerprint", v.SchemaFingerprint, w.SetSchemaFingerprint)
 	canonical.PutStruct(e, "branch", w.NewBranch, v.Branch.ToWire)
-	canonical.PutStruct(e, "placement", w.NewPlacement, v.Placement.ToWire)
+	canonical.PutStruct(e, "placement", canonical.Sized(w.Segment(), v.Placement.WireSize(), w.SetPlacement), v.Placement.ToWire)
 	canonical.PutScalars(e, "gate_relays", v.GateRelays, w.NewGateRelays)
 	e.Bytes("plan_identity", v.PlanIdentity, w.SetPlanIdentity)
 	canonical.PutUnion(e, "plan", v.Plan, w.NewPlan, PlanToWire)

@@ -36,6 +36,8 @@ func (s Share) Position() (p Position) {
 		if s.root.items != nil {
 			p.Item = itemOf(p.Item, s.root.items[s.index])
 		}
+	case s.root.forwarded != nil:
+		p = s.root.forwarded(int(s.index))
 	case s.root.positions != nil:
 		p.Log, p.Offset = s.root.positions(int(s.index))
 	}

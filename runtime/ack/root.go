@@ -28,6 +28,10 @@ type Root struct {
 
 	// positions returns where a record lies; nil when its source has no positions.
 	positions func(record int) (*Log, int64)
+	// forwarded is set for rows that another node sent, and returns their positions. See Forwarded.
+	forwarded func(record int) Position
+	// muted counts the holders of shares that have fallen silent. See Share.Mute.
+	muted atomic.Int32
 	// ended is called when every record is settled; it may be nil.
 	ended func()
 

@@ -195,6 +195,9 @@ func (s Share) Abandoned() bool {
 	if s.root == nil || s.root.counter {
 		return false
 	}
+	if s.root.forwarded != nil {
+		return s.root.records[s.index].outcome.Load() == failed
+	}
 	if s.root.above == nil {
 		return s.root.open.Load() == 0
 	}

@@ -30,12 +30,14 @@ func (t *Tracker) Outstanding() int {
 // Failures counts the awaited attempts that ended with a failure. No share becomes abandoned while it stands still.
 func (t *Tracker) Failures() uint64 { return t.failures.Load() }
 
-// Alive reports progress for every open root.
+// Alive reports progress for every open root, unless a holder of its shares has fallen silent.
 func (t *Tracker) Alive() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for root := range t.open {
-		root.Alive()
+		if root.muted.Load() == 0 {
+			root.Alive()
+		}
 	}
 }
 
@@ -65,7 +67,7 @@ func (t *Tracker) remove(root *Root) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	delete(t.open, root)
-	if t.Settled != nil {
+	if t.Settled != nil && root.forwarded == nil {
 		t.Settled(len(root.records)-root.Failures(), root.Failures())
 	}
 	if len(t.open) == 0 && t.idle != nil {

@@ -26,7 +26,8 @@ type Key struct {
 	// Incarnation tells the lives of one key apart, also across restarts; it is never 0.
 	Incarnation uint64
 
-	masked  string // Text without its sensitive values; empty if the schema has none
+	masked  string       // Text without its sensitive values; empty if the schema has none
+	last    atomic.Int64 // domain time of the last ingestion
 	evicted atomic.Bool
 	pins    atomic.Int32 // far below zero once the TTL has ended the branch
 }

@@ -60,7 +60,6 @@ type Registry struct {
 type entry struct {
 	key     *Key
 	encoded string
-	last    int64
 	element *list.Element
 	batch   uint64
 	ordinal uint32
@@ -158,7 +157,7 @@ func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, [
 		}
 		if found.batch != r.batch {
 			found.batch, found.ordinal = r.batch, uint32(len(table))
-			found.last = now
+			found.key.last.Store(now)
 			r.recent.MoveToBack(found.element)
 			table = append(table, found.key)
 		}
@@ -237,10 +236,10 @@ func (r *Registry) Rewind(now int64) {
 	defer r.mu.Unlock()
 	for at := r.recent.Back(); at != nil; at = at.Prev() {
 		latest := at.Value.(*entry)
-		if latest.last <= now {
+		if latest.key.last.Load() <= now {
 			return // as all that were ingested before
 		}
-		latest.last = now
+		latest.key.last.Store(now)
 	}
 }
 
@@ -254,7 +253,7 @@ func (r *Registry) Expire(now int64) ([]Eviction, time.Duration) {
 	wait, pinned := time.Duration(r.ttl), time.Duration(0)
 	for at := r.recent.Front(); at != nil; {
 		oldest := at.Value.(*entry)
-		if idle := now - oldest.last; idle < r.ttl {
+		if idle := now - oldest.key.last.Load(); idle < r.ttl {
 			wait = time.Duration(r.ttl - idle)
 			break
 		}

@@ -108,7 +108,7 @@ func (r *Registry) table(entries []entry) nodestate.Table {
 	builder := array.NewRecordBuilder(memory.DefaultAllocator, r.shape)
 	for i := range entries {
 		builder.Field(savedIncarnation).(*array.Uint64Builder).Append(entries[i].key.Incarnation)
-		builder.Field(savedLast).(*array.Int64Builder).Append(entries[i].last)
+		builder.Field(savedLast).(*array.Int64Builder).Append(entries[i].key.last.Load())
 		for column, value := range entries[i].key.Values {
 			appendTo(builder.Field(savedKey+column), value)
 		}
@@ -146,7 +146,8 @@ func (r *Registry) Restore(s nodestate.Section) error {
 		if found == nil {
 			found = r.create(columns, row)
 		}
-		found.key.Incarnation, found.last = incarnations.Value(row), last.Value(row)
+		found.key.Incarnation = incarnations.Value(row)
+		found.key.last.Store(last.Value(row))
 		r.last = max(r.last, found.key.Incarnation)
 		r.recent.MoveToBack(found.element)
 	}

@@ -120,7 +120,7 @@ func (r *rig) calm(t require.TestingT) {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	d := r.host.Domain("shop")
-	d.drain(ctx, d.snapshot.Load().Tasks)
+	d.drain(ctx)
 	require.NoError(t, ctx.Err())
 }
 

@@ -18,13 +18,15 @@ type keptBacklog struct {
 	uncount func()
 }
 
-// backlogged lists the running ingestors whose systems neither deliver again nor wait for an answer.
-func backlogged(desired *revision.ExecutionRevision) (ingestors []revision.Identity) {
+// backlogged lists the ingestors that run here and whose systems neither deliver again nor wait for an answer.
+func (k *keptState) backlogged(desired *revision.ExecutionRevision) (ingestors []revision.Identity) {
 	if desired.Mode != revision.BuildModeRunning {
 		return nil
 	}
 	for i := range desired.Nodes {
-		if plan, is := desired.Nodes[i].Plan.(*revision.Ingestor); is && driver.UseSource(plan.Source).Backlog {
+		place := &desired.Nodes[i].Placement
+		here := k.saved.config.Peers == nil || place.EveryNode || place.Primary == k.saved.config.Node
+		if plan, is := desired.Nodes[i].Plan.(*revision.Ingestor); is && here && driver.UseSource(plan.Source).Backlog {
 			ingestors = append(ingestors, desired.Nodes[i].Identity)
 		}
 	}
@@ -34,7 +36,7 @@ func backlogged(desired *revision.ExecutionRevision) (ingestors []revision.Ident
 // backlogsOf returns the backlogs that the sources of a revision use.
 func (k *keptState) backlogsOf(desired *revision.ExecutionRevision) map[revision.Identity]*connector.Backlog {
 	backlogs := map[revision.Identity]*connector.Backlog{}
-	for _, identity := range backlogged(desired) {
+	for _, identity := range k.backlogged(desired) {
 		if _, exists := k.backlogs[identity]; !exists {
 			k.backlogs[identity] = newBacklog(k.saved.config, desired.Domain, identity)
 		}
@@ -68,7 +70,7 @@ func newBacklog(config *Config, domain string, ingestor revision.Identity) keptB
 
 // pruneBacklogs gives up what no source of a revision takes over. The sources that left it have ended.
 func (k *keptState) pruneBacklogs(desired *revision.ExecutionRevision) {
-	staying := backlogged(desired)
+	staying := k.backlogged(desired)
 	for identity, kept := range k.backlogs {
 		if !slices.Contains(staying, identity) {
 			kept.Discard()
@@ -85,6 +87,6 @@ func (k *keptState) announce(desired *revision.ExecutionRevision) (done func()) 
 			kept.Continued.Store(slices.Contains(staying, identity))
 		}
 	}
-	tell(backlogged(desired))
+	tell(k.backlogged(desired))
 	return func() { tell(nil) }
 }

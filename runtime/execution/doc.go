@@ -16,6 +16,17 @@
 //   - A change waits for its turn, and for the startup of sources, until the context of its caller ends. The turn
 //     is all that it holds during a wait, and Host.Close ends the change that has it.
 //
+// # In a cluster
+//
+// A host with Peers runs the nodes that the revision places on it, and every endpoint. The placement gives the channels
+// to the other hosts (placement.go). Outlets and inlets stand at their ends (carriers.go). Subscriptions to relays of
+// other hosts have channels of their own (views.go).
+//
+// A drain must empty the graph of all hosts. They run the same steps and meet between them (company.go). A failover only
+// adds tasks to the hosts that live, so it pauses nothing.
+//
+// # Replays
+//
 // A Replay runs a revision on recorded input instead, on one goroutine and by the time of the records.
 //
 // The package plans nothing and reads no Model: a revision states every decision. Main types:

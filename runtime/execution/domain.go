@@ -1,21 +1,20 @@
 package execution
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
-	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
-	"nervix/runtime/connector"
+	"nervix/runtime/forward"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -26,6 +25,7 @@ import (
 type Domain struct {
 	config   *Config
 	revision *revision.ExecutionRevision // guarded by slot.change; concurrent readers use snapshot
+	layout   *layout                     // of the revision that is being installed, or was last; guarded like it
 	clock    clock.Clock
 	tracker  *ack.Tracker
 	kept     *keptState // outlives the domain
@@ -33,6 +33,9 @@ type Domain struct {
 
 	nodes
 
+	running       carriers // those that are started
+	views         views
+	hurries       atomic.Int32   // the drains that wait for outlets
 	paused        *entityPause   // the latest one; nil before the first
 	subscriptions *subscriptions // outlive the domain
 	cancel        context.CancelFunc
@@ -72,6 +75,11 @@ type Snapshot struct {
 	summaries *summaries
 	// resting counts the rows in the state of nodes that do not run.
 	resting map[revision.Identity]int
+
+	env      *node.Environment
+	layout   *layout
+	carriers carriers
+	mirrors  mirrors
 }
 
 // status is what inspection needs of one node.
@@ -95,6 +103,9 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		nodes: newNodes(), rescan: make(chan struct{}, 1), checkpointers: checkpointers{},
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
+	if config.Peers != nil {
+		d.views.port, d.views.outlets, d.views.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
+	}
 	if kept.summaries == nil {
 		kept.summaries = kept.saved.summaries()
 	}
@@ -107,16 +118,17 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		for _, registry := range env.Branches {
 			registry.Rewind(d.clock.Now())
 		}
-		made, err := d.prepare(ctx, env, func(revision.Identity) bool { return true })
+		made, err := d.prepare(ctx, env, d.layout.runs)
 		if err != nil {
 			return nil, err
 		}
 		d.install(env, made)
 	} else {
-		d.kept.load(env)
+		d.kept.load(env, d.layout)
 	}
 	d.kept.passRetained(d.nodes)
 	d.kept.prune(desired)
+	d.kept.strand(d.layout)
 	d.publishSnapshot(env)
 	return d, nil
 }
@@ -124,8 +136,9 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 // environment lends the domain's parts to its nodes. Relays and branches that exist already, by
 // name, are taken over.
 func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snapshot) (*node.Environment, error) {
+	d.layout = newLayout(d.config.Peers, desired)
 	env := &node.Environment{
-		Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
+		Clustered: d.layout != nil, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.evicted,
 		Flow: d.kept.summaries.flow, Replayed: d.config.replayed,
@@ -158,7 +171,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 			existing = relay.New(plan.Name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
 			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, d.kept.summaries.depth(plan.Name), d.kept.summaries.branches(plan.Name))
 		}
-		existing.Materialize(d.kept.materialized(desired, plan, env.Branches))
+		existing.Materialize(d.kept.materialized(desired, plan, env.Branches, d.layout))
 		env.Relays = append(env.Relays, existing)
 	}
 	for i := range desired.HashMaps {
@@ -211,7 +224,7 @@ func (d *Domain) install(env *node.Environment, made nodes) {
 func (d *Domain) publishSnapshot(env *node.Environment) {
 	s := &Snapshot{
 		Host: env.Host, Revision: env.Revision, summaries: d.kept.summaries, Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
-		Lookups: map[string]*node.Lookup{}, byID: map[revision.Identity]status{},
+		Lookups: map[string]*node.Lookup{}, byID: map[revision.Identity]status{}, env: env, layout: d.layout,
 	}
 	for i := range env.Revision.Relays {
 		s.Relays[env.Revision.Relays[i].Name] = env.Relays[i]
@@ -229,7 +242,9 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 			s.Tasks = append(s.Tasks, found.task)
 		}
 	}
-	node.Link(s.Tasks)
+	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
+	s.carriers, s.mirrors = d.carry(env, s.layout, previous.carriers), s.mirror(previous.mirrors)
+	node.Link(slices.Concat(s.Tasks, s.carriers.all()))
 	s.resting = d.kept.restingRows()
 	d.watch(d.snapshot.Swap(s), s)
 }
@@ -250,7 +265,7 @@ func (n nodes) status(identity revision.Identity) (status, bool) {
 // start runs the tasks and the upkeep; sources wait for activate.
 func (d *Domain) start() {
 	d.keepSaved(d.snapshot.Load())
-	startTasks(d.snapshot.Load().Tasks)
+	d.run(d.snapshot.Load().Tasks)
 	if d.revision.Mode != revision.BuildModeRunning {
 		return
 	}
@@ -260,6 +275,9 @@ func (d *Domain) start() {
 	d.upkeep.Go(func() { d.keepAlive(ctx) })
 	d.upkeep.Go(func() { d.expireBranches(ctx) })
 	d.upkeep.Go(func() { d.watchClock(ctx) })
+	if d.layout != nil {
+		d.upkeep.Go(func() { d.watchSources(ctx) })
+	}
 }
 
 // startTasks runs tasks once all of them are consumers.
@@ -317,182 +335,4 @@ func (d *Domain) keepAlive(ctx context.Context) {
 			}
 		}
 	}
-}
-
-// expireBranches evicts idle branches; it wakes when the next one could be due.
-func (d *Domain) expireBranches(ctx context.Context) {
-	timer := time.NewTimer(0)
-	defer timer.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-timer.C:
-		case <-d.rescan:
-		}
-		wait := d.config.BranchScan
-		current := d.snapshot.Load()
-		for _, registry := range current.Branches {
-			now := d.clock.Now()
-			gone, next := registry.Expire(now)
-			d.evicted(gone)
-			if next > 0 {
-				wait = min(wait, d.clock.Until(clock.Add(now, int64(next))))
-			}
-		}
-		timer.Reset(max(wait, time.Millisecond))
-	}
-}
-
-// evicted tells every node to forget branches.
-func (d *Domain) evicted(gone []branch.Eviction) {
-	if len(gone) == 0 {
-		return
-	}
-	keys := make([]*branch.Key, len(gone))
-	for i, eviction := range gone {
-		keys[i] = eviction.Key
-	}
-	d.countEvictions(gone)
-	current := d.snapshot.Load()
-	for _, r := range current.Relays {
-		if state := r.State(); state != nil {
-			state.Drop(keys)
-		}
-		r.Meter.Depths.Drop(keys)
-	}
-	for _, task := range current.Tasks {
-		task.Drop(keys)
-	}
-}
-
-// stop closes the intake, drains and ends every task. It returns the number of source groups that
-// were still open; their records have been acknowledged negatively. Subscribers get what is
-// drained, unless they stall. A rebuild keeps the retained rows that no source delivers again,
-// and such rows of forced emitters.
-func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, force forced) int {
-	drain, cancel := context.WithTimeout(ctx, timeout)
-	defer cancel()
-	d.subscriptions.stopping.Store(true)
-	rebuilt := errors.Is(reason, ErrRebuilt)
-	if rebuilt {
-		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
-	}
-	for identity, emitter := range d.emitters {
-		emitter.Divert(rebuilt && force.has(identity))
-	}
-	// Sources and generators may stand behind rows that wait for state, and are waited for before the drain.
-	during(d.snapshot.Load().Tasks, (*node.Task).MakeRoom)
-	d.closeIntakes(false)
-	// A pause that is engaged would hold what is drained.
-	for _, r := range d.snapshot.Load().Relays {
-		r.Gate().Open()
-	}
-	_, _ = hold(drain, d.snapshot.Load().Tasks) // a generator that cannot be held ends with its task
-	d.drain(drain, d.snapshot.Load().Tasks)
-	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
-	during(d.snapshot.Load().Tasks, (*node.Task).Freeze)
-	d.drain(drain, d.snapshot.Load().Tasks)
-	d.checkpointers.settle(drain)
-	abandoned := d.tracker.Outstanding()
-	d.closeIntakes(true)
-	if d.cancel != nil {
-		d.cancel()
-	}
-	d.upkeep.Wait()
-	d.failures.Flush() // while subscribers of one run still listen
-	defer d.failures.Flush()
-	d.subscriptions.finish(drain, reason)
-	tasks := d.snapshot.Load().Tasks
-	node.Halt(tasks)
-	if rebuilt {
-		d.kept.keepRetained(tasks)
-	}
-	for _, task := range tasks {
-		task.Stop(ack.ErrStopped)
-	}
-	d.checkpointers.stop(drain)
-	d.kept.keep(d)
-	d.closeSinks(drain, force)
-	d.tracker.Abandon(ack.ErrStopped)
-	forgetDomain(d.config, d.revision.Domain)
-	return abandoned
-}
-
-// closeIntakes ends the sources side by side. Those that wait for acknowledgements admit nothing
-// more, but live until everything is drained, so that what succeeds is committed.
-func (d *Domain) closeIntakes(drained bool) {
-	var wait sync.WaitGroup
-	for _, ingestor := range d.ingestors {
-		if drained || !ingestor.Acknowledges() {
-			wait.Go(ingestor.CloseIntake)
-			continue
-		}
-		ingestor.Hold(metric.HoldDomainPause)
-	}
-	wait.Wait()
-}
-
-func (n nodes) closeSinks(ctx context.Context, force forced) {
-	var wait sync.WaitGroup
-	for _, emitter := range n.emitters {
-		wait.Go(func() { force.closeSink(ctx, emitter) })
-	}
-	wait.Wait()
-}
-
-// drain empties the tasks; rows that wait for materialized state fail, as far as Yield says.
-func (d *Domain) drain(ctx context.Context, tasks []*node.Task) {
-	defer during(tasks, (*node.Task).Yield)()
-	d.empty(ctx, tasks)
-}
-
-// empty flushes the tasks until nothing is queued or buffered, or the context ends; rows that wait for
-// materialized state stay. One look finds every task idle also when rows slip from the ones to the others
-// behind its back, so nothing may have moved since the flush began.
-func (d *Domain) empty(ctx context.Context, tasks []*node.Task) {
-	for ctx.Err() == nil {
-		before := moves(tasks)
-		if flush(ctx, tasks) != nil {
-			return
-		}
-		busy := slices.ContainsFunc(tasks, func(task *node.Task) bool { return !task.Idle() })
-		switch {
-		case moves(tasks) != before:
-		case busy:
-			connector.Pause(ctx, drainPoll)
-		default:
-			return
-		}
-	}
-}
-
-// during switches a mode of tasks on, such as Yield or Freeze, until the returned function is called.
-func during(tasks []*node.Task, treat func(*node.Task, bool)) (resume func()) {
-	for _, task := range tasks {
-		treat(task, true)
-	}
-	return func() {
-		for _, task := range tasks {
-			treat(task, false)
-		}
-	}
-}
-
-func moves(tasks []*node.Task) uint64 {
-	total := uint64(0)
-	for _, task := range tasks {
-		total += task.Moves()
-	}
-	return total
-}
-
-// flush lets each task process and publish what it holds.
-func flush(ctx context.Context, tasks []*node.Task) error {
-	for _, task := range tasks {
-		if err := task.Flush(ctx); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -11,6 +11,8 @@ import (
 type flow struct {
 	identity revision.Identity
 	from, to []string
+	// states are the relays whose materialized state it reads.
+	states []string
 }
 
 // flows lists the nodes of the revision, without relays.
@@ -39,7 +41,7 @@ func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 }
 
 func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
-	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes)}
+	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes), states: s.read(plan.States)}
 	for _, side := range node.SideRelays(plan.Operation) {
 		f.to = append(f.to, s.Revision.Relays[side].Name)
 	}
@@ -47,7 +49,7 @@ func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 }
 
 func (s flowOf) VisitEmitter(plan *revision.Emitter) *flow {
-	f := &flow{from: s.consumed(plan.Inputs)}
+	f := &flow{from: s.consumed(plan.Inputs), states: s.read(plan.States)}
 	if plan.OnError.Action == revision.ErrorActionSend {
 		f.to = []string{s.Revision.Relays[plan.OnError.Relay].Name}
 	}
@@ -57,6 +59,13 @@ func (s flowOf) VisitEmitter(plan *revision.Emitter) *flow {
 func (s flowOf) consumed(inputs []revision.Input) (names []string) {
 	for _, in := range inputs {
 		names = append(names, s.Revision.Relays[in.Relay].Name)
+	}
+	return names
+}
+
+func (s flowOf) read(states []revision.StateDependency) (names []string) {
+	for _, state := range states {
+		names = append(names, s.Revision.Relays[state.Relay].Name)
 	}
 	return names
 }
@@ -97,12 +106,12 @@ func meet(some, others []string) bool {
 // begins reports whether a node has no inputs and publishes into one of the relays.
 func (f flow) begins(relays []string) bool { return len(f.from) == 0 && meet(f.to, relays) }
 
-// tasks lists the tasks of the chosen nodes.
+// tasks lists the tasks of those of the chosen nodes that run here.
 func (s *Snapshot) tasks(chosen func(flow) bool) []*node.Task {
 	var tasks []*node.Task
 	for _, f := range s.flows() {
-		if chosen(f) {
-			tasks = append(tasks, s.byID[f.identity].task)
+		if found, runs := s.byID[f.identity]; runs && chosen(f) {
+			tasks = append(tasks, found.task)
 		}
 	}
 	return tasks

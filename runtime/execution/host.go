@@ -56,6 +56,8 @@ type Config struct {
 	// SaveInterval is the longest time between a change of node state and its capture for the store.
 	// Default 1 s.
 	SaveInterval time.Duration
+	// Peers lead to the other cluster nodes. A host without them runs all nodes of its domains, whatever their placement.
+	Peers *Peers
 	// Wall is the wall clock. Default: that of the machine.
 	Wall clock.Wall
 
@@ -102,7 +104,18 @@ func NewHost(config Config) *Host {
 	h.config.alarm = &h.alarm
 	h.pauses = pause.NewTable(h.drain)
 	h.overdue, h.abort = context.WithCancel(context.Background())
+	if config.Peers != nil {
+		config.Peers.host.Store(h)
+	}
 	return h
+}
+
+// Node returns the name of the cluster node if it has peers, and otherwise nothing.
+func (h *Host) Node() string {
+	if h.config.Peers == nil {
+		return ""
+	}
+	return h.config.Node
 }
 
 func (h *Host) slot(domain string) *slot {
@@ -136,7 +149,7 @@ func (h *Host) change(ctx context.Context, domain string, run func(context.Conte
 // inTurn runs a change and ends its turn. It is not decided when Close kept it from running or succeeding.
 func (h *Host) inTurn(ctx context.Context, s *slot, run func(context.Context, *slot) error) (decided bool, err error) {
 	defer func() { <-s.turn }()
-	if h.isClosed() {
+	if h.Closed() {
 		return false, nil
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -146,7 +159,8 @@ func (h *Host) inTurn(ctx context.Context, s *slot, run func(context.Context, *s
 	return err == nil || h.overdue.Err() == nil, err
 }
 
-func (h *Host) isClosed() bool {
+// Closed reports whether Close was called.
+func (h *Host) Closed() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.closed
@@ -234,10 +248,10 @@ func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRe
 			for i := range change.Nodes {
 				nodes[i] = change.Nodes[i].Node
 			}
-			return current.dynamic(desired, nodes)
+			return current.change(ctx, desired, revision.EntitySwap{Dynamic: nodes}, s.force)
 		})
 	case *revision.EntitySwap:
-		return h.narrow(ctx, s, desired, func() error { return current.swap(ctx, desired, change, s.force) })
+		return h.narrow(ctx, s, desired, func() error { return current.change(ctx, desired, *change, s.force) })
 	}
 	return h.rebuild(ctx, s, desired)
 }
@@ -253,7 +267,7 @@ func (h *Host) narrow(ctx context.Context, s *slot, desired *revision.ExecutionR
 	if failed == nil {
 		return Outcome{}, nil
 	}
-	outcome, err := h.rebuild(ctx, s, desired)
+	outcome, err := h.rebuild(InCompany(ctx, nil), s, desired) // the other nodes may have succeeded, and go on
 	outcome.Rebuilt, outcome.Cause = true, failed
 	return outcome, err
 }

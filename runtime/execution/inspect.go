@@ -37,7 +37,7 @@ type Inspection struct {
 
 // Inspect returns the local state of a node; false when the node is not installed here.
 func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
-	inspection := Inspection{Traffic: s.summaries.traffic(identity), Retained: s.Retained(identity)}
+	inspection := Inspection{Traffic: s.summaries.traffic(identity, s.Host), Retained: s.Retained(identity)}
 	found, exists := s.byID[identity]
 	if !exists {
 		return inspection, false

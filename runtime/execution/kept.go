@@ -74,8 +74,8 @@ func (k *keptState) clockOf(mapping *revision.Clock) clock.Clock {
 
 // materialized returns the state of a relay; nil when it has none, which forgets what was kept. A
 // stopped domain keeps the state, and the next start empties it.
-func (k *keptState) materialized(desired *revision.ExecutionRevision, plan *revision.Relay, branches []*branch.Registry) *relay.State {
-	if !plan.Materialized {
+func (k *keptState) materialized(desired *revision.ExecutionRevision, plan *revision.Relay, branches []*branch.Registry, l *layout) *relay.State {
+	if !plan.Materialized || !l.keepsState(plan.Name) {
 		k.forgetRelay(plan.Name)
 		return nil
 	}
@@ -138,8 +138,11 @@ func (k *keptState) keepNode(identity revision.Identity, task *node.Task) {
 }
 
 // load reads the saved state of a stopped domain, so that a change can tell what it discards.
-func (k *keptState) load(env *node.Environment) {
+func (k *keptState) load(env *node.Environment, l *layout) {
 	for i := range env.Revision.Nodes {
+		if !l.runs(env.Revision.Nodes[i].Identity) {
+			continue
+		}
 		if planned := &env.Revision.Nodes[i]; k.nodes[planned.Identity].state == nil {
 			k.keepState(planned.Identity, k.saved.node(env, planned))
 		} else {
@@ -193,6 +196,22 @@ func (k *keptState) prune(desired *revision.ExecutionRevision) {
 			k.nodes[identity].state.Discard(func(size node.Size) { k.discarded(identity, size) })
 			k.forget(identity)
 		}
+	}
+}
+
+// strand lets go of the state of nodes that run elsewhere now. It stays on the disk, for the case that they return.
+func (k *keptState) strand(l *layout) {
+	for identity, kept := range k.nodes {
+		if l.runs(identity) {
+			continue
+		}
+		if rows := kept.state.Size().Rows; rows > 0 {
+			k.saved.config.Reporter.Report(report.Event{
+				Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: rows,
+				Message: fmt.Sprintf("it has another owner now; %d retained row(s) stay on the disk of node '%s'", rows, l.self),
+			})
+		}
+		k.forget(identity)
 	}
 }
 

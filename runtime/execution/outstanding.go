@@ -38,6 +38,12 @@ func (d *Domain) outstanding() *outstanding {
 			o.processors += pending
 		}
 	}
+	for c, outlet := range d.running.outlets {
+		o.relayBuffers += outlet.Task.Queued()
+		if waited, reason := outlet.Sender.Waiting(); waited > 0 {
+			fmt.Fprintf(&o.publishing, ", relay '%s' to node '%s': waiting for %s", c.Relay, c.Peer, reason)
+		}
+	}
 	for i := range d.revision.Nodes {
 		identity := d.revision.Nodes[i].Identity
 		if emitter := d.emitters[identity]; emitter != nil && !emitter.Task.Idle() {

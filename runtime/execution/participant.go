@@ -15,7 +15,7 @@ import (
 // On a closed host the call ends with its context, like every change.
 func (h *Host) Engage(ctx context.Context, id pause.Identity, scope pause.Scope, lease time.Duration) error {
 	err := h.pauses.Engage(ctx, id, scope, lease)
-	if errors.Is(err, failure.CodePauseEnded) && h.isClosed() {
+	if errors.Is(err, failure.CodePauseEnded) && h.Closed() {
 		<-ctx.Done()
 		return context.Cause(ctx)
 	}
@@ -29,6 +29,9 @@ func (h *Host) Status(id pause.Identity) pause.Status { return h.pauses.Status(i
 func (h *Host) Release(ctx context.Context, id pause.Identity) error {
 	return h.pauses.Release(ctx, id)
 }
+
+// Depose ends the pauses of the leaders before a term.
+func (h *Host) Depose(ctx context.Context, term uint64) error { return h.pauses.Depose(ctx, term) }
 
 // DrainLimit returns how long a pause of the scope may take to drain.
 func (h *Host) DrainLimit(scope pause.Scope) time.Duration {

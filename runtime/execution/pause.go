@@ -17,6 +17,7 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	for _, ingestor := range d.ingestors {
 		held = append(held, ingestor)
 	}
+	defer d.hurry()()
 	release := holdAll(held, metric.HoldDomainPause)
 	tasks := d.snapshot.Load().Tasks
 	thaw := during(tasks, (*node.Task).Freeze)
@@ -31,7 +32,7 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	if err != nil {
 		return resume, err
 	}
-	d.drain(ctx, tasks)
+	d.drain(ctx)
 	return resume, ctx.Err()
 }
 
@@ -51,12 +52,18 @@ func (p *entityPause) covers(relays []string) bool {
 // a second drain would wait for nodes that have come to the closed gates since, with rows of inputs that stay open.
 // Forced emitters take rows without publishing them, so that the backlog in front of them drains.
 func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume func(), err error) {
-	if engaged := d.paused; engaged != nil {
-		if engaged.covers(relays) {
-			return engaged.end, nil
-		}
-		engaged.end()
+	covered := d.paused != nil && d.paused.covers(relays)
+	// The pause may have ended on some nodes only. Those that drain again need the others open.
+	if len(relays) > 0 && together(ctx, !covered) {
+		covered = false
 	}
+	if covered {
+		return d.paused.end, nil
+	}
+	if d.paused != nil {
+		d.paused.end()
+	}
+	defer d.hurry()()
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
@@ -74,7 +81,7 @@ func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume fun
 		thaw()
 		generate()
 		for _, name := range current.inFlowOrder(relays) {
-			current.Relays[name].Gate().Open()
+			current.open(name)
 		}
 		release()
 	})
@@ -97,14 +104,23 @@ func (d *Domain) closeGates(ctx context.Context, current *Snapshot, feeding []*n
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+	crossing := current.layout.crossing()
 	for _, name := range current.inFlowOrder(relays) {
 		if err := current.Relays[name].Gate().Close(ctx); err != nil {
 			return err
+		}
+		if crossing[name] {
+			if err := closeAcross(ctx, current, name); err != nil {
+				return err
+			}
 		}
 		// Nothing comes through the gate any more; inputs that stay open are not waited for.
 		if err := flush(ctx, current.consumersOf(name)); err != nil {
 			return err
 		}
+	}
+	if len(crossing) > 0 && len(relays) > 0 {
+		together(ctx, false) // no node goes on while another still drains
 	}
 	return nil
 }

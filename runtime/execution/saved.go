@@ -291,6 +291,12 @@ func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
 	}
 	for i := range s.Revision.Nodes {
 		planned := &s.Revision.Nodes[i]
+		if !s.layout.keepsSaved(planned) {
+			continue
+		}
+		if _, kept := places[d.kept.saved.place(kindRelay, planned.Identity.Name)]; !kept && planned.Identity.Kind == revision.NodeKindRelay && !s.layout.runs(planned.Identity) {
+			places[d.kept.saved.place(kindRelay, planned.Identity.Name)] = wanted{}
+		}
 		if ownsOffsets(planned.Plan) {
 			places[nodePlace(s.Revision.Domain, planned.Identity)] = wanted{}
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync/atomic"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -65,6 +66,8 @@ type Subscription struct {
 	request Request
 	to      Subscriber
 	list    *subscriptions
+	// unwatch tells the other cluster nodes that the subscription has ended.
+	unwatch func()
 	// overrun tells that the relay waits for this subscriber no more.
 	overrun atomic.Bool
 	// delivery is the latest one; nil before the first run. It changes under the lock of the list.
@@ -73,10 +76,19 @@ type Subscription struct {
 	shape *revision.Schema
 }
 
+// watchLimit bounds the wait for the other cluster nodes to learn of a subscription.
+const watchLimit = 5 * time.Second
+
 // Subscribe attaches a subscriber to a relay. Rows come whenever the domain runs.
 func (h *Host) Subscribe(request Request, to Subscriber) (*Subscription, error) {
 	s := &Subscription{request: request, to: to, list: h.slot(request.Domain).subscriptions}
+	if s.unwatch = func() {}; h.config.Peers != nil {
+		ctx, cancel := context.WithTimeout(h.overdue, watchLimit)
+		defer cancel()
+		s.unwatch = h.config.Peers.port.Watch(ctx, request.Domain, request.Relay)
+	}
 	if err := s.list.add(s); err != nil {
+		s.unwatch()
 		return nil, err
 	}
 	return s, nil
@@ -99,7 +111,7 @@ func (s *Subscription) Overrun() bool { return s.overrun.Load() }
 // follow moves the subscription to its relay in an execution.
 func (s *Subscription) follow(domain *Domain) error {
 	snapshot := domain.Snapshot()
-	source := snapshot.Relays[s.request.Relay]
+	source := domain.views.of(snapshot, s.request.Relay)
 	if source == nil {
 		return ErrRelayDropped
 	}

@@ -61,6 +61,7 @@ func (l *subscriptions) remove(s *Subscription, reason error) {
 func (l *subscriptions) end(s *Subscription, reason error) {
 	delete(l.live, s)
 	s.detach()
+	s.unwatch()
 	s.to.Ended(reason)
 }
 

@@ -26,6 +26,8 @@ type Traffic struct {
 	Relay string
 	Sent  bool
 	Flow  *summary.Flow
+	// Host is the cluster node of the edge.
+	Host string
 }
 
 // series names one summary: an edge of a node, or the queues of a relay, which have no other relay.
@@ -87,13 +89,13 @@ func (s *summaries) branches(name string) *relay.Depths {
 }
 
 // traffic lists the edges of a node where something has passed.
-func (s *summaries) traffic(node revision.Identity) []Traffic {
+func (s *summaries) traffic(node revision.Identity, host string) []Traffic {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var list []Traffic
 	for of, flow := range s.flows {
 		if of.node == node && flow.Messages() > 0 {
-			list = append(list, Traffic{of.relay, of.sent, flow})
+			list = append(list, Traffic{of.relay, of.sent, flow, host})
 		}
 	}
 	slices.SortFunc(list, func(a, b Traffic) int {

@@ -1,6 +1,7 @@
 package execution
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"slices"
@@ -22,7 +23,34 @@ func (d *Domain) dynamic(desired *revision.ExecutionRevision, nodes []revision.I
 		return err
 	}
 	d.complete(env)
+	d.run(nil)
 	return nil
+}
+
+// listening lists the endpoints that a revision makes this node run or leave although no model changes.
+func (d *Domain) listening(desired *revision.ExecutionRevision) (gained, lost []revision.Identity) {
+	next := newLayout(d.config.Peers, desired)
+	for i := 0; next != nil && i < len(desired.Nodes); i++ {
+		identity := desired.Nodes[i].Identity
+		switch _, known := d.snapshot.Load().layout.hosts[identity]; {
+		case !known || !desired.Nodes[i].Placement.EveryNode:
+		case d.ingestors[identity] == nil && next.runs(identity):
+			gained = append(gained, identity)
+		case d.ingestors[identity] != nil && !next.runs(identity):
+			lost = append(lost, identity)
+		}
+	}
+	return gained, lost
+}
+
+// change applies a delta in place.
+func (d *Domain) change(ctx context.Context, desired *revision.ExecutionRevision, change revision.EntitySwap, force forced) error {
+	gained, lost := d.listening(desired)
+	change.Added, change.Removed = slices.Concat(change.Added, gained), slices.Concat(change.Removed, lost)
+	if len(change.Added)+len(change.Changed)+len(change.Removed) == 0 {
+		return d.dynamic(desired, change.Dynamic)
+	}
+	return d.swap(ctx, desired, &change, force)
 }
 
 // adoptNodes applies hot changes in place; some may be applied when it fails.
@@ -30,6 +58,9 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
 		if planned.Identity.Kind == revision.NodeKindRelay || !slices.Contains(nodes, planned.Identity) {
+			continue
+		}
+		if !d.layout.runs(planned.Identity) || d.layout != nil && d.onlyListenersDiffer(planned) {
 			continue
 		}
 		applied, err := d.adoptNode(env, planned)
@@ -43,10 +74,18 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 	return nil
 }
 
+// onlyListenersDiffer reports whether a node is an endpoint whose plan is the one that runs.
+func (d *Domain) onlyListenersDiffer(planned *revision.Node) bool {
+	return planned.Placement.EveryNode && slices.ContainsFunc(d.revision.Nodes, func(present revision.Node) bool {
+		return present.Identity == planned.Identity && bytes.Equal(present.PlanIdentity, planned.PlanIdentity)
+	})
+}
+
 // complete makes the revision of an environment the current one.
 func (d *Domain) complete(env *node.Environment) {
 	d.revision = env.Revision
 	d.kept.prune(env.Revision)
+	d.kept.strand(d.layout)
 	d.publishSnapshot(env)
 	d.subscriptions.follow(d)
 	d.keepSaved(d.snapshot.Load())
@@ -95,10 +134,14 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 	}
 	leaving := append(slices.Clone(change.Changed), change.Removed...)
 	for _, identity := range leaving {
-		d.forgetNode(identity) // before a successor counts
+		if identity.Kind != revision.NodeKindRelay { // a relay that stays keeps its meter
+			d.forgetNode(identity) // before a successor counts
+		}
 	}
 	added := append(slices.Clone(change.Changed), change.Added...)
-	made, err := d.prepare(ctx, env, func(identity revision.Identity) bool { return slices.Contains(added, identity) })
+	made, err := d.prepare(ctx, env, func(identity revision.Identity) bool {
+		return slices.Contains(added, identity) && d.layout.runs(identity)
+	})
 	if err != nil {
 		return err
 	}
@@ -118,7 +161,7 @@ func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, 
 	}
 	d.install(env, made)
 	d.complete(env)
-	startTasks(d.tasksOf(added))
+	d.run(d.tasksOf(added))
 	d.config.Endpoints.Replace(desired.Domain, desired)
 	return nil
 }
@@ -177,7 +220,7 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 func (d *Domain) tasksOf(identities []revision.Identity) []*node.Task {
 	var tasks []*node.Task
 	for _, identity := range identities {
-		if found, exists := d.status(identity); exists {
+		if found, exists := d.status(identity); exists && !slices.Contains(tasks, found.task) {
 			tasks = append(tasks, found.task)
 		}
 	}

@@ -11,18 +11,19 @@ import (
 
 // Deliver offers a body, sends it once the node has reserved room, and returns the answer. The node may
 // answer without taking the body. The deadline bounds the wait for the grant, and again for the answer.
-// The body stays the caller's memory.
-func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op *operation.Delivery[Q, A], request Q, body []byte) (none A, _ error) {
+// The body stays the caller's memory. Granted tells that the node may have the body, also after an error.
+func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op *operation.Delivery[Q, A], request Q, body []byte) (none A, granted bool, _ error) {
 	if len(body) > op.Limit {
-		return none, (&failure.ExchangeUnencodable{Operation: op.Name}).WithCause(tooLarge(int64(len(body)), op.Limit))
+		return none, granted, (&failure.ExchangeUnencodable{Operation: op.Name}).WithCause(tooLarge(int64(len(body)), op.Limit))
 	}
 	x, err := h.begin(ctx, node, &op.Operation, opening{request, appendHeader(nil, kindBody, int64(len(body))), true})
 	if err != nil {
-		return none, err
+		return none, granted, err
 	}
 	defer x.close()
 	k, length, err := x.next()
 	if err == nil && k == kindAccepted {
+		granted = true
 		x.deadline.Stop()
 		// The answer can overtake the end of the write. If the write really failed, so does the read.
 		_, _ = x.Write(body)
@@ -30,14 +31,14 @@ func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op
 		k, length, err = x.next()
 	}
 	if err != nil {
-		return none, err
+		return none, granted, err
 	}
 	if k != kindRecord {
-		return none, misplaced()
+		return none, granted, misplaced()
 	}
 	answer, held, err := decode(x, length, op.Answer, terms{urgent: true})
 	held.release()
-	return answer, err
+	return answer, granted, err
 }
 
 // Offer is a body that its sender holds back.

@@ -35,7 +35,7 @@ func TestBodyTravelsOnlyIntoReservedRoom(t *testing.T) {
 			return q, err
 		}))
 		deliver := func(op operation.Delivery[text, text], q text, body []byte) error {
-			answer, err := interconnect.Deliver(w.Context(), a.Hub, "b", &op, q, body)
+			answer, _, err := interconnect.Deliver(w.Context(), a.Hub, "b", &op, q, body)
 			assert.True(w, err != nil || answer == q)
 			settle()
 			return err

@@ -5,8 +5,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/zeebo/xxh3"
-
+	"nervix/generated/message"
+	"nervix/generated/revision"
 	"nervix/runtime/relay"
 	"nervix/runtime/watermark"
 )
@@ -19,20 +19,19 @@ import (
 //
 // The task that it visits owns it.
 type barrier struct {
-	hops []hop // that are left; the last one is the window processor
-	// aligned asks for the watermark. Other windows only need to know that no row is still on its way.
-	aligned bool
-	// mark is the smallest watermark of the sources, and held the earliest time of what nodes on the way retain.
-	mark, held int64
-	// floor is the time before which an idle source holds nobody back.
-	floor int64
-	// cost is the time that it took to find held.
+	hops []hop // that are left; the last one is the window processor, or an outlet on its way
+	// Barrier is what it has learnt so far, and what goes to other cluster nodes. Windows that are not aligned only
+	// need to know that no row is still on its way.
+	message.Barrier
+	// cost is the time that it took to find Held.
 	cost time.Duration
 
 	stage  int
 	fences []func() bool // of the stage
 	// arrived is read and written by the window processor alone.
 	arrived bool
+	// done is closed at the arrival, unless it is nil.
+	done chan struct{}
 }
 
 // hop is a task on the way of a barrier, with those of its relays that lead on.
@@ -68,7 +67,9 @@ func (t *Task) passBarriers() {
 			return false
 		}
 		if b.hops, b.stage = b.hops[1:], 0; len(b.hops) == 0 {
-			b.arrived = true
+			if b.arrived = true; b.done != nil {
+				close(b.done)
+			}
 		} else {
 			b.send()
 		}
@@ -77,7 +78,9 @@ func (t *Task) passBarriers() {
 }
 
 // stages are the places of a task where rows wait, in the order in which rows pass them.
-var stages = [...]func(*barrier, *Task){(*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed}
+var stages = [...]func(*barrier, *Task){
+	(*barrier).remote, (*barrier).queued, (*barrier).collected, (*barrier).retained, (*barrier).unsent, (*barrier).routed,
+}
 
 // advance reports whether the barrier has passed all stages of a task.
 func (b *barrier) advance(t *Task) bool {
@@ -95,17 +98,27 @@ func (b *barrier) advance(t *Task) bool {
 
 func (b *barrier) queued(t *Task) {
 	switch {
-	case !b.aligned:
+	case !b.Aligned:
+	case t.listens && t.progress.Dated():
+		b.read(t.progress.Read(t.identity.Name, t.env.Host))
 	case t.progress != nil:
 		latest, idle := t.progress.Latest()
-		if mark := t.progress.Watermark(); !idle || latest == watermark.None || latest >= b.floor {
-			b.mark = min(b.mark, mark)
+		if mark := t.progress.Watermark(); !idle || latest == watermark.None || latest >= b.Floor {
+			b.Mark = min(b.Mark, mark)
 		}
 	case len(t.inputs) == 0:
-		b.mark = min(b.mark, t.env.Clock.Now()) // a generator
+		b.Mark = min(b.Mark, t.env.Clock.Now()) // a generator
 	}
 	until := t.worked + t.backlog()
 	b.fences = append(b.fences, func() bool { return t.worked >= until || t.backlog() == 0 })
+}
+
+// read adds the first reading of a listener. The rows before a later one may not have passed every path.
+func (b *barrier) read(r message.ListenerReading) {
+	known := slices.ContainsFunc(b.Listeners, func(other message.ListenerReading) bool { return other.Ingestor == r.Ingestor && other.Node == r.Node })
+	if !known && (r.Busy || r.Latest == watermark.None || r.Latest >= b.Floor) {
+		b.Listeners = append(b.Listeners, r)
+	}
 }
 
 func (b *barrier) collected(t *Task) {
@@ -118,17 +131,20 @@ func (b *barrier) collected(t *Task) {
 
 // retained overtakes the rows that may stay for long, and holds the watermark back to their times.
 func (b *barrier) retained(t *Task) {
+	if t.identity.Kind == revision.NodeKindWindowProcessor && t.identity.Name == b.Window && len(b.hops) > 1 {
+		return // a cycle through other cluster nodes has led back to the window
+	}
 	began := time.Now()
-	if b.aligned && t.states != nil && !t.overtaken {
-		b.held = min(b.held, t.states.parked.Earliest())
+	if b.Aligned && t.states != nil && !t.overtaken {
+		b.Held = min(b.Held, t.states.parked.Earliest())
 	}
 	if c := t.custody; c != nil && len(b.hops) > 1 {
 		c.mu.Lock()
-		if b.aligned {
+		if b.Aligned {
 			c.outbox.collect()
-			b.held = min(b.held, c.outbox.earliest())
+			b.Held = min(b.Held, c.outbox.earliest())
 			if !t.overtaken {
-				b.held = min(b.held, t.work.earliest())
+				b.Held = min(b.Held, t.work.earliest())
 			}
 		}
 		c.mu.Unlock()
@@ -154,81 +170,4 @@ func (b *barrier) routed(t *Task) {
 			b.fences = append(b.fences, out.buffer.Fence())
 		}
 	}
-}
-
-// upstream is what feeds a task. It never changes.
-type upstream struct {
-	hops    []hop // in the order of the flow; the last one is the task
-	sources []*watermark.Source
-	names   []int64 // hashes of those of the sources, which are stored
-}
-
-// needs is what a kind of processor asks of the nodes upstream.
-type needs uint32
-
-const (
-	// needsPositions asks that a repeated row has the position of its first copy.
-	needsPositions needs = 1 << iota
-	// needsProgress asks when the sources stall, and needsMarks for the watermark of every row.
-	needsProgress
-	needsMarks
-)
-
-// Link tells the tasks of a graph what lies upstream and downstream of them. It may be called while they run.
-func Link(tasks []*Task) {
-	publishers := map[*relay.Relay][]*Task{}
-	for _, t := range tasks {
-		for out := range t.buffered() {
-			publishers[out.target] = append(publishers[out.target], t)
-		}
-	}
-	asked := map[*Task]needs{}
-	for _, t := range tasks {
-		if t.needs == 0 {
-			continue
-		}
-		found := t.findUpstream(publishers)
-		for _, h := range found.hops {
-			asked[h.task] |= t.needs
-		}
-		same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
-		if !slices.EqualFunc(found.hops, t.upstream.Load().hops, same) {
-			t.upstream.Store(found)
-			t.wakeUp()
-		}
-	}
-	for _, t := range tasks {
-		if t.asked.Store(uint32(asked[t])); t.progress != nil {
-			t.progress.Want(asked[t]&needsProgress != 0)
-		}
-	}
-}
-
-// isAsked reports whether the task or one downstream has a need.
-func (t *Task) isAsked(need needs) bool { return (t.needs|needs(t.asked.Load()))&need != 0 }
-
-func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
-	found, leading := &upstream{}, map[*Task][]*relay.Relay{}
-	var visit func(at *Task)
-	visit = func(at *Task) {
-		for _, in := range at.inputs {
-			for _, before := range publishers[in.relay] {
-				if before == t {
-					continue
-				}
-				if leading[before] = append(leading[before], in.relay); len(leading[before]) == 1 {
-					visit(before)
-				}
-			}
-		}
-		if found.hops = append(found.hops, hop{task: at}); at.progress != nil {
-			found.sources = append(found.sources, at.progress)
-			found.names = append(found.names, int64(xxh3.HashString(at.identity.Name)))
-		}
-	}
-	visit(t)
-	for i := range found.hops {
-		found.hops[i].relays = leading[found.hops[i].task]
-	}
-	return found
 }

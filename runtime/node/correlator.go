@@ -283,7 +283,7 @@ func (c *correlator) deadline() (int64, bool) {
 // resume lets every row wait from now on, once the sources have started.
 func (c *correlator) resume(now int64) {
 	c.looked = now
-	if slices.ContainsFunc(c.task.upstream.Load().sources, func(s *watermark.Source) bool { return !s.Started() }) {
+	if slices.ContainsFunc(c.task.upstream.Load().sources, func(s watermark.Progress) bool { return !s.Started() }) {
 		return
 	}
 	c.resuming = false

@@ -15,7 +15,7 @@ func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform 
 		encoded: columnar.RowKeys{Fold: true}, branches: map[*branch.Key]*[2]*waiting{},
 		schemas: [2]*revision.Schema{b.left, b.right},
 	}
-	b.task.needs = needsPositions
+	b.task.needs = needsOf{}.VisitCorrelator(plan)
 	if l, r := program.EqualityKeys(&plan.Where); l != nil {
 		c.keys[left] = b.values(l, program.Schemas{Left: b.left}, program.OperationCorrelate)
 		c.keys[right] = b.values(r, program.Schemas{Right: b.right}, program.OperationCorrelate)

@@ -10,6 +10,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
@@ -191,6 +192,12 @@ func nullRow(schema *arrow.Schema) []arrow.Array {
 
 // resolve binds a batch: rows with their states go on, others are dropped or wait.
 func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
+	for i := range d.list {
+		if state := d.list[i].relay.State(); state != nil && state.Await(ctx) != nil {
+			d.task.giveUp(b, ack.ErrStopped)
+			return
+		}
+	}
 	bound, err := d.read(b.Keys)
 	if err != nil {
 		d.fail(b, err)

@@ -2,6 +2,7 @@ package node
 
 import (
 	"errors"
+	"slices"
 	"time"
 
 	"github.com/google/uuid"
@@ -15,6 +16,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/content"
+	"nervix/runtime/forward"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 	"nervix/runtime/summary"
@@ -33,6 +35,8 @@ type Environment struct {
 	Reporter report.Reporter
 	Tracker  *ack.Tracker
 	Metrics  *metric.Families
+	// Clustered tells that other cluster nodes may run the same endpoints.
+	Clustered bool
 	// Saves tells that a checkpointer keeps the part that Task.Saved returns.
 	Saves bool
 	// Replayed tells that work takes no time on the clocks; see Task.Begin.
@@ -78,6 +82,16 @@ func (e *Environment) Relay(name string) *relay.Relay {
 		}
 	}
 	return nil
+}
+
+// Shape returns what the rows of a relay look like between cluster nodes.
+func (e *Environment) Shape(name string) forward.Shape {
+	at := slices.IndexFunc(e.Revision.Relays, func(r revision.Relay) bool { return r.Name == name })
+	shape := forward.Shape{Schema: e.Relays[at].Schema, Evicted: e.Evicted}
+	if contract := e.Revision.Relays[at].Branch; contract.Branched {
+		shape.Branches = e.Branches[contract.Branch]
+	}
+	return shape
 }
 
 // Schema returns a shape of the revision.

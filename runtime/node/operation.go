@@ -39,6 +39,8 @@ type hooks interface {
 	// decoding reports whether admitted records are not yet counted by unpolled. It is safe for concurrent use.
 	decoding() bool
 
+	// moved counts what moves outside the goroutine of the task. It is safe for concurrent use.
+	moved() uint64
 	// deadline returns the next time, on the task's clock, at which tick has work.
 	deadline() (int64, bool)
 	// tick does the work that is due at the time now.
@@ -87,6 +89,7 @@ func (noHooks) place(int, *program.Frame)   {}
 func (noHooks) poll(context.Context) bool   { return false }
 func (noHooks) unpolled() (int, bool)       { return 0, false }
 func (noHooks) decoding() bool              { return false }
+func (noHooks) moved() uint64               { return 0 }
 func (noHooks) deadline() (int64, bool)     { return 0, false }
 func (noHooks) tick(context.Context, int64) {}
 func (noHooks) flush(context.Context)       {}

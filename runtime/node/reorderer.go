@@ -28,7 +28,7 @@ func (b *processorBuilder) VisitReorderer(plan *revision.Reorderer) transform {
 	for _, out := range b.task.outputs {
 		out.reorder(plan)
 	}
-	b.task.needs = needsPositions
+	b.task.needs = needsOf{}.VisitReorderer(plan)
 	return o
 }
 

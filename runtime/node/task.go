@@ -60,8 +60,13 @@ type Task struct {
 
 	// progress is that of the source of an ingestor; nil elsewhere.
 	progress *watermark.Source
+	// listens tells that other cluster nodes run the same ingestor.
+	listens bool
+	// viewing tells that the task carries rows to subscriptions, whose loss is not that of records.
+	viewing bool
 	// needs are those of the task, and asked those of the tasks downstream. See Link.
-	needs    needs
+	needs    Needs
+	followed []Source
 	asked    atomic.Uint32
 	upstream atomic.Pointer[upstream]
 	barriers barriers
@@ -94,7 +99,7 @@ type input struct {
 	relay    *relay.Relay
 	consumer *relay.Consumer
 	where    *program.Filter
-	received *edge
+	received *edge // nil for inlets and outlets
 	// collect is nil without COLLECT FOR.
 	collect *collector
 }
@@ -109,12 +114,14 @@ type request struct {
 const requestQueue = 16
 
 func newTask(env *Environment, identity revision.Identity) *Task {
-	t := &Task{
-		env: env, identity: identity, clock: env.Clock, unrouted: newErrorCounter(env, identity, revision.ErrorActionLog),
-		notify: make(chan struct{}, 1), requests: make(chan request, requestQueue), ended: make(chan struct{}),
-	}
-	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
+	t := &Task{env: env, identity: identity, clock: env.Clock, unrouted: newErrorCounter(env, identity, revision.ErrorActionLog)}
+	t.init()
 	return t
+}
+
+func (t *Task) init() {
+	t.notify, t.requests, t.ended = make(chan struct{}, 1), make(chan request, requestQueue), make(chan struct{})
+	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
 }
 
 // Identity returns the kind and name of the node.
@@ -265,7 +272,7 @@ func (t *Task) Idle() bool {
 
 // Moves counts the batches that the node took or published so far. While it stands still for all
 // tasks of a graph, no row goes from one to another.
-func (t *Task) Moves() uint64 { return t.moves.Load() }
+func (t *Task) Moves() uint64 { return t.moves.Load() + t.work.moved() }
 
 // Pending is the number of rows that are collected, or in the route buffers.
 func (t *Task) Pending() int { return int(t.pending.Load()) }
@@ -354,7 +361,9 @@ func (t *Task) step(ctx context.Context) bool {
 		}
 		worked = true
 		t.moves.Add(1)
-		in.received.count(b)
+		if in.received != nil {
+			in.received.count(b)
+		}
 		t.adoptOffered(ctx) // after Take: the batch may be younger than the change
 		t.take(ctx, i, b)
 	}

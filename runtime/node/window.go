@@ -37,9 +37,12 @@ type windowProcessor struct {
 	resumed *upstream // whose sources were told how far they had come
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
 	nextProbe, earliestProbe int64
-	lateRows                 prometheus.Counter
-	emitted                  emissions
-	row                      int32 // the arriving row of the batch in process
+	// listeners joins the readings of endpoints, and expected is what closed may be after the next barrier.
+	listeners watermark.Listeners
+	expected  int64
+	lateRows  prometheus.Counter
+	emitted   emissions
+	row       int32 // the arriving row of the batch in process
 	// owners and buckets serve percentiles.
 	owners  []int
 	buckets []uint32

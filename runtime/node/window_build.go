@@ -17,14 +17,11 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	if origin := b.env.Revision.Origin; origin != nil {
 		w.origin = origin.Version
 	}
-	if b.task.needs = needsPositions; plan.Width.Duration > 0 {
-		b.task.needs |= needsProgress
+	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
+	if plan.Width.Duration > 0 {
 		w.lateRows = b.env.Metrics.LateRowsTotal.With(metric.TargetLabels{
 			Domain: b.env.Revision.Domain, TargetKind: b.planned.Identity.Kind.String(), Target: b.planned.Identity.Name,
 		})
-	}
-	if plan.Alignment != nil {
-		b.task.needs |= needsMarks
 	}
 	w.keySchema = b.derivedRoutes(program.Schemas{Input: b.input, Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})
 	return w

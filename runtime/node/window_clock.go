@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"nervix/generated/message"
 	"nervix/runtime/clock"
 	"nervix/runtime/watermark"
 )
@@ -21,6 +22,9 @@ type runningTime struct {
 	stalled []int64
 	// slow tells that the last reading met a stall.
 	slow bool
+	// owed are stalls on other cluster nodes that were told after their time had counted. The total stands still for
+	// them, but for no longer than most.
+	owed, most int64
 }
 
 // read brings the total up to the domain time now. Stalls that overlap count twice, which only delays.
@@ -29,8 +33,15 @@ func (r *runningTime) read(now int64, from *upstream) {
 		passed := now - r.at
 		for i, source := range r.from.sources {
 			stalled := source.Stalled()
-			passed, r.stalled[i] = passed-(stalled-r.stalled[i]), stalled
+			if _, remote := source.(*watermark.Mirror); remote {
+				r.owed += stalled - r.stalled[i]
+			} else {
+				passed -= stalled - r.stalled[i]
+			}
+			r.stalled[i] = stalled
 		}
+		paid := min(r.owed, max(0, passed))
+		passed, r.owed = passed-paid, min(r.owed-paid, r.most)
 		r.total, r.slow = clock.Add(r.total, max(0, passed)), passed < now-r.at
 	}
 	if r.from != from {
@@ -72,7 +83,13 @@ func (t *Task) domainTime(span time.Duration) int64 {
 	return int64(span)
 }
 
-func (w *windowProcessor) start() { w.running.read(w.task.clock.Now(), w.task.upstream.Load()) }
+// MirrorInterval is the wall time between two questions for the progress of a source on another cluster node.
+const MirrorInterval = 250 * time.Millisecond
+
+func (w *windowProcessor) start() {
+	w.running.most = w.task.domainTime(4 * MirrorInterval)
+	w.running.read(w.task.clock.Now(), w.task.upstream.Load())
+}
 
 func (w *windowProcessor) deadline() (int64, bool) {
 	due, pending := w.due.next()
@@ -141,7 +158,9 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	}
 	w.probe = probe{}
 	if !w.overdue() && w.wantsProbe(now) {
-		b := &barrier{hops: from.hops, aligned: w.plan.Alignment != nil, mark: watermark.Any, held: math.MaxInt64, floor: clock.Sub(w.latest, unsetClock)}
+		b := &barrier{hops: from.hops, Barrier: message.Barrier{
+			Window: w.task.identity.Name, Aligned: w.plan.Alignment != nil, Mark: watermark.Any, Held: math.MaxInt64, Floor: clock.Sub(w.latest, unsetClock),
+		}}
 		w.probe = probe{b, from, w.running.total, w.ownWatermark(now)}
 		b.send()
 	}
@@ -153,16 +172,19 @@ func (w *windowProcessor) followSources(from *upstream) {
 		w.resumed = from
 		maps.DeleteFunc(w.sources, func(name, _ int64) bool { return !slices.Contains(from.names, name) })
 		for i, source := range from.sources {
-			if len(from.sources) == 1 {
+			if !from.several() {
 				source.Resume(w.latest)
 			} else if latest, known := w.sources[from.names[i]]; known {
 				source.Resume(latest)
 			}
 		}
 	}
-	for i, source := range from.sources {
-		if latest, _ := source.Latest(); len(from.sources) > 1 && latest != watermark.None && latest != w.sources[from.names[i]] {
-			w.sources[from.names[i]], w.saved.sources = latest, true
+	if !from.several() {
+		return
+	}
+	for _, name := range from.names {
+		if latest := from.latest(name); latest != watermark.None && latest != w.sources[name] {
+			w.sources[name], w.saved.sources = latest, true
 		}
 	}
 }
@@ -177,14 +199,18 @@ func (w *windowProcessor) wantsProbe(now int64) bool {
 // accept takes over what a barrier has shown.
 func (w *windowProcessor) accept(p probe) {
 	if w.plan.Alignment == nil {
-		w.closed = p.running
+		w.closed = max(w.closed, min(p.running, w.running.total-w.running.owed))
 		return
 	}
-	mark := p.mark
+	mark, next := w.listeners.Join(p.Listeners)
+	mark, w.expected = min(mark, p.Mark), watermark.None
+	if next != watermark.Any {
+		w.expected = clock.Sub(min(next, p.Mark, p.Held), w.plan.Alignment.Lateness)
+	}
 	if mark == watermark.Any {
 		mark = p.own
 	}
-	w.closed = max(w.closed, clock.Sub(min(mark, p.held), w.plan.Alignment.Lateness))
+	w.closed = max(w.closed, clock.Sub(min(mark, p.Held), w.plan.Alignment.Lateness))
 	if w.closed != watermark.None {
 		w.task.watermark.Store(new(clock.Add(w.closed, w.plan.Alignment.Lateness)))
 	}
@@ -194,7 +220,7 @@ func (w *windowProcessor) accept(p probe) {
 func (w *windowProcessor) planProbe(now int64, cost time.Duration) {
 	wait := w.task.domainTime(longestProbe)
 	if due, pending := w.due.next(); pending {
-		wait = min(wait, clock.Sub(due, w.closed))
+		wait = min(wait, clock.Sub(due, max(w.closed, w.expected)))
 	}
 	w.earliestProbe = clock.Add(now, w.task.domainTime(shortestProbe+10*cost))
 	w.nextProbe = max(w.earliestProbe, clock.Add(now, wait))

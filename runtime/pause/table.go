@@ -48,7 +48,7 @@ func NewTable(drain Drain) *Table {
 // Engage begins or joins a pause and returns once it is drained. The context bounds only the wait.
 // The lease counts from the first call.
 func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time.Duration) error {
-	op, err := t.admit(id, scope.canonical(), lease)
+	op, err := t.admit(ctx, id, scope.canonical(), lease)
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time
 	return op.err
 }
 
-func (t *Table) admit(id Identity, scope Scope, lease time.Duration) (*operation, error) {
+func (t *Table) admit(ctx context.Context, id Identity, scope Scope, lease time.Duration) (*operation, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	op := t.known[id]
@@ -79,7 +79,7 @@ func (t *Table) admit(id Identity, scope Scope, lease time.Duration) (*operation
 	if other := t.latest[scope.Domain]; other != nil && other.status.State != Expired {
 		return nil, &failure.PauseBusy{Domain: scope.Domain}
 	}
-	leased, cancel := context.WithTimeout(context.Background(), lease)
+	leased, cancel := context.WithTimeout(context.WithoutCancel(ctx), lease)
 	op = &operation{scope: scope, status: Status{State: Draining}, cancel: cancel, decided: make(chan struct{}), resumed: make(chan struct{})}
 	t.known[id], t.latest[scope.Domain] = op, op
 	t.running.Go(func() { t.run(leased, id, op) })
@@ -163,6 +163,24 @@ func (t *Table) Release(ctx context.Context, id Identity) error {
 	}
 	op.cancel()
 	return await(ctx, op.resumed)
+}
+
+// Depose releases the pauses of the coordinators before a run. None of those releases anything any more.
+func (t *Table) Depose(ctx context.Context, run uint64) error {
+	t.mu.Lock()
+	var former []Identity
+	for id, op := range t.known {
+		if id.Run < run && op.cancel != nil && t.latest[op.scope.Domain] == op {
+			former = append(former, id)
+		}
+	}
+	t.mu.Unlock()
+	for _, id := range former {
+		if err := t.Release(ctx, id); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Record adds a handover to the status of the pause that forced its emitter, also after the lease.

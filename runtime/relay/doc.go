@@ -7,5 +7,7 @@
 // branch of a materialized relay, before consumers see it; sources wait until it is saved. A Meter
 // measures what passes, and what waits: of the relay and, within bounds, of its single branches.
 //
+// A relay has one owner in a cluster. The others route what is published to it, and may keep a copy of its state.
+//
 // The package never looks into rows and never drops one.
 package relay

@@ -38,6 +38,8 @@ type Inbox struct {
 	bytes int64
 	// space is closed and forgotten when a batch leaves; nil while no publisher waits.
 	space chan struct{}
+	// full is the branch that last kept a batch out.
+	full *branch.Key
 	// notify wakes the consumer; several inboxes of one node share it.
 	notify   chan<- struct{}
 	capacity func() int
@@ -76,6 +78,15 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 			return ctx.Err()
 		}
 	}
+}
+
+// Publish implements Publisher.
+func (i *Inbox) Publish(ctx context.Context, b *batch.Batch) error {
+	err := i.Put(ctx, b)
+	if err != nil {
+		b.Acks.Resolve(err)
+	}
+	return err
 }
 
 // Offer appends a batch if no branch is at capacity and reports whether it did.
@@ -120,6 +131,7 @@ func (i *Inbox) admits(b *batch.Batch) bool {
 	}
 	for _, key := range tableOf(keys) {
 		if i.depth[key]+i.holds[key] >= capacity {
+			i.full = key
 			return false
 		}
 	}
@@ -213,7 +225,7 @@ func (i *Inbox) Take() *batch.Batch {
 func (i *Inbox) signal() {
 	if i.space != nil {
 		close(i.space)
-		i.space = nil
+		i.space, i.full = nil, nil
 	}
 }
 
@@ -229,6 +241,16 @@ func (i *Inbox) Awaited() bool {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.space != nil
+}
+
+// Full returns the branch that a publisher waits for; nil when none waits, or the rows are unbranched.
+func (i *Inbox) Full() *branch.Key {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	if i.space == nil {
+		return nil
+	}
+	return i.full
 }
 
 // Len is the number of queued batches.

@@ -12,11 +12,18 @@ import (
 
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/summary"
 )
 
-// Relay fans batches out to its consumers.
+// Publisher takes over batches with their shares. With an error the undelivered shares have been failed with it.
+type Publisher interface {
+	Publish(ctx context.Context, b *batch.Batch) error
+}
+
+// Relay fans batches out to its consumers. Every cluster node has a Relay of its own for each name. All but that
+// of the owner are routed: what is published goes to the owner, and consumers get what the owner sends back.
 type Relay struct {
 	// Name is unique in the domain.
 	Name string
@@ -28,7 +35,8 @@ type Relay struct {
 	capacity  atomic.Int64
 	consumers atomic.Pointer[[]*Consumer]
 	state     atomic.Pointer[State]
-	change    sync.Mutex // serialises changes of consumers
+	owner     atomic.Pointer[Publisher] // nil on the owner
+	change    sync.Mutex                // serialises changes of consumers
 	gate      Gate
 }
 
@@ -48,6 +56,9 @@ type Consumer struct {
 	Inbox *Inbox
 	// Attached consumers settle acknowledgement shares; upstream does not wait for the others.
 	Attached bool
+	// Lost is set for a consumer that stands for another cluster node. It may end while batches are published, which
+	// keeps them from no other consumer. Lost is then told the rows that no source delivers again.
+	Lost func(rows int)
 	// Dropping consumers lose batches while their inbox is full; Dropped counts those rows.
 	Dropping bool
 	Dropped  atomic.Uint64
@@ -79,6 +90,15 @@ func (r *Relay) State() *State { return r.state.Load() }
 // Materialize keeps the latest rows in a state from now on; nil keeps none.
 func (r *Relay) Materialize(state *State) { r.state.Store(state) }
 
+// Route sends what is published from now on towards the owner of the relay; nil makes this one the owner.
+func (r *Relay) Route(owner Publisher) {
+	if owner == nil {
+		r.owner.Store(nil)
+	} else {
+		r.owner.Store(&owner)
+	}
+}
+
 // Gate returns the admission gate.
 func (r *Relay) Gate() *Gate { return &r.gate }
 
@@ -108,6 +128,16 @@ func (r *Relay) Queued() int {
 	return queued
 }
 
+// Full returns a branch for which a publisher waits; nil when none waits, or the rows are unbranched.
+func (r *Relay) Full() *branch.Key {
+	for _, consumer := range *r.consumers.Load() {
+		if key := consumer.Inbox.Full(); key != nil {
+			return key
+		}
+	}
+	return nil
+}
+
 // Publish hands a batch to every consumer and waits for room in each queue. It takes over the
 // batch and its shares: with an error the undelivered ones have been failed with it.
 func (r *Relay) Publish(ctx context.Context, b *batch.Batch) error {
@@ -120,6 +150,15 @@ func (r *Relay) Publish(ctx context.Context, b *batch.Batch) error {
 		return err
 	}
 	defer r.gate.Leave()
+	if owner := r.owner.Load(); owner != nil {
+		return (*owner).Publish(ctx, b)
+	}
+	return r.FanOut(ctx, b)
+}
+
+// FanOut is Publish for a batch that another cluster node has sent. It never waits at the gate: a pause would wait
+// for that batch in turn. The pause stops the admission of such batches instead.
+func (r *Relay) FanOut(ctx context.Context, b *batch.Batch) error {
 	if state := r.state.Load(); state != nil {
 		state.update(b)
 		state.awaitSave(b)
@@ -127,7 +166,9 @@ func (r *Relay) Publish(ctx context.Context, b *batch.Batch) error {
 	if b.Size == 0 {
 		b.Size = columnar.Bytes(b.Columns)
 	}
-	r.count(b)
+	if r.owner.Load() == nil {
+		r.count(b)
+	}
 	consumers := *r.consumers.Load()
 	shares, waits := 0, false
 	for _, consumer := range consumers {
@@ -189,8 +230,11 @@ func (r *Relay) deliver(ctx context.Context, consumer *Consumer, view *batch.Bat
 		r.observe(consumer, keys, latest)
 		return nil
 	}
+	if consumer.Lost != nil && err == ErrClosed {
+		consumer.Lost(view.Acks.Unawaited(view.Rows))
+	}
 	view.Acks.Resolve(err)
-	if !consumer.Attached && err == ErrClosed {
+	if (!consumer.Attached || consumer.Lost != nil) && err == ErrClosed {
 		return nil
 	}
 	return err

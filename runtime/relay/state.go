@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -31,6 +32,8 @@ type State struct {
 	saved   saved
 	written bool // a checkpointer runs
 	urgent  chan struct{}
+	// lacking is closed when a copy has got the rows of the owner; nil for a state that lacks none.
+	lacking atomic.Pointer[chan struct{}]
 }
 
 // kept is a stored row. The rows that one batch brought share a chunk.

@@ -3,6 +3,7 @@ package watermark
 import (
 	"container/list"
 	"math"
+	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -40,6 +41,8 @@ const (
 // nil Source.
 type Source struct {
 	clock clock.Clock
+	// run tells mirrors the source from its predecessors.
+	run uint64
 	// dated tells that rows bring their own times. Otherwise they have that of their arrival.
 	dated  bool
 	wanted atomic.Bool
@@ -101,7 +104,7 @@ type partition struct {
 // New makes the progress of a source that is starting.
 func New(on clock.Clock, dated bool) *Source {
 	return &Source{
-		clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
+		run: rand.Uint64() | 1, clock: on, dated: dated, causes: Starting, at: on.Now(), partitions: map[int32]*partition{},
 		latest: None, bound: None, quiet: None, given: None, pace: pace{began: None, live: None},
 	}
 }

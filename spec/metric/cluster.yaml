@@ -11,3 +11,8 @@ families:
   - {name: interconnect_connection_failures_total, type: counter, label_set: Reason, doc: "Outbound connections that failed or were lost", basis: [IC-072]}
   - {name: interconnect_credentials_expiry_seconds, type: watched, doc: "Unix time at which the certificate of the node ends"}
   - {name: interconnect_credentials_generation, type: watched, doc: "Number of the credentials in use; it grows by one with each rotation"}
+  - {name: forwarded_rows_total, type: counter, label_set: Channel, doc: "Rows that another cluster node has admitted"}
+  - {name: forwarded_bytes_total, type: counter, label_set: Channel, doc: "Bytes of their encoded batches"}
+  - {name: forward_wait_seconds, type: watched, label_set: Channel, doc: "How long the batch on its way has waited for its admission; 0 without one"}
+  - {name: forward_awaited_batches, type: watched, doc: "Batches whose rows other cluster nodes have yet to settle"}
+  - {name: failovers_total, type: counter, label_set: Domain, doc: "Nodes of a graph that this cluster node, as the leader, gave to another owner"}

@@ -15,7 +15,7 @@ labels:
   - {name: stage, values: [source, decode, timestamp], doc: "What failed at an ingestor: the connection of its source, a payload, or an event timestamp."}
   - {name: hold, values: [entity_pause, domain_pause, memory_pressure], doc: "What holds an ingestor."}
   - {name: holding, values: [intake, relays, routes, state, sessions, clients], doc: "What memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks."}
-  - {name: loss, values: [stopped, evicted, dropped], doc: "Why rows were given up: their node ended before they had left it, their branch did, or their ingestor had no room for them."}
+  - {name: loss, values: [stopped, evicted, dropped, forwarded], doc: "Why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, or another cluster node did not confirm that it took them."}
   - {name: listener, values: [sessions, http, https, observability], doc: "The listener that a client came to."}
   - {name: cause, values: [displaced, slow, too_large, handshake, malformed, credentials, throttled, full], doc: "Why a client was turned away: a newcomer took its place, it sent or read too slowly, it sent too much, TLS failed, it broke the protocol, its credentials were wrong, they were not checked in time, or all sessions are taken."}
   - {name: outcome, values: [success, failure, refused, unknown], doc: "How a piece of work ended; a refused one had no effect, the fate of an unknown one is open."}
@@ -30,7 +30,9 @@ labels:
   - {name: budget, doc: "Memory budget of the interconnect."}
   - {name: crew, doc: "Workers of the interconnect that encode and decode."}
   - {name: way, values: [inbound, outbound], doc: "Whether the other node began, or this one."}
+  - {name: node, doc: "The cluster node at the other end."}
 label_sets:
+  - {name: Channel, labels: [domain, relay, node], doc: "The batches of one relay on their way to another cluster node."}
   - {name: Reason, labels: [reason], doc: "Failed connections by reason."}
   - {name: Pool, labels: [pool, way], doc: "Connections of one traffic class."}
   - {name: Budget, labels: [budget], doc: "One budget."}

@@ -21,6 +21,35 @@ enums:
       - {name: UNREGISTERED, doc: The sender could not become an outbound peer.}
       - {name: STOPPED, doc: The gossip receiver has shut down.}
       - {name: FOREIGN, doc: The two nodes belong to clusters of different births.}
+  - name: Role
+    doc: What the batches of a channel are to their relay.
+    values:
+      - {name: PRODUCED, doc: They go from a producer to the owner of the relay.}
+      - {name: ROUTED, doc: They go from the owner to consumers and to readers of its state.}
+      - {name: WATCHED, doc: They go from the owner to subscriptions.}
+  - name: Standing
+    doc: How far an offered batch has come on its receiver.
+    values:
+      - {name: WAITING, doc: It is not admitted yet. The sender offers it again.}
+      - {name: ADMITTED, doc: The runtime has it.}
+      - {name: REFUSED, doc: "It is not admitted, and never will be."}
+      - {name: STRANGER, doc: The offer names another receiver than the present one.}
+      - {name: ABSENT, doc: The domain does not run on the node. The sender may offer it again.}
+  - name: Duty
+    doc: What the leader asks of a node for one domain.
+    values:
+      - {name: ENGAGE, doc: Pause and drain.}
+      - {name: PREPARE, doc: Install the committed state without starting sources.}
+      - {name: ACTIVATE, doc: Start the sources.}
+      - {name: STATUS, doc: Tell what is known of a pause.}
+      - {name: RELEASE, doc: End a pause.}
+  - name: Stage
+    doc: How far a node has come with a duty.
+    values:
+      - {name: WORKING, doc: Ask again.}
+      - {name: MEETING, doc: It waits for the other nodes.}
+      - {name: DONE, doc: "It has ended, with or without faults."}
+      - {name: STALE, doc: The nodes did not see the same state of the domain. Nothing was done.}
 structs:
   - name: Hello
     doc: Binds a connection. The fingerprint travels in a header, because it must be compared before anything is decoded.
@@ -119,3 +148,248 @@ structs:
     doc: Tells what a node has.
     fields:
       - {name: Contents, type: "[]ContentStatus", doc: In the order of the question.}
+  - name: Channel
+    doc: One way of the batches of a relay between two nodes.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Relay, type: string, doc: The relay.}
+      - {name: Role, type: Role, doc: What the batches are.}
+  - name: Stamp
+    doc: The revision of a domain that a node runs.
+    fields:
+      - {name: Source, type: bytes, doc: Its source digest.}
+      - {name: Revision, type: u64, doc: The cluster revision at which the node planned it.}
+  - name: SourceLog
+    doc: A sequence of records that its source can deliver again.
+    fields:
+      - {name: ID, type: u64, doc: The same in every process.}
+      - {name: Committed, type: i64, doc: The first offset that may come again.}
+  - name: Offer
+    doc: Announces a batch, or asks what became of it.
+    fields:
+      - {name: Channel, type: Channel, doc: Its way.}
+      - {name: Stamp, type: Stamp, doc: What the sender runs.}
+      - {name: Sender, type: u64, doc: Higher for a later sender of the process.}
+      - {name: Sequence, type: u64, doc: Higher for a later batch of the sender.}
+      - {name: Receiver, type: u64, doc: The receiver that the sender knows; 0 for none.}
+      - {name: Registration, type: u64, doc: The number under which outcomes are reported; 0 when no row is awaited.}
+      - {name: Logs, type: "[]SourceLog", doc: What the positions of the rows refer to.}
+  - name: Fault
+    doc: Why rows failed.
+    fields:
+      - {name: Code, type: string, doc: Stable code; empty for a failure without one.}
+      - {name: Class, type: string, doc: How callers decide on it.}
+      - {name: Message, type: string, doc: Text without values.}
+  - name: Verdict
+    doc: Answers an offer or its cancellation.
+    fields:
+      - {name: Standing, type: Standing, doc: How far the batch has come.}
+      - {name: Receiver, type: u64, doc: The present receiver.}
+      - {name: Epoch, type: u64, doc: Its process.}
+      - {name: Fault, type: "?Fault", doc: Why the batch is refused.}
+  - name: FailedRows
+    doc: Rows with one kind of failure.
+    fields:
+      - {name: Fault, type: Fault, doc: The failure of the first of them.}
+      - {name: Rows, type: bytes, doc: One bit for each awaited row.}
+  - name: Outcomes
+    doc: Everything that is known of the awaited rows of one batch. It may be told again.
+    fields:
+      - {name: Registration, type: u64, doc: The batch.}
+      - {name: Succeeded, type: bytes, doc: One bit for each awaited row.}
+      - {name: Failed, type: "[]FailedRows", doc: The failures.}
+  - name: Report
+    doc: Tells a sender what became of its rows.
+    fields:
+      - {name: Epoch, type: u64, doc: The process that registered them.}
+      - {name: Outcomes, type: "[]Outcomes", doc: The batches with news.}
+      - {name: Held, type: "[]u64", doc: The registrations that still have open rows.}
+  - name: AbandonedRows
+    doc: Rows for which nobody waits any more.
+    fields:
+      - {name: Registration, type: u64, doc: The batch.}
+      - {name: Rows, type: bytes, doc: One bit for each awaited row; empty for all.}
+  - name: ReportAnswer
+    doc: Confirms a report.
+    fields:
+      - {name: Abandoned, type: "[]AbandonedRows", doc: Of the batches that are held.}
+  - name: Interests
+    doc: All relays that sessions of a process subscribe to.
+    fields:
+      - {name: Version, type: u64, doc: Higher for a later list of the process.}
+      - {name: Channels, type: "[]Channel", doc: The relays.}
+  - name: Passage
+    doc: A channel that a barrier has passed.
+    fields:
+      - {name: Channel, type: Channel, doc: The relay and the role.}
+      - {name: From, type: string, doc: The sending node.}
+      - {name: To, type: string, doc: The receiving node.}
+  - name: ListenerReading
+    doc: How far in time an endpoint has come on one node.
+    fields:
+      - {name: Ingestor, type: string, doc: Its name.}
+      - {name: Node, type: string, doc: The cluster node.}
+      - {name: Latest, type: i64, doc: The latest time that it has read.}
+      - {name: Mark, type: i64, doc: Its watermark.}
+      - {name: Busy, type: bool, doc: It may still bring rows from before the times of other nodes.}
+  - name: Barrier
+    doc: What a window processor learns on the way from its sources.
+    fields:
+      - {name: Window, type: string, doc: The processor that asks.}
+      - {name: Aligned, type: bool, doc: It asks for the watermark.}
+      - {name: Mark, type: i64, doc: The smallest watermark of the sources so far.}
+      - {name: Held, type: i64, doc: The earliest time of what nodes on the way retain.}
+      - {name: Floor, type: i64, doc: The time before which an idle source holds nobody back.}
+      - {name: Listeners, type: "[]ListenerReading", doc: The endpoints so far.}
+      - {name: Passed, type: "[]Passage", doc: The channels so far.}
+  - name: Probe
+    doc: Asks the sender of a channel to send a barrier through all that lies before it.
+    fields:
+      - {name: Channel, type: Channel, doc: The channel.}
+      - {name: Number, type: u64, doc: The same in every repetition of the question.}
+      - {name: Barrier, type: Barrier, doc: What is known so far.}
+  - name: ProbeAnswer
+    doc: Tells whether a barrier has arrived.
+    fields:
+      - {name: Barrier, type: "?Barrier", doc: Absent while it is on its way.}
+  - name: SourceProgress
+    doc: What windows on other nodes need of an ingestor.
+    fields:
+      - {name: Ingestor, type: string, doc: Its name.}
+      - {name: Run, type: u64, doc: Differs for each of its starts.}
+      - {name: Started, type: bool, doc: It has come far enough to deliver.}
+      - {name: Stalled, type: i64, doc: The domain time that this run has been stalled for.}
+      - {name: Latest, type: i64, doc: "The latest time that it has read. In a question, the time from which it shall go on."}
+  - name: Progresses
+    doc: Asks for the progress of ingestors, and answers for those that run.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Sources, type: "[]SourceProgress", doc: The ingestors.}
+  - name: BranchQuestion
+    doc: Asks when concrete branches were last ingested.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Branch, type: string, doc: The declared branch.}
+      - {name: Keys, type: "[]Chunk", doc: The encoded keys.}
+  - name: BranchAnswer
+    doc: Tells when concrete branches were last ingested.
+    fields:
+      - {name: Times, type: "[]i64", doc: In the order of the question; the smallest number for an unknown branch.}
+  - name: Subject
+    doc: Names a domain.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+  - name: Moves
+    doc: Tells how much a domain has moved on a node.
+    fields:
+      - {name: Count, type: u64, doc: It stands still while no row goes from one task to another.}
+  - name: Roll
+    doc: Tells a node that it takes part.
+    fields:
+      - {name: Term, type: u64, doc: The term of the leader.}
+      - {name: Current, type: u64, doc: The run of the node on which every domain has been installed; 0 for none.}
+  - name: Attendance
+    doc: Answers a roll call.
+    fields:
+      - {name: Run, type: u64, doc: Differs for each process and after each time that the node has ended its domains.}
+      - {name: Arrivals, type: u64, doc: It grows when the content of a resource arrives.}
+  - name: Pause
+    doc: What a pause engages.
+    fields:
+      - {name: Number, type: u64, doc: With the leader and its term it names the pause.}
+      - {name: Whole, type: bool, doc: The domain pauses.}
+      - {name: Relays, type: "[]string", doc: Otherwise the gates that close.}
+      - {name: Entities, type: "[]string", doc: The affected nodes.}
+      - {name: Forced, type: "[]string", doc: The emitters that do not drain.}
+  - name: Order
+    doc: Gives a node a duty, or asks how far it has come.
+    fields:
+      - {name: Term, type: u64, doc: The term of the leader.}
+      - {name: Number, type: u64, doc: Higher for a later order of the term; the same in every repetition.}
+      - {name: Duty, type: Duty, doc: What to do.}
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Index, type: u64, doc: The log index that the node must have applied.}
+      - {name: Base, type: u64, doc: The revision of the domain that the leader sees; 0 for a dropped one.}
+      - {name: Pause, type: Pause, doc: For the duties of a pause.}
+      - {name: Met, type: u64, doc: The number of the last meeting that all nodes have come to.}
+      - {name: Busy, type: bool, doc: Whether any node was busy at it.}
+  - name: Handover
+    doc: The rows that a forced emitter left.
+    fields:
+      - {name: Emitter, type: string, doc: Its name.}
+      - {name: Rows, type: u64, doc: They went to the successor.}
+      - {name: Unconfirmed, type: u64, doc: They were sent to the old sink.}
+      - {name: From, type: i64, doc: The earliest ingestion time of those.}
+      - {name: To, type: i64, doc: The latest one.}
+      - {name: Dropped, type: u64, doc: The successor does not read their relay.}
+      - {name: Undelivered, type: u64, doc: A NO_ACK sink took them without a confirmation.}
+  - name: Compliance
+    doc: Answers an order.
+    fields:
+      - {name: Run, type: u64, doc: As in Attendance.}
+      - {name: Stage, type: Stage, doc: How far the node has come.}
+      - {name: Meeting, type: u64, doc: The number of the meeting at which it waits.}
+      - {name: Busy, type: bool, doc: What it says there.}
+      - {name: Waited, type: bool, doc: It has left a meeting because its time was over.}
+      - {name: Widened, type: bool, doc: The domain was rebuilt in place of a narrower change.}
+      - {name: Outcome, type: bytes, doc: A record.Outcome with the faults; empty without any.}
+      - {name: State, type: u8, doc: That of a pause.}
+      - {name: Handovers, type: "[]Handover", doc: Those of a pause.}
+  - name: Question
+    doc: Asks a node for the answer to a statement that reads. The asking node has checked the right.
+    fields:
+      - {name: Domain, type: string, doc: The selected domain.}
+      - {name: Statement, type: bytes, doc: A statement.Statement.}
+  - name: EdgeReading
+    doc: The traffic of one edge of a node.
+    fields:
+      - {name: Relay, type: string, doc: The other end.}
+      - {name: Sent, type: bool, doc: The direction.}
+      - {name: Flow, type: bytes, doc: A checkpoint.Flow.}
+  - name: NodeReading
+    doc: What one node of a graph has done on a cluster node.
+    fields:
+      - {name: Kind, type: u8, doc: Its revision.NodeKind.}
+      - {name: Name, type: string, doc: Its name.}
+      - {name: MessageErrors, type: u64, doc: Since its start.}
+      - {name: GeneralErrors, type: u64, doc: Since its start.}
+      - {name: Retained, type: u64, doc: The rows in its state.}
+      - {name: Pressed, type: bool, doc: Memory pressure pauses it.}
+      - {name: Edges, type: "[]EdgeReading", doc: Its traffic.}
+  - name: Wait
+    doc: A batch that waits for its admission on another node, or for room on this one.
+    fields:
+      - {name: Channel, type: Channel, doc: Its way.}
+      - {name: From, type: string, doc: The sending node.}
+      - {name: To, type: string, doc: The receiving node.}
+      - {name: Duration, type: i64, doc: Nanoseconds so far.}
+      - {name: Reason, type: string, doc: What it waits for.}
+      - {name: Branch, type: string, doc: "The concrete branch that is full, with sensitive values masked; empty for none."}
+  - name: Viewer
+    doc: A subscription for which its relay waits no more.
+    fields:
+      - {name: Name, type: string, doc: Its name.}
+      - {name: Relay, type: string, doc: The relay.}
+      - {name: User, type: string, doc: Its user.}
+      - {name: Address, type: string, doc: That of the client.}
+      - {name: Lost, type: u64, doc: Rows so far.}
+  - name: Readings
+    doc: What a domain has done on a cluster node.
+    fields:
+      - {name: Nodes, type: "[]NodeReading", doc: The nodes with anything to tell.}
+      - {name: Waits, type: "[]Wait", doc: What waits between the cluster nodes.}
+      - {name: Viewers, type: "[]Viewer", doc: The slow subscriptions.}
+      - {name: Absent, type: string, doc: Why the domain is not up there; empty when it is.}
+  - name: Notice
+    doc: A runtime event for sessions.
+    fields:
+      - {name: Severity, type: u8, doc: As in package report.}
+      - {name: Time, type: i64, doc: Unix nanoseconds.}
+      - {name: Last, type: i64, doc: Sessions that began later do not get it; 0 for all sessions.}
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Code, type: string, doc: Stable code of the cause.}
+      - {name: Text, type: string, doc: The line that people read.}
+  - name: Notices
+    doc: Events of one node.
+    fields:
+      - {name: Notices, type: "[]Notice", doc: Oldest first.}

@@ -46,6 +46,7 @@ structs:
       - {name: IntakeRevision, type: u64, doc: Revision that last changed a virtual host or an endpoint.}
       - {name: Fence, type: i64, doc: Retry fence; it never moves back (CC-011).}
       - {name: UserRevision, type: u64, doc: Revision that last changed a user.}
+      - {name: Cordoned, type: "[]string", doc: "Cluster nodes that get no new owners, in order."}
   - name: User
     doc: A user that may open sessions.
     fields:
@@ -473,10 +474,21 @@ structs:
       - {name: Domain, type: string, doc: The domain.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
       - {name: Name, type: string, doc: The resource.}
+  - name: Reassignment
+    doc: Follows a change of the live cluster nodes in one domain, also in its frozen steps.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
+      - {name: Nodes, type: "[]ScheduledNode", doc: "The placement of all nodes, in key order."}
+  - name: Cordoning
+    doc: The effect of CORDON NODE and UNCORDON NODE.
+    fields:
+      - {name: Node, type: string, doc: The cluster node.}
+      - {name: Cordoned, type: bool, doc: Whether it gets no new owners from now on.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
-    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval]
+    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment]

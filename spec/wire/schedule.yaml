@@ -30,6 +30,8 @@ structs:
       - {name: Replicas, type: "[]string", doc: Cluster nodes that hold copies of its state; never the primary.}
       - {name: EveryNode, type: bool, doc: Whether it runs on every live node.}
       - {name: Former, type: "[]string", doc: Cluster nodes from which it was taken over. State under its name on any other node belongs to a dropped namesake.}
+      - {name: Listeners, type: "[]string", doc: "The cluster nodes that run it when every live node does; empty while only one is live."}
+      - {name: Failovers, type: u64, doc: "How often it has lost its owner. A move that counts here waits for no pause."}
   - name: DomainSchedule
     doc: |
       The committed schedule of a domain: the only durable definition from which execution

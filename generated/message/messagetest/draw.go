@@ -306,3 +306,662 @@ func DrawContentAnswer(t *rapid.T, depth int) *message.ContentAnswer {
 		}),
 	}
 }
+
+// Channel draws values of any shape.
+func Channel() *rapid.Generator[*message.Channel] {
+	return rapid.Custom(func(t *rapid.T) *message.Channel {
+		return DrawChannel(t, canonicaltest.Depth)
+	})
+}
+
+// DrawChannel draws a value that nests freely for depth levels.
+func DrawChannel(t *rapid.T, _ int) *message.Channel {
+	return &message.Channel{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Relay:  canonicaltest.Text().Draw(t, "Relay"),
+		Role:   message.Role(rapid.Uint8Range(0, 2).Draw(t, "Role")),
+	}
+}
+
+// Stamp draws values of any shape.
+func Stamp() *rapid.Generator[*message.Stamp] {
+	return rapid.Custom(func(t *rapid.T) *message.Stamp {
+		return DrawStamp(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStamp draws a value that nests freely for depth levels.
+func DrawStamp(t *rapid.T, _ int) *message.Stamp {
+	return &message.Stamp{
+		Source:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Source"),
+		Revision: rapid.Uint64().Draw(t, "Revision"),
+	}
+}
+
+// SourceLog draws values of any shape.
+func SourceLog() *rapid.Generator[*message.SourceLog] {
+	return rapid.Custom(func(t *rapid.T) *message.SourceLog {
+		return DrawSourceLog(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSourceLog draws a value that nests freely for depth levels.
+func DrawSourceLog(t *rapid.T, _ int) *message.SourceLog {
+	return &message.SourceLog{
+		ID:        rapid.Uint64().Draw(t, "ID"),
+		Committed: rapid.Int64().Draw(t, "Committed"),
+	}
+}
+
+// Offer draws values of any shape.
+func Offer() *rapid.Generator[*message.Offer] {
+	return rapid.Custom(func(t *rapid.T) *message.Offer {
+		return DrawOffer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOffer draws a value that nests freely for depth levels.
+func DrawOffer(t *rapid.T, depth int) *message.Offer {
+	return &message.Offer{
+		Channel:      *DrawChannel(t, depth-1),
+		Stamp:        *DrawStamp(t, depth-1),
+		Sender:       rapid.Uint64().Draw(t, "Sender"),
+		Sequence:     rapid.Uint64().Draw(t, "Sequence"),
+		Receiver:     rapid.Uint64().Draw(t, "Receiver"),
+		Registration: rapid.Uint64().Draw(t, "Registration"),
+		Logs: canonicaltest.List(t, "Logs", 0, max(0, min(3, depth)), func() message.SourceLog {
+			return *DrawSourceLog(t, depth-1)
+		}),
+	}
+}
+
+// Fault draws values of any shape.
+func Fault() *rapid.Generator[*message.Fault] {
+	return rapid.Custom(func(t *rapid.T) *message.Fault {
+		return DrawFault(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFault draws a value that nests freely for depth levels.
+func DrawFault(t *rapid.T, _ int) *message.Fault {
+	return &message.Fault{
+		Code:    canonicaltest.Text().Draw(t, "Code"),
+		Class:   canonicaltest.Text().Draw(t, "Class"),
+		Message: canonicaltest.Text().Draw(t, "Message"),
+	}
+}
+
+// Verdict draws values of any shape.
+func Verdict() *rapid.Generator[*message.Verdict] {
+	return rapid.Custom(func(t *rapid.T) *message.Verdict {
+		return DrawVerdict(t, canonicaltest.Depth)
+	})
+}
+
+// DrawVerdict draws a value that nests freely for depth levels.
+func DrawVerdict(t *rapid.T, depth int) *message.Verdict {
+	return &message.Verdict{
+		Standing: message.Standing(rapid.Uint8Range(0, 4).Draw(t, "Standing")),
+		Receiver: rapid.Uint64().Draw(t, "Receiver"),
+		Epoch:    rapid.Uint64().Draw(t, "Epoch"),
+		Fault: canonicaltest.Maybe(t, "Fault", depth > 0, func() *message.Fault {
+			return DrawFault(t, depth-1)
+		}),
+	}
+}
+
+// FailedRows draws values of any shape.
+func FailedRows() *rapid.Generator[*message.FailedRows] {
+	return rapid.Custom(func(t *rapid.T) *message.FailedRows {
+		return DrawFailedRows(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFailedRows draws a value that nests freely for depth levels.
+func DrawFailedRows(t *rapid.T, depth int) *message.FailedRows {
+	return &message.FailedRows{
+		Fault: *DrawFault(t, depth-1),
+		Rows:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Rows"),
+	}
+}
+
+// Outcomes draws values of any shape.
+func Outcomes() *rapid.Generator[*message.Outcomes] {
+	return rapid.Custom(func(t *rapid.T) *message.Outcomes {
+		return DrawOutcomes(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOutcomes draws a value that nests freely for depth levels.
+func DrawOutcomes(t *rapid.T, depth int) *message.Outcomes {
+	return &message.Outcomes{
+		Registration: rapid.Uint64().Draw(t, "Registration"),
+		Succeeded:    rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Succeeded"),
+		Failed: canonicaltest.List(t, "Failed", 0, max(0, min(3, depth)), func() message.FailedRows {
+			return *DrawFailedRows(t, depth-1)
+		}),
+	}
+}
+
+// Report draws values of any shape.
+func Report() *rapid.Generator[*message.Report] {
+	return rapid.Custom(func(t *rapid.T) *message.Report {
+		return DrawReport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawReport draws a value that nests freely for depth levels.
+func DrawReport(t *rapid.T, depth int) *message.Report {
+	return &message.Report{
+		Epoch: rapid.Uint64().Draw(t, "Epoch"),
+		Outcomes: canonicaltest.List(t, "Outcomes", 0, max(0, min(3, depth)), func() message.Outcomes {
+			return *DrawOutcomes(t, depth-1)
+		}),
+		Held: canonicaltest.List(t, "Held", 0, 3, func() uint64 {
+			return rapid.Uint64().Draw(t, "Held")
+		}),
+	}
+}
+
+// AbandonedRows draws values of any shape.
+func AbandonedRows() *rapid.Generator[*message.AbandonedRows] {
+	return rapid.Custom(func(t *rapid.T) *message.AbandonedRows {
+		return DrawAbandonedRows(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAbandonedRows draws a value that nests freely for depth levels.
+func DrawAbandonedRows(t *rapid.T, _ int) *message.AbandonedRows {
+	return &message.AbandonedRows{
+		Registration: rapid.Uint64().Draw(t, "Registration"),
+		Rows:         rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Rows"),
+	}
+}
+
+// ReportAnswer draws values of any shape.
+func ReportAnswer() *rapid.Generator[*message.ReportAnswer] {
+	return rapid.Custom(func(t *rapid.T) *message.ReportAnswer {
+		return DrawReportAnswer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawReportAnswer draws a value that nests freely for depth levels.
+func DrawReportAnswer(t *rapid.T, depth int) *message.ReportAnswer {
+	return &message.ReportAnswer{
+		Abandoned: canonicaltest.List(t, "Abandoned", 0, max(0, min(3, depth)), func() message.AbandonedRows {
+			return *DrawAbandonedRows(t, depth-1)
+		}),
+	}
+}
+
+// Interests draws values of any shape.
+func Interests() *rapid.Generator[*message.Interests] {
+	return rapid.Custom(func(t *rapid.T) *message.Interests {
+		return DrawInterests(t, canonicaltest.Depth)
+	})
+}
+
+// DrawInterests draws a value that nests freely for depth levels.
+func DrawInterests(t *rapid.T, depth int) *message.Interests {
+	return &message.Interests{
+		Version: rapid.Uint64().Draw(t, "Version"),
+		Channels: canonicaltest.List(t, "Channels", 0, max(0, min(3, depth)), func() message.Channel {
+			return *DrawChannel(t, depth-1)
+		}),
+	}
+}
+
+// Passage draws values of any shape.
+func Passage() *rapid.Generator[*message.Passage] {
+	return rapid.Custom(func(t *rapid.T) *message.Passage {
+		return DrawPassage(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPassage draws a value that nests freely for depth levels.
+func DrawPassage(t *rapid.T, depth int) *message.Passage {
+	return &message.Passage{
+		Channel: *DrawChannel(t, depth-1),
+		From:    canonicaltest.Text().Draw(t, "From"),
+		To:      canonicaltest.Text().Draw(t, "To"),
+	}
+}
+
+// ListenerReading draws values of any shape.
+func ListenerReading() *rapid.Generator[*message.ListenerReading] {
+	return rapid.Custom(func(t *rapid.T) *message.ListenerReading {
+		return DrawListenerReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawListenerReading draws a value that nests freely for depth levels.
+func DrawListenerReading(t *rapid.T, _ int) *message.ListenerReading {
+	return &message.ListenerReading{
+		Ingestor: canonicaltest.Text().Draw(t, "Ingestor"),
+		Node:     canonicaltest.Text().Draw(t, "Node"),
+		Latest:   rapid.Int64().Draw(t, "Latest"),
+		Mark:     rapid.Int64().Draw(t, "Mark"),
+		Busy:     rapid.Bool().Draw(t, "Busy"),
+	}
+}
+
+// Barrier draws values of any shape.
+func Barrier() *rapid.Generator[*message.Barrier] {
+	return rapid.Custom(func(t *rapid.T) *message.Barrier {
+		return DrawBarrier(t, canonicaltest.Depth)
+	})
+}
+
+// DrawBarrier draws a value that nests freely for depth levels.
+func DrawBarrier(t *rapid.T, depth int) *message.Barrier {
+	return &message.Barrier{
+		Window:  canonicaltest.Text().Draw(t, "Window"),
+		Aligned: rapid.Bool().Draw(t, "Aligned"),
+		Mark:    rapid.Int64().Draw(t, "Mark"),
+		Held:    rapid.Int64().Draw(t, "Held"),
+		Floor:   rapid.Int64().Draw(t, "Floor"),
+		Listeners: canonicaltest.List(t, "Listeners", 0, max(0, min(3, depth)), func() message.ListenerReading {
+			return *DrawListenerReading(t, depth-1)
+		}),
+		Passed: canonicaltest.List(t, "Passed", 0, max(0, min(3, depth)), func() message.Passage {
+			return *DrawPassage(t, depth-1)
+		}),
+	}
+}
+
+// Probe draws values of any shape.
+func Probe() *rapid.Generator[*message.Probe] {
+	return rapid.Custom(func(t *rapid.T) *message.Probe {
+		return DrawProbe(t, canonicaltest.Depth)
+	})
+}
+
+// DrawProbe draws a value that nests freely for depth levels.
+func DrawProbe(t *rapid.T, depth int) *message.Probe {
+	return &message.Probe{
+		Channel: *DrawChannel(t, depth-1),
+		Number:  rapid.Uint64().Draw(t, "Number"),
+		Barrier: *DrawBarrier(t, depth-1),
+	}
+}
+
+// ProbeAnswer draws values of any shape.
+func ProbeAnswer() *rapid.Generator[*message.ProbeAnswer] {
+	return rapid.Custom(func(t *rapid.T) *message.ProbeAnswer {
+		return DrawProbeAnswer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawProbeAnswer draws a value that nests freely for depth levels.
+func DrawProbeAnswer(t *rapid.T, depth int) *message.ProbeAnswer {
+	return &message.ProbeAnswer{
+		Barrier: canonicaltest.Maybe(t, "Barrier", depth > 0, func() *message.Barrier {
+			return DrawBarrier(t, depth-1)
+		}),
+	}
+}
+
+// SourceProgress draws values of any shape.
+func SourceProgress() *rapid.Generator[*message.SourceProgress] {
+	return rapid.Custom(func(t *rapid.T) *message.SourceProgress {
+		return DrawSourceProgress(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSourceProgress draws a value that nests freely for depth levels.
+func DrawSourceProgress(t *rapid.T, _ int) *message.SourceProgress {
+	return &message.SourceProgress{
+		Ingestor: canonicaltest.Text().Draw(t, "Ingestor"),
+		Run:      rapid.Uint64().Draw(t, "Run"),
+		Started:  rapid.Bool().Draw(t, "Started"),
+		Stalled:  rapid.Int64().Draw(t, "Stalled"),
+		Latest:   rapid.Int64().Draw(t, "Latest"),
+	}
+}
+
+// Progresses draws values of any shape.
+func Progresses() *rapid.Generator[*message.Progresses] {
+	return rapid.Custom(func(t *rapid.T) *message.Progresses {
+		return DrawProgresses(t, canonicaltest.Depth)
+	})
+}
+
+// DrawProgresses draws a value that nests freely for depth levels.
+func DrawProgresses(t *rapid.T, depth int) *message.Progresses {
+	return &message.Progresses{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Sources: canonicaltest.List(t, "Sources", 0, max(0, min(3, depth)), func() message.SourceProgress {
+			return *DrawSourceProgress(t, depth-1)
+		}),
+	}
+}
+
+// BranchQuestion draws values of any shape.
+func BranchQuestion() *rapid.Generator[*message.BranchQuestion] {
+	return rapid.Custom(func(t *rapid.T) *message.BranchQuestion {
+		return DrawBranchQuestion(t, canonicaltest.Depth)
+	})
+}
+
+// DrawBranchQuestion draws a value that nests freely for depth levels.
+func DrawBranchQuestion(t *rapid.T, depth int) *message.BranchQuestion {
+	return &message.BranchQuestion{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Branch: canonicaltest.Text().Draw(t, "Branch"),
+		Keys: canonicaltest.List(t, "Keys", 0, max(0, min(3, depth)), func() message.Chunk {
+			return *DrawChunk(t, depth-1)
+		}),
+	}
+}
+
+// BranchAnswer draws values of any shape.
+func BranchAnswer() *rapid.Generator[*message.BranchAnswer] {
+	return rapid.Custom(func(t *rapid.T) *message.BranchAnswer {
+		return DrawBranchAnswer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawBranchAnswer draws a value that nests freely for depth levels.
+func DrawBranchAnswer(t *rapid.T, depth int) *message.BranchAnswer {
+	return &message.BranchAnswer{
+		Times: canonicaltest.List(t, "Times", 0, 3, func() int64 {
+			return rapid.Int64().Draw(t, "Times")
+		}),
+	}
+}
+
+// Subject draws values of any shape.
+func Subject() *rapid.Generator[*message.Subject] {
+	return rapid.Custom(func(t *rapid.T) *message.Subject {
+		return DrawSubject(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSubject draws a value that nests freely for depth levels.
+func DrawSubject(t *rapid.T, _ int) *message.Subject {
+	return &message.Subject{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+	}
+}
+
+// Moves draws values of any shape.
+func Moves() *rapid.Generator[*message.Moves] {
+	return rapid.Custom(func(t *rapid.T) *message.Moves {
+		return DrawMoves(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMoves draws a value that nests freely for depth levels.
+func DrawMoves(t *rapid.T, _ int) *message.Moves {
+	return &message.Moves{
+		Count: rapid.Uint64().Draw(t, "Count"),
+	}
+}
+
+// Roll draws values of any shape.
+func Roll() *rapid.Generator[*message.Roll] {
+	return rapid.Custom(func(t *rapid.T) *message.Roll {
+		return DrawRoll(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRoll draws a value that nests freely for depth levels.
+func DrawRoll(t *rapid.T, _ int) *message.Roll {
+	return &message.Roll{
+		Term:    rapid.Uint64().Draw(t, "Term"),
+		Current: rapid.Uint64().Draw(t, "Current"),
+	}
+}
+
+// Attendance draws values of any shape.
+func Attendance() *rapid.Generator[*message.Attendance] {
+	return rapid.Custom(func(t *rapid.T) *message.Attendance {
+		return DrawAttendance(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAttendance draws a value that nests freely for depth levels.
+func DrawAttendance(t *rapid.T, _ int) *message.Attendance {
+	return &message.Attendance{
+		Run:      rapid.Uint64().Draw(t, "Run"),
+		Arrivals: rapid.Uint64().Draw(t, "Arrivals"),
+	}
+}
+
+// Pause draws values of any shape.
+func Pause() *rapid.Generator[*message.Pause] {
+	return rapid.Custom(func(t *rapid.T) *message.Pause {
+		return DrawPause(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPause draws a value that nests freely for depth levels.
+func DrawPause(t *rapid.T, depth int) *message.Pause {
+	return &message.Pause{
+		Number: rapid.Uint64().Draw(t, "Number"),
+		Whole:  rapid.Bool().Draw(t, "Whole"),
+		Relays: canonicaltest.List(t, "Relays", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Relays")
+		}),
+		Entities: canonicaltest.List(t, "Entities", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Entities")
+		}),
+		Forced: canonicaltest.List(t, "Forced", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Forced")
+		}),
+	}
+}
+
+// Order draws values of any shape.
+func Order() *rapid.Generator[*message.Order] {
+	return rapid.Custom(func(t *rapid.T) *message.Order {
+		return DrawOrder(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOrder draws a value that nests freely for depth levels.
+func DrawOrder(t *rapid.T, depth int) *message.Order {
+	return &message.Order{
+		Term:   rapid.Uint64().Draw(t, "Term"),
+		Number: rapid.Uint64().Draw(t, "Number"),
+		Duty:   message.Duty(rapid.Uint8Range(0, 4).Draw(t, "Duty")),
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Index:  rapid.Uint64().Draw(t, "Index"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+		Pause:  *DrawPause(t, depth-1),
+		Met:    rapid.Uint64().Draw(t, "Met"),
+		Busy:   rapid.Bool().Draw(t, "Busy"),
+	}
+}
+
+// Handover draws values of any shape.
+func Handover() *rapid.Generator[*message.Handover] {
+	return rapid.Custom(func(t *rapid.T) *message.Handover {
+		return DrawHandover(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandover draws a value that nests freely for depth levels.
+func DrawHandover(t *rapid.T, _ int) *message.Handover {
+	return &message.Handover{
+		Emitter:     canonicaltest.Text().Draw(t, "Emitter"),
+		Rows:        rapid.Uint64().Draw(t, "Rows"),
+		Unconfirmed: rapid.Uint64().Draw(t, "Unconfirmed"),
+		From:        rapid.Int64().Draw(t, "From"),
+		To:          rapid.Int64().Draw(t, "To"),
+		Dropped:     rapid.Uint64().Draw(t, "Dropped"),
+		Undelivered: rapid.Uint64().Draw(t, "Undelivered"),
+	}
+}
+
+// Compliance draws values of any shape.
+func Compliance() *rapid.Generator[*message.Compliance] {
+	return rapid.Custom(func(t *rapid.T) *message.Compliance {
+		return DrawCompliance(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCompliance draws a value that nests freely for depth levels.
+func DrawCompliance(t *rapid.T, depth int) *message.Compliance {
+	return &message.Compliance{
+		Run:     rapid.Uint64().Draw(t, "Run"),
+		Stage:   message.Stage(rapid.Uint8Range(0, 3).Draw(t, "Stage")),
+		Meeting: rapid.Uint64().Draw(t, "Meeting"),
+		Busy:    rapid.Bool().Draw(t, "Busy"),
+		Waited:  rapid.Bool().Draw(t, "Waited"),
+		Widened: rapid.Bool().Draw(t, "Widened"),
+		Outcome: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Outcome"),
+		State:   rapid.Uint8().Draw(t, "State"),
+		Handovers: canonicaltest.List(t, "Handovers", 0, max(0, min(3, depth)), func() message.Handover {
+			return *DrawHandover(t, depth-1)
+		}),
+	}
+}
+
+// Question draws values of any shape.
+func Question() *rapid.Generator[*message.Question] {
+	return rapid.Custom(func(t *rapid.T) *message.Question {
+		return DrawQuestion(t, canonicaltest.Depth)
+	})
+}
+
+// DrawQuestion draws a value that nests freely for depth levels.
+func DrawQuestion(t *rapid.T, _ int) *message.Question {
+	return &message.Question{
+		Domain:    canonicaltest.Text().Draw(t, "Domain"),
+		Statement: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Statement"),
+	}
+}
+
+// EdgeReading draws values of any shape.
+func EdgeReading() *rapid.Generator[*message.EdgeReading] {
+	return rapid.Custom(func(t *rapid.T) *message.EdgeReading {
+		return DrawEdgeReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawEdgeReading draws a value that nests freely for depth levels.
+func DrawEdgeReading(t *rapid.T, _ int) *message.EdgeReading {
+	return &message.EdgeReading{
+		Relay: canonicaltest.Text().Draw(t, "Relay"),
+		Sent:  rapid.Bool().Draw(t, "Sent"),
+		Flow:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Flow"),
+	}
+}
+
+// NodeReading draws values of any shape.
+func NodeReading() *rapid.Generator[*message.NodeReading] {
+	return rapid.Custom(func(t *rapid.T) *message.NodeReading {
+		return DrawNodeReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawNodeReading draws a value that nests freely for depth levels.
+func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
+	return &message.NodeReading{
+		Kind:          rapid.Uint8().Draw(t, "Kind"),
+		Name:          canonicaltest.Text().Draw(t, "Name"),
+		MessageErrors: rapid.Uint64().Draw(t, "MessageErrors"),
+		GeneralErrors: rapid.Uint64().Draw(t, "GeneralErrors"),
+		Retained:      rapid.Uint64().Draw(t, "Retained"),
+		Pressed:       rapid.Bool().Draw(t, "Pressed"),
+		Edges: canonicaltest.List(t, "Edges", 0, max(0, min(3, depth)), func() message.EdgeReading {
+			return *DrawEdgeReading(t, depth-1)
+		}),
+	}
+}
+
+// Wait draws values of any shape.
+func Wait() *rapid.Generator[*message.Wait] {
+	return rapid.Custom(func(t *rapid.T) *message.Wait {
+		return DrawWait(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWait draws a value that nests freely for depth levels.
+func DrawWait(t *rapid.T, depth int) *message.Wait {
+	return &message.Wait{
+		Channel:  *DrawChannel(t, depth-1),
+		From:     canonicaltest.Text().Draw(t, "From"),
+		To:       canonicaltest.Text().Draw(t, "To"),
+		Duration: rapid.Int64().Draw(t, "Duration"),
+		Reason:   canonicaltest.Text().Draw(t, "Reason"),
+		Branch:   canonicaltest.Text().Draw(t, "Branch"),
+	}
+}
+
+// Viewer draws values of any shape.
+func Viewer() *rapid.Generator[*message.Viewer] {
+	return rapid.Custom(func(t *rapid.T) *message.Viewer {
+		return DrawViewer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawViewer draws a value that nests freely for depth levels.
+func DrawViewer(t *rapid.T, _ int) *message.Viewer {
+	return &message.Viewer{
+		Name:    canonicaltest.Text().Draw(t, "Name"),
+		Relay:   canonicaltest.Text().Draw(t, "Relay"),
+		User:    canonicaltest.Text().Draw(t, "User"),
+		Address: canonicaltest.Text().Draw(t, "Address"),
+		Lost:    rapid.Uint64().Draw(t, "Lost"),
+	}
+}
+
+// Readings draws values of any shape.
+func Readings() *rapid.Generator[*message.Readings] {
+	return rapid.Custom(func(t *rapid.T) *message.Readings {
+		return DrawReadings(t, canonicaltest.Depth)
+	})
+}
+
+// DrawReadings draws a value that nests freely for depth levels.
+func DrawReadings(t *rapid.T, depth int) *message.Readings {
+	return &message.Readings{
+		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() message.NodeReading {
+			return *DrawNodeReading(t, depth-1)
+		}),
+		Waits: canonicaltest.List(t, "Waits", 0, max(0, min(3, depth)), func() message.Wait {
+			return *DrawWait(t, depth-1)
+		}),
+		Viewers: canonicaltest.List(t, "Viewers", 0, max(0, min(3, depth)), func() message.Viewer {
+			return *DrawViewer(t, depth-1)
+		}),
+		Absent: canonicaltest.Text().Draw(t, "Absent"),
+	}
+}
+
+// Notice draws values of any shape.
+func Notice() *rapid.Generator[*message.Notice] {
+	return rapid.Custom(func(t *rapid.T) *message.Notice {
+		return DrawNotice(t, canonicaltest.Depth)
+	})
+}
+
+// DrawNotice draws a value that nests freely for depth levels.
+func DrawNotice(t *rapid.T, _ int) *message.Notice {
+	return &message.Notice{
+		Severity: rapid.Uint8().Draw(t, "Severity"),
+		Time:     rapid.Int64().Draw(t, "Time"),
+		Last:     rapid.Int64().Draw(t, "Last"),
+		Domain:   canonicaltest.Text().Draw(t, "Domain"),
+		Code:     canonicaltest.Text().Draw(t, "Code"),
+		Text:     canonicaltest.Text().Draw(t, "Text"),
+	}
+}
+
+// Notices draws values of any shape.
+func Notices() *rapid.Generator[*message.Notices] {
+	return rapid.Custom(func(t *rapid.T) *message.Notices {
+		return DrawNotices(t, canonicaltest.Depth)
+	})
+}
+
+// DrawNotices draws a value that nests freely for depth levels.
+func DrawNotices(t *rapid.T, depth int) *message.Notices {
+	return &message.Notices{
+		Notices: canonicaltest.List(t, "Notices", 0, max(0, min(3, depth)), func() message.Notice {
+			return *DrawNotice(t, depth-1)
+		}),
+	}
+}

@@ -40,6 +40,56 @@ enum GossipVerdict {
   # The two nodes belong to clusters of different births.
 }
 
+enum Role {
+  # What the batches of a channel are to their relay.
+  produced @0;
+  # They go from a producer to the owner of the relay.
+  routed @1;
+  # They go from the owner to consumers and to readers of its state.
+  watched @2;
+  # They go from the owner to subscriptions.
+}
+
+enum Standing {
+  # How far an offered batch has come on its receiver.
+  waiting @0;
+  # It is not admitted yet. The sender offers it again.
+  admitted @1;
+  # The runtime has it.
+  refused @2;
+  # It is not admitted, and never will be.
+  stranger @3;
+  # The offer names another receiver than the present one.
+  absent @4;
+  # The domain does not run on the node. The sender may offer it again.
+}
+
+enum Duty {
+  # What the leader asks of a node for one domain.
+  engage @0;
+  # Pause and drain.
+  prepare @1;
+  # Install the committed state without starting sources.
+  activate @2;
+  # Start the sources.
+  status @3;
+  # Tell what is known of a pause.
+  release @4;
+  # End a pause.
+}
+
+enum Stage {
+  # How far a node has come with a duty.
+  working @0;
+  # Ask again.
+  meeting @1;
+  # It waits for the other nodes.
+  done @2;
+  # It has ended, with or without faults.
+  stale @3;
+  # The nodes did not see the same state of the domain. Nothing was done.
+}
+
 struct Hello {
   # Binds a connection. The fingerprint travels in a header, because it must be compared before
   # anything is decoded.
@@ -195,4 +245,420 @@ struct ContentAnswer {
   # Tells what a node has.
   contents @0 :List(ContentStatus);
   # In the order of the question.
+}
+
+struct Channel {
+  # One way of the batches of a relay between two nodes.
+  domain @0 :Text;
+  # The domain.
+  relay @1 :Text;
+  # The relay.
+  role @2 :Role;
+  # What the batches are.
+}
+
+struct Stamp {
+  # The revision of a domain that a node runs.
+  source @0 :Data;
+  # Its source digest.
+  revision @1 :UInt64;
+  # The cluster revision at which the node planned it.
+}
+
+struct SourceLog {
+  # A sequence of records that its source can deliver again.
+  id @0 :UInt64;
+  # The same in every process.
+  committed @1 :Int64;
+  # The first offset that may come again.
+}
+
+struct Offer {
+  # Announces a batch, or asks what became of it.
+  channel @0 :Channel;
+  # Its way.
+  stamp @1 :Stamp;
+  # What the sender runs.
+  sender @2 :UInt64;
+  # Higher for a later sender of the process.
+  sequence @3 :UInt64;
+  # Higher for a later batch of the sender.
+  receiver @4 :UInt64;
+  # The receiver that the sender knows; 0 for none.
+  registration @5 :UInt64;
+  # The number under which outcomes are reported; 0 when no row is awaited.
+  logs @6 :List(SourceLog);
+  # What the positions of the rows refer to.
+}
+
+struct Fault {
+  # Why rows failed.
+  code @0 :Text;
+  # Stable code; empty for a failure without one.
+  class @1 :Text;
+  # How callers decide on it.
+  message @2 :Text $Go.name("MessageField");
+  # Text without values.
+}
+
+struct Verdict {
+  # Answers an offer or its cancellation.
+  standing @0 :Standing;
+  # How far the batch has come.
+  receiver @1 :UInt64;
+  # The present receiver.
+  epoch @2 :UInt64;
+  # Its process.
+  fault @3 :Fault;
+  # Why the batch is refused.
+}
+
+struct FailedRows {
+  # Rows with one kind of failure.
+  fault @0 :Fault;
+  # The failure of the first of them.
+  rows @1 :Data;
+  # One bit for each awaited row.
+}
+
+struct Outcomes {
+  # Everything that is known of the awaited rows of one batch. It may be told again.
+  registration @0 :UInt64;
+  # The batch.
+  succeeded @1 :Data;
+  # One bit for each awaited row.
+  failed @2 :List(FailedRows);
+  # The failures.
+}
+
+struct Report {
+  # Tells a sender what became of its rows.
+  epoch @0 :UInt64;
+  # The process that registered them.
+  outcomes @1 :List(Outcomes);
+  # The batches with news.
+  held @2 :List(UInt64);
+  # The registrations that still have open rows.
+}
+
+struct AbandonedRows {
+  # Rows for which nobody waits any more.
+  registration @0 :UInt64;
+  # The batch.
+  rows @1 :Data;
+  # One bit for each awaited row; empty for all.
+}
+
+struct ReportAnswer {
+  # Confirms a report.
+  abandoned @0 :List(AbandonedRows);
+  # Of the batches that are held.
+}
+
+struct Interests {
+  # All relays that sessions of a process subscribe to.
+  version @0 :UInt64;
+  # Higher for a later list of the process.
+  channels @1 :List(Channel);
+  # The relays.
+}
+
+struct Passage {
+  # A channel that a barrier has passed.
+  channel @0 :Channel;
+  # The relay and the role.
+  from @1 :Text;
+  # The sending node.
+  to @2 :Text;
+  # The receiving node.
+}
+
+struct ListenerReading {
+  # How far in time an endpoint has come on one node.
+  ingestor @0 :Text;
+  # Its name.
+  node @1 :Text;
+  # The cluster node.
+  latest @2 :Int64;
+  # The latest time that it has read.
+  mark @3 :Int64;
+  # Its watermark.
+  busy @4 :Bool;
+  # It may still bring rows from before the times of other nodes.
+}
+
+struct Barrier {
+  # What a window processor learns on the way from its sources.
+  window @0 :Text;
+  # The processor that asks.
+  aligned @1 :Bool;
+  # It asks for the watermark.
+  mark @2 :Int64;
+  # The smallest watermark of the sources so far.
+  held @3 :Int64;
+  # The earliest time of what nodes on the way retain.
+  floor @4 :Int64;
+  # The time before which an idle source holds nobody back.
+  listeners @5 :List(ListenerReading);
+  # The endpoints so far.
+  passed @6 :List(Passage);
+  # The channels so far.
+}
+
+struct Probe {
+  # Asks the sender of a channel to send a barrier through all that lies before it.
+  channel @0 :Channel;
+  # The channel.
+  number @1 :UInt64;
+  # The same in every repetition of the question.
+  barrier @2 :Barrier;
+  # What is known so far.
+}
+
+struct ProbeAnswer {
+  # Tells whether a barrier has arrived.
+  barrier @0 :Barrier;
+  # Absent while it is on its way.
+}
+
+struct SourceProgress {
+  # What windows on other nodes need of an ingestor.
+  ingestor @0 :Text;
+  # Its name.
+  run @1 :UInt64;
+  # Differs for each of its starts.
+  started @2 :Bool;
+  # It has come far enough to deliver.
+  stalled @3 :Int64;
+  # The domain time that this run has been stalled for.
+  latest @4 :Int64;
+  # The latest time that it has read. In a question, the time from which it shall go on.
+}
+
+struct Progresses {
+  # Asks for the progress of ingestors, and answers for those that run.
+  domain @0 :Text;
+  # The domain.
+  sources @1 :List(SourceProgress);
+  # The ingestors.
+}
+
+struct BranchQuestion {
+  # Asks when concrete branches were last ingested.
+  domain @0 :Text;
+  # The domain.
+  branch @1 :Text;
+  # The declared branch.
+  keys @2 :List(Chunk);
+  # The encoded keys.
+}
+
+struct BranchAnswer {
+  # Tells when concrete branches were last ingested.
+  times @0 :List(Int64);
+  # In the order of the question; the smallest number for an unknown branch.
+}
+
+struct Subject {
+  # Names a domain.
+  domain @0 :Text;
+  # The domain.
+}
+
+struct Moves {
+  # Tells how much a domain has moved on a node.
+  count @0 :UInt64;
+  # It stands still while no row goes from one task to another.
+}
+
+struct Roll {
+  # Tells a node that it takes part.
+  term @0 :UInt64;
+  # The term of the leader.
+  current @1 :UInt64;
+  # The run of the node on which every domain has been installed; 0 for none.
+}
+
+struct Attendance {
+  # Answers a roll call.
+  run @0 :UInt64;
+  # Differs for each process and after each time that the node has ended its domains.
+  arrivals @1 :UInt64;
+  # It grows when the content of a resource arrives.
+}
+
+struct Pause {
+  # What a pause engages.
+  number @0 :UInt64;
+  # With the leader and its term it names the pause.
+  whole @1 :Bool;
+  # The domain pauses.
+  relays @2 :List(Text);
+  # Otherwise the gates that close.
+  entities @3 :List(Text);
+  # The affected nodes.
+  forced @4 :List(Text);
+  # The emitters that do not drain.
+}
+
+struct Order {
+  # Gives a node a duty, or asks how far it has come.
+  term @0 :UInt64;
+  # The term of the leader.
+  number @1 :UInt64;
+  # Higher for a later order of the term; the same in every repetition.
+  duty @2 :Duty;
+  # What to do.
+  domain @3 :Text;
+  # The domain.
+  index @4 :UInt64;
+  # The log index that the node must have applied.
+  base @5 :UInt64;
+  # The revision of the domain that the leader sees; 0 for a dropped one.
+  pause @6 :Pause;
+  # For the duties of a pause.
+  met @7 :UInt64;
+  # The number of the last meeting that all nodes have come to.
+  busy @8 :Bool;
+  # Whether any node was busy at it.
+}
+
+struct Handover {
+  # The rows that a forced emitter left.
+  emitter @0 :Text;
+  # Its name.
+  rows @1 :UInt64;
+  # They went to the successor.
+  unconfirmed @2 :UInt64;
+  # They were sent to the old sink.
+  from @3 :Int64;
+  # The earliest ingestion time of those.
+  to @4 :Int64;
+  # The latest one.
+  dropped @5 :UInt64;
+  # The successor does not read their relay.
+  undelivered @6 :UInt64;
+  # A NO_ACK sink took them without a confirmation.
+}
+
+struct Compliance {
+  # Answers an order.
+  run @0 :UInt64;
+  # As in Attendance.
+  stage @1 :Stage;
+  # How far the node has come.
+  meeting @2 :UInt64;
+  # The number of the meeting at which it waits.
+  busy @3 :Bool;
+  # What it says there.
+  waited @4 :Bool;
+  # It has left a meeting because its time was over.
+  widened @5 :Bool;
+  # The domain was rebuilt in place of a narrower change.
+  outcome @6 :Data;
+  # A record.Outcome with the faults; empty without any.
+  state @7 :UInt8;
+  # That of a pause.
+  handovers @8 :List(Handover);
+  # Those of a pause.
+}
+
+struct Question {
+  # Asks a node for the answer to a statement that reads. The asking node has checked the right.
+  domain @0 :Text;
+  # The selected domain.
+  statement @1 :Data;
+  # A statement.Statement.
+}
+
+struct EdgeReading {
+  # The traffic of one edge of a node.
+  relay @0 :Text;
+  # The other end.
+  sent @1 :Bool;
+  # The direction.
+  flow @2 :Data;
+  # A checkpoint.Flow.
+}
+
+struct NodeReading {
+  # What one node of a graph has done on a cluster node.
+  kind @0 :UInt8;
+  # Its revision.NodeKind.
+  name @1 :Text;
+  # Its name.
+  messageErrors @2 :UInt64;
+  # Since its start.
+  generalErrors @3 :UInt64;
+  # Since its start.
+  retained @4 :UInt64;
+  # The rows in its state.
+  pressed @5 :Bool;
+  # Memory pressure pauses it.
+  edges @6 :List(EdgeReading);
+  # Its traffic.
+}
+
+struct Wait {
+  # A batch that waits for its admission on another node, or for room on this one.
+  channel @0 :Channel;
+  # Its way.
+  from @1 :Text;
+  # The sending node.
+  to @2 :Text;
+  # The receiving node.
+  duration @3 :Int64;
+  # Nanoseconds so far.
+  reason @4 :Text;
+  # What it waits for.
+  branch @5 :Text;
+  # The concrete branch that is full, with sensitive values masked; empty for none.
+}
+
+struct Viewer {
+  # A subscription for which its relay waits no more.
+  name @0 :Text;
+  # Its name.
+  relay @1 :Text;
+  # The relay.
+  user @2 :Text;
+  # Its user.
+  address @3 :Text;
+  # That of the client.
+  lost @4 :UInt64;
+  # Rows so far.
+}
+
+struct Readings {
+  # What a domain has done on a cluster node.
+  nodes @0 :List(NodeReading);
+  # The nodes with anything to tell.
+  waits @1 :List(Wait);
+  # What waits between the cluster nodes.
+  viewers @2 :List(Viewer);
+  # The slow subscriptions.
+  absent @3 :Text;
+  # Why the domain is not up there; empty when it is.
+}
+
+struct Notice {
+  # A runtime event for sessions.
+  severity @0 :UInt8;
+  # As in package report.
+  time @1 :Int64;
+  # Unix nanoseconds.
+  last @2 :Int64;
+  # Sessions that began later do not get it; 0 for all sessions.
+  domain @3 :Text;
+  # The domain.
+  code @4 :Text;
+  # Stable code of the cause.
+  text @5 :Text;
+  # The line that people read.
+}
+
+struct Notices {
+  # Events of one node.
+  notices @0 :List(Notice);
+  # Oldest first.
 }

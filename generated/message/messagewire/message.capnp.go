@@ -134,6 +134,227 @@ func NewGossipVerdict_List(s *capnp.Segment, sz int32) (GossipVerdict_List, erro
 	return capnp.NewEnumList[GossipVerdict](s, sz)
 }
 
+type Role uint16
+
+// Role_TypeID is the unique identifier for the type Role.
+const Role_TypeID = 0xebde2ad4961b21b6
+
+// Values of Role.
+const (
+	Role_produced Role = 0
+	Role_routed   Role = 1
+	Role_watched  Role = 2
+)
+
+// String returns the enum's constant name.
+func (c Role) String() string {
+	switch c {
+	case Role_produced:
+		return "produced"
+	case Role_routed:
+		return "routed"
+	case Role_watched:
+		return "watched"
+
+	default:
+		return ""
+	}
+}
+
+// RoleFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func RoleFromString(c string) Role {
+	switch c {
+	case "produced":
+		return Role_produced
+	case "routed":
+		return Role_routed
+	case "watched":
+		return Role_watched
+
+	default:
+		return 0
+	}
+}
+
+type Role_List = capnp.EnumList[Role]
+
+func NewRole_List(s *capnp.Segment, sz int32) (Role_List, error) {
+	return capnp.NewEnumList[Role](s, sz)
+}
+
+type Standing uint16
+
+// Standing_TypeID is the unique identifier for the type Standing.
+const Standing_TypeID = 0xe739467fde09ee7f
+
+// Values of Standing.
+const (
+	Standing_waiting  Standing = 0
+	Standing_admitted Standing = 1
+	Standing_refused  Standing = 2
+	Standing_stranger Standing = 3
+	Standing_absent   Standing = 4
+)
+
+// String returns the enum's constant name.
+func (c Standing) String() string {
+	switch c {
+	case Standing_waiting:
+		return "waiting"
+	case Standing_admitted:
+		return "admitted"
+	case Standing_refused:
+		return "refused"
+	case Standing_stranger:
+		return "stranger"
+	case Standing_absent:
+		return "absent"
+
+	default:
+		return ""
+	}
+}
+
+// StandingFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func StandingFromString(c string) Standing {
+	switch c {
+	case "waiting":
+		return Standing_waiting
+	case "admitted":
+		return Standing_admitted
+	case "refused":
+		return Standing_refused
+	case "stranger":
+		return Standing_stranger
+	case "absent":
+		return Standing_absent
+
+	default:
+		return 0
+	}
+}
+
+type Standing_List = capnp.EnumList[Standing]
+
+func NewStanding_List(s *capnp.Segment, sz int32) (Standing_List, error) {
+	return capnp.NewEnumList[Standing](s, sz)
+}
+
+type Duty uint16
+
+// Duty_TypeID is the unique identifier for the type Duty.
+const Duty_TypeID = 0x87d25793af6e1b2c
+
+// Values of Duty.
+const (
+	Duty_engage   Duty = 0
+	Duty_prepare  Duty = 1
+	Duty_activate Duty = 2
+	Duty_status   Duty = 3
+	Duty_release  Duty = 4
+)
+
+// String returns the enum's constant name.
+func (c Duty) String() string {
+	switch c {
+	case Duty_engage:
+		return "engage"
+	case Duty_prepare:
+		return "prepare"
+	case Duty_activate:
+		return "activate"
+	case Duty_status:
+		return "status"
+	case Duty_release:
+		return "release"
+
+	default:
+		return ""
+	}
+}
+
+// DutyFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func DutyFromString(c string) Duty {
+	switch c {
+	case "engage":
+		return Duty_engage
+	case "prepare":
+		return Duty_prepare
+	case "activate":
+		return Duty_activate
+	case "status":
+		return Duty_status
+	case "release":
+		return Duty_release
+
+	default:
+		return 0
+	}
+}
+
+type Duty_List = capnp.EnumList[Duty]
+
+func NewDuty_List(s *capnp.Segment, sz int32) (Duty_List, error) {
+	return capnp.NewEnumList[Duty](s, sz)
+}
+
+type Stage uint16
+
+// Stage_TypeID is the unique identifier for the type Stage.
+const Stage_TypeID = 0xac6a991f88952788
+
+// Values of Stage.
+const (
+	Stage_working Stage = 0
+	Stage_meeting Stage = 1
+	Stage_done    Stage = 2
+	Stage_stale   Stage = 3
+)
+
+// String returns the enum's constant name.
+func (c Stage) String() string {
+	switch c {
+	case Stage_working:
+		return "working"
+	case Stage_meeting:
+		return "meeting"
+	case Stage_done:
+		return "done"
+	case Stage_stale:
+		return "stale"
+
+	default:
+		return ""
+	}
+}
+
+// StageFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func StageFromString(c string) Stage {
+	switch c {
+	case "working":
+		return Stage_working
+	case "meeting":
+		return Stage_meeting
+	case "done":
+		return Stage_done
+	case "stale":
+		return Stage_stale
+
+	default:
+		return 0
+	}
+}
+
+type Stage_List = capnp.EnumList[Stage]
+
+func NewStage_List(s *capnp.Segment, sz int32) (Stage_List, error) {
+	return capnp.NewEnumList[Stage](s, sz)
+}
+
 type Hello capnp.Struct
 
 // Hello_TypeID is the unique identifier for the type Hello.
@@ -1657,4 +1878,3791 @@ type ContentAnswer_List = capnp.StructList[ContentAnswer]
 func NewContentAnswer_List(s *capnp.Segment, sz int32) (ContentAnswer_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
 	return capnp.StructList[ContentAnswer](l), err
+}
+
+type Channel capnp.Struct
+
+// Channel_TypeID is the unique identifier for the type Channel.
+const Channel_TypeID = 0xcacd415d29b359b9
+
+func NewChannel(s *capnp.Segment) (Channel, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Channel(st), err
+}
+
+func NewRootChannel(s *capnp.Segment) (Channel, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Channel(st), err
+}
+
+func ReadRootChannel(msg *capnp.Message) (Channel, error) {
+	root, err := msg.Root()
+	return Channel(root.Struct()), err
+}
+
+func (s Channel) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Channel) DecodeFromPtr(p capnp.Ptr) Channel {
+	return Channel(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Channel) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Channel) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Channel) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Channel) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Channel) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Channel) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Channel) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Channel) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Channel) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Channel) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Channel) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Channel) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Channel) Role() Role {
+	return Role(capnp.Struct(s).Uint16(0))
+}
+
+func (s Channel) SetRole(v Role) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+// Channel_List is a list of Channel.
+type Channel_List = capnp.StructList[Channel]
+
+// NewChannel creates a new list of Channel.
+func NewChannel_List(s *capnp.Segment, sz int32) (Channel_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Channel](l), err
+}
+
+type Stamp capnp.Struct
+
+// Stamp_TypeID is the unique identifier for the type Stamp.
+const Stamp_TypeID = 0xb5810f51828d7309
+
+func NewStamp(s *capnp.Segment) (Stamp, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Stamp(st), err
+}
+
+func NewRootStamp(s *capnp.Segment) (Stamp, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Stamp(st), err
+}
+
+func ReadRootStamp(msg *capnp.Message) (Stamp, error) {
+	root, err := msg.Root()
+	return Stamp(root.Struct()), err
+}
+
+func (s Stamp) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Stamp) DecodeFromPtr(p capnp.Ptr) Stamp {
+	return Stamp(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Stamp) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Stamp) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Stamp) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Stamp) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Stamp) Source() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Stamp) HasSource() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Stamp) SetSource(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s Stamp) Revision() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Stamp) SetRevision(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// Stamp_List is a list of Stamp.
+type Stamp_List = capnp.StructList[Stamp]
+
+// NewStamp creates a new list of Stamp.
+func NewStamp_List(s *capnp.Segment, sz int32) (Stamp_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Stamp](l), err
+}
+
+type SourceLog capnp.Struct
+
+// SourceLog_TypeID is the unique identifier for the type SourceLog.
+const SourceLog_TypeID = 0xd3e23dc6c3b6fc65
+
+func NewSourceLog(s *capnp.Segment) (SourceLog, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return SourceLog(st), err
+}
+
+func NewRootSourceLog(s *capnp.Segment) (SourceLog, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return SourceLog(st), err
+}
+
+func ReadRootSourceLog(msg *capnp.Message) (SourceLog, error) {
+	root, err := msg.Root()
+	return SourceLog(root.Struct()), err
+}
+
+func (s SourceLog) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SourceLog) DecodeFromPtr(p capnp.Ptr) SourceLog {
+	return SourceLog(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SourceLog) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SourceLog) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SourceLog) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SourceLog) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SourceLog) Id() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s SourceLog) SetId(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s SourceLog) Committed() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s SourceLog) SetCommitted(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// SourceLog_List is a list of SourceLog.
+type SourceLog_List = capnp.StructList[SourceLog]
+
+// NewSourceLog creates a new list of SourceLog.
+func NewSourceLog_List(s *capnp.Segment, sz int32) (SourceLog_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[SourceLog](l), err
+}
+
+type Offer capnp.Struct
+
+// Offer_TypeID is the unique identifier for the type Offer.
+const Offer_TypeID = 0xa8501b11746bbd01
+
+func NewOffer(s *capnp.Segment) (Offer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	return Offer(st), err
+}
+
+func NewRootOffer(s *capnp.Segment) (Offer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	return Offer(st), err
+}
+
+func ReadRootOffer(msg *capnp.Message) (Offer, error) {
+	root, err := msg.Root()
+	return Offer(root.Struct()), err
+}
+
+func (s Offer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Offer) DecodeFromPtr(p capnp.Ptr) Offer {
+	return Offer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Offer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Offer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Offer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Offer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Offer) Channel() (Channel, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Channel(p.Struct()), err
+}
+
+func (s Offer) HasChannel() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Offer) SetChannel(v Channel) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewChannel sets the channel field to a newly
+// allocated Channel struct, preferring placement in s's segment.
+func (s Offer) NewChannel() (Channel, error) {
+	ss, err := NewChannel(capnp.Struct(s).Segment())
+	if err != nil {
+		return Channel{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Offer) Stamp() (Stamp, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Stamp(p.Struct()), err
+}
+
+func (s Offer) HasStamp() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Offer) SetStamp(v Stamp) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewStamp sets the stamp field to a newly
+// allocated Stamp struct, preferring placement in s's segment.
+func (s Offer) NewStamp() (Stamp, error) {
+	ss, err := NewStamp(capnp.Struct(s).Segment())
+	if err != nil {
+		return Stamp{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Offer) Sender() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Offer) SetSender(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Offer) Sequence() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Offer) SetSequence(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Offer) Receiver() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Offer) SetReceiver(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s Offer) Registration() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s Offer) SetRegistration(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
+
+func (s Offer) Logs() (SourceLog_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return SourceLog_List(p.List()), err
+}
+
+func (s Offer) HasLogs() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Offer) SetLogs(v SourceLog_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewLogs sets the logs field to a newly
+// allocated SourceLog_List, preferring placement in s's segment.
+func (s Offer) NewLogs(n int32) (SourceLog_List, error) {
+	l, err := NewSourceLog_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return SourceLog_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
+// Offer_List is a list of Offer.
+type Offer_List = capnp.StructList[Offer]
+
+// NewOffer creates a new list of Offer.
+func NewOffer_List(s *capnp.Segment, sz int32) (Offer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3}, sz)
+	return capnp.StructList[Offer](l), err
+}
+
+type Fault capnp.Struct
+
+// Fault_TypeID is the unique identifier for the type Fault.
+const Fault_TypeID = 0xdcd1fe2ecd344d82
+
+func NewFault(s *capnp.Segment) (Fault, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Fault(st), err
+}
+
+func NewRootFault(s *capnp.Segment) (Fault, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Fault(st), err
+}
+
+func ReadRootFault(msg *capnp.Message) (Fault, error) {
+	root, err := msg.Root()
+	return Fault(root.Struct()), err
+}
+
+func (s Fault) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Fault) DecodeFromPtr(p capnp.Ptr) Fault {
+	return Fault(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Fault) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Fault) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Fault) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Fault) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Fault) Code() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Fault) HasCode() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Fault) CodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Fault) SetCode(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Fault) Class() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Fault) HasClass() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Fault) ClassBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Fault) SetClass(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Fault) MessageField() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Fault) HasMessageField() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Fault) MessageFieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Fault) SetMessageField(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+// Fault_List is a list of Fault.
+type Fault_List = capnp.StructList[Fault]
+
+// NewFault creates a new list of Fault.
+func NewFault_List(s *capnp.Segment, sz int32) (Fault_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[Fault](l), err
+}
+
+type Verdict capnp.Struct
+
+// Verdict_TypeID is the unique identifier for the type Verdict.
+const Verdict_TypeID = 0xa2ffef6443083a8f
+
+func NewVerdict(s *capnp.Segment) (Verdict, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return Verdict(st), err
+}
+
+func NewRootVerdict(s *capnp.Segment) (Verdict, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return Verdict(st), err
+}
+
+func ReadRootVerdict(msg *capnp.Message) (Verdict, error) {
+	root, err := msg.Root()
+	return Verdict(root.Struct()), err
+}
+
+func (s Verdict) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Verdict) DecodeFromPtr(p capnp.Ptr) Verdict {
+	return Verdict(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Verdict) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Verdict) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Verdict) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Verdict) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Verdict) Standing() Standing {
+	return Standing(capnp.Struct(s).Uint16(0))
+}
+
+func (s Verdict) SetStanding(v Standing) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s Verdict) Receiver() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Verdict) SetReceiver(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Verdict) Epoch() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Verdict) SetEpoch(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s Verdict) Fault() (Fault, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Fault(p.Struct()), err
+}
+
+func (s Verdict) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Verdict) SetFault(v Fault) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewFault sets the fault field to a newly
+// allocated Fault struct, preferring placement in s's segment.
+func (s Verdict) NewFault() (Fault, error) {
+	ss, err := NewFault(capnp.Struct(s).Segment())
+	if err != nil {
+		return Fault{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// Verdict_List is a list of Verdict.
+type Verdict_List = capnp.StructList[Verdict]
+
+// NewVerdict creates a new list of Verdict.
+func NewVerdict_List(s *capnp.Segment, sz int32) (Verdict_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1}, sz)
+	return capnp.StructList[Verdict](l), err
+}
+
+type FailedRows capnp.Struct
+
+// FailedRows_TypeID is the unique identifier for the type FailedRows.
+const FailedRows_TypeID = 0xd616e70d30c247e7
+
+func NewFailedRows(s *capnp.Segment) (FailedRows, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return FailedRows(st), err
+}
+
+func NewRootFailedRows(s *capnp.Segment) (FailedRows, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return FailedRows(st), err
+}
+
+func ReadRootFailedRows(msg *capnp.Message) (FailedRows, error) {
+	root, err := msg.Root()
+	return FailedRows(root.Struct()), err
+}
+
+func (s FailedRows) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (FailedRows) DecodeFromPtr(p capnp.Ptr) FailedRows {
+	return FailedRows(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s FailedRows) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s FailedRows) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s FailedRows) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s FailedRows) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s FailedRows) Fault() (Fault, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Fault(p.Struct()), err
+}
+
+func (s FailedRows) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s FailedRows) SetFault(v Fault) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewFault sets the fault field to a newly
+// allocated Fault struct, preferring placement in s's segment.
+func (s FailedRows) NewFault() (Fault, error) {
+	ss, err := NewFault(capnp.Struct(s).Segment())
+	if err != nil {
+		return Fault{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s FailedRows) Rows() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s FailedRows) HasRows() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s FailedRows) SetRows(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+// FailedRows_List is a list of FailedRows.
+type FailedRows_List = capnp.StructList[FailedRows]
+
+// NewFailedRows creates a new list of FailedRows.
+func NewFailedRows_List(s *capnp.Segment, sz int32) (FailedRows_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[FailedRows](l), err
+}
+
+type Outcomes capnp.Struct
+
+// Outcomes_TypeID is the unique identifier for the type Outcomes.
+const Outcomes_TypeID = 0xc71496b9f4802321
+
+func NewOutcomes(s *capnp.Segment) (Outcomes, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Outcomes(st), err
+}
+
+func NewRootOutcomes(s *capnp.Segment) (Outcomes, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Outcomes(st), err
+}
+
+func ReadRootOutcomes(msg *capnp.Message) (Outcomes, error) {
+	root, err := msg.Root()
+	return Outcomes(root.Struct()), err
+}
+
+func (s Outcomes) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Outcomes) DecodeFromPtr(p capnp.Ptr) Outcomes {
+	return Outcomes(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Outcomes) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Outcomes) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Outcomes) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Outcomes) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Outcomes) Registration() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Outcomes) SetRegistration(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Outcomes) Succeeded() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Outcomes) HasSucceeded() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Outcomes) SetSucceeded(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s Outcomes) Failed() (FailedRows_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return FailedRows_List(p.List()), err
+}
+
+func (s Outcomes) HasFailed() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Outcomes) SetFailed(v FailedRows_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewFailed sets the failed field to a newly
+// allocated FailedRows_List, preferring placement in s's segment.
+func (s Outcomes) NewFailed(n int32) (FailedRows_List, error) {
+	l, err := NewFailedRows_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return FailedRows_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Outcomes_List is a list of Outcomes.
+type Outcomes_List = capnp.StructList[Outcomes]
+
+// NewOutcomes creates a new list of Outcomes.
+func NewOutcomes_List(s *capnp.Segment, sz int32) (Outcomes_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Outcomes](l), err
+}
+
+type Report capnp.Struct
+
+// Report_TypeID is the unique identifier for the type Report.
+const Report_TypeID = 0xd43ce2114cfcd175
+
+func NewReport(s *capnp.Segment) (Report, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Report(st), err
+}
+
+func NewRootReport(s *capnp.Segment) (Report, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Report(st), err
+}
+
+func ReadRootReport(msg *capnp.Message) (Report, error) {
+	root, err := msg.Root()
+	return Report(root.Struct()), err
+}
+
+func (s Report) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Report) DecodeFromPtr(p capnp.Ptr) Report {
+	return Report(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Report) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Report) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Report) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Report) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Report) Epoch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Report) SetEpoch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Report) Outcomes() (Outcomes_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Outcomes_List(p.List()), err
+}
+
+func (s Report) HasOutcomes() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Report) SetOutcomes(v Outcomes_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewOutcomes sets the outcomes field to a newly
+// allocated Outcomes_List, preferring placement in s's segment.
+func (s Report) NewOutcomes(n int32) (Outcomes_List, error) {
+	l, err := NewOutcomes_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Outcomes_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Report) Held() (capnp.UInt64List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.UInt64List(p.List()), err
+}
+
+func (s Report) HasHeld() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Report) SetHeld(v capnp.UInt64List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewHeld sets the held field to a newly
+// allocated capnp.UInt64List, preferring placement in s's segment.
+func (s Report) NewHeld(n int32) (capnp.UInt64List, error) {
+	l, err := capnp.NewUInt64List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt64List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Report_List is a list of Report.
+type Report_List = capnp.StructList[Report]
+
+// NewReport creates a new list of Report.
+func NewReport_List(s *capnp.Segment, sz int32) (Report_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Report](l), err
+}
+
+type AbandonedRows capnp.Struct
+
+// AbandonedRows_TypeID is the unique identifier for the type AbandonedRows.
+const AbandonedRows_TypeID = 0xf7a49b2bc2e2ee95
+
+func NewAbandonedRows(s *capnp.Segment) (AbandonedRows, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return AbandonedRows(st), err
+}
+
+func NewRootAbandonedRows(s *capnp.Segment) (AbandonedRows, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return AbandonedRows(st), err
+}
+
+func ReadRootAbandonedRows(msg *capnp.Message) (AbandonedRows, error) {
+	root, err := msg.Root()
+	return AbandonedRows(root.Struct()), err
+}
+
+func (s AbandonedRows) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (AbandonedRows) DecodeFromPtr(p capnp.Ptr) AbandonedRows {
+	return AbandonedRows(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s AbandonedRows) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s AbandonedRows) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s AbandonedRows) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s AbandonedRows) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s AbandonedRows) Registration() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s AbandonedRows) SetRegistration(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s AbandonedRows) Rows() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s AbandonedRows) HasRows() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s AbandonedRows) SetRows(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+// AbandonedRows_List is a list of AbandonedRows.
+type AbandonedRows_List = capnp.StructList[AbandonedRows]
+
+// NewAbandonedRows creates a new list of AbandonedRows.
+func NewAbandonedRows_List(s *capnp.Segment, sz int32) (AbandonedRows_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[AbandonedRows](l), err
+}
+
+type ReportAnswer capnp.Struct
+
+// ReportAnswer_TypeID is the unique identifier for the type ReportAnswer.
+const ReportAnswer_TypeID = 0xf59fe985abed1361
+
+func NewReportAnswer(s *capnp.Segment) (ReportAnswer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ReportAnswer(st), err
+}
+
+func NewRootReportAnswer(s *capnp.Segment) (ReportAnswer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ReportAnswer(st), err
+}
+
+func ReadRootReportAnswer(msg *capnp.Message) (ReportAnswer, error) {
+	root, err := msg.Root()
+	return ReportAnswer(root.Struct()), err
+}
+
+func (s ReportAnswer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ReportAnswer) DecodeFromPtr(p capnp.Ptr) ReportAnswer {
+	return ReportAnswer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ReportAnswer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ReportAnswer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ReportAnswer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ReportAnswer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ReportAnswer) Abandoned() (AbandonedRows_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return AbandonedRows_List(p.List()), err
+}
+
+func (s ReportAnswer) HasAbandoned() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ReportAnswer) SetAbandoned(v AbandonedRows_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewAbandoned sets the abandoned field to a newly
+// allocated AbandonedRows_List, preferring placement in s's segment.
+func (s ReportAnswer) NewAbandoned(n int32) (AbandonedRows_List, error) {
+	l, err := NewAbandonedRows_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return AbandonedRows_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// ReportAnswer_List is a list of ReportAnswer.
+type ReportAnswer_List = capnp.StructList[ReportAnswer]
+
+// NewReportAnswer creates a new list of ReportAnswer.
+func NewReportAnswer_List(s *capnp.Segment, sz int32) (ReportAnswer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ReportAnswer](l), err
+}
+
+type Interests capnp.Struct
+
+// Interests_TypeID is the unique identifier for the type Interests.
+const Interests_TypeID = 0xe3e80430938ba484
+
+func NewInterests(s *capnp.Segment) (Interests, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Interests(st), err
+}
+
+func NewRootInterests(s *capnp.Segment) (Interests, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Interests(st), err
+}
+
+func ReadRootInterests(msg *capnp.Message) (Interests, error) {
+	root, err := msg.Root()
+	return Interests(root.Struct()), err
+}
+
+func (s Interests) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Interests) DecodeFromPtr(p capnp.Ptr) Interests {
+	return Interests(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Interests) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Interests) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Interests) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Interests) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Interests) Version() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Interests) SetVersion(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Interests) Channels() (Channel_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Channel_List(p.List()), err
+}
+
+func (s Interests) HasChannels() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Interests) SetChannels(v Channel_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewChannels sets the channels field to a newly
+// allocated Channel_List, preferring placement in s's segment.
+func (s Interests) NewChannels(n int32) (Channel_List, error) {
+	l, err := NewChannel_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Channel_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// Interests_List is a list of Interests.
+type Interests_List = capnp.StructList[Interests]
+
+// NewInterests creates a new list of Interests.
+func NewInterests_List(s *capnp.Segment, sz int32) (Interests_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Interests](l), err
+}
+
+type Passage capnp.Struct
+
+// Passage_TypeID is the unique identifier for the type Passage.
+const Passage_TypeID = 0x8ab27c1ee92d294c
+
+func NewPassage(s *capnp.Segment) (Passage, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Passage(st), err
+}
+
+func NewRootPassage(s *capnp.Segment) (Passage, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return Passage(st), err
+}
+
+func ReadRootPassage(msg *capnp.Message) (Passage, error) {
+	root, err := msg.Root()
+	return Passage(root.Struct()), err
+}
+
+func (s Passage) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Passage) DecodeFromPtr(p capnp.Ptr) Passage {
+	return Passage(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Passage) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Passage) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Passage) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Passage) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Passage) Channel() (Channel, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Channel(p.Struct()), err
+}
+
+func (s Passage) HasChannel() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Passage) SetChannel(v Channel) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewChannel sets the channel field to a newly
+// allocated Channel struct, preferring placement in s's segment.
+func (s Passage) NewChannel() (Channel, error) {
+	ss, err := NewChannel(capnp.Struct(s).Segment())
+	if err != nil {
+		return Channel{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Passage) From() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Passage) HasFrom() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Passage) FromBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Passage) SetFrom(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Passage) To() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Passage) HasTo() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Passage) ToBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Passage) SetTo(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+// Passage_List is a list of Passage.
+type Passage_List = capnp.StructList[Passage]
+
+// NewPassage creates a new list of Passage.
+func NewPassage_List(s *capnp.Segment, sz int32) (Passage_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[Passage](l), err
+}
+
+type ListenerReading capnp.Struct
+
+// ListenerReading_TypeID is the unique identifier for the type ListenerReading.
+const ListenerReading_TypeID = 0x8c36815d0fadc13d
+
+func NewListenerReading(s *capnp.Segment) (ListenerReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
+	return ListenerReading(st), err
+}
+
+func NewRootListenerReading(s *capnp.Segment) (ListenerReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
+	return ListenerReading(st), err
+}
+
+func ReadRootListenerReading(msg *capnp.Message) (ListenerReading, error) {
+	root, err := msg.Root()
+	return ListenerReading(root.Struct()), err
+}
+
+func (s ListenerReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ListenerReading) DecodeFromPtr(p capnp.Ptr) ListenerReading {
+	return ListenerReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ListenerReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ListenerReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ListenerReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ListenerReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ListenerReading) Ingestor() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ListenerReading) HasIngestor() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ListenerReading) IngestorBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ListenerReading) SetIngestor(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ListenerReading) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s ListenerReading) HasNode() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ListenerReading) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s ListenerReading) SetNode(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s ListenerReading) Latest() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s ListenerReading) SetLatest(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+func (s ListenerReading) Mark() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s ListenerReading) SetMark(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+func (s ListenerReading) Busy() bool {
+	return capnp.Struct(s).Bit(128)
+}
+
+func (s ListenerReading) SetBusy(v bool) {
+	capnp.Struct(s).SetBit(128, v)
+}
+
+// ListenerReading_List is a list of ListenerReading.
+type ListenerReading_List = capnp.StructList[ListenerReading]
+
+// NewListenerReading creates a new list of ListenerReading.
+func NewListenerReading_List(s *capnp.Segment, sz int32) (ListenerReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2}, sz)
+	return capnp.StructList[ListenerReading](l), err
+}
+
+type Barrier capnp.Struct
+
+// Barrier_TypeID is the unique identifier for the type Barrier.
+const Barrier_TypeID = 0x9558f2503c442dc3
+
+func NewBarrier(s *capnp.Segment) (Barrier, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	return Barrier(st), err
+}
+
+func NewRootBarrier(s *capnp.Segment) (Barrier, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	return Barrier(st), err
+}
+
+func ReadRootBarrier(msg *capnp.Message) (Barrier, error) {
+	root, err := msg.Root()
+	return Barrier(root.Struct()), err
+}
+
+func (s Barrier) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Barrier) DecodeFromPtr(p capnp.Ptr) Barrier {
+	return Barrier(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Barrier) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Barrier) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Barrier) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Barrier) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Barrier) Window() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Barrier) HasWindow() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Barrier) WindowBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Barrier) SetWindow(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Barrier) Aligned() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Barrier) SetAligned(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s Barrier) Mark() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s Barrier) SetMark(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+func (s Barrier) Held() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s Barrier) SetHeld(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
+func (s Barrier) Floor() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s Barrier) SetFloor(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
+func (s Barrier) Listeners() (ListenerReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ListenerReading_List(p.List()), err
+}
+
+func (s Barrier) HasListeners() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Barrier) SetListeners(v ListenerReading_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewListeners sets the listeners field to a newly
+// allocated ListenerReading_List, preferring placement in s's segment.
+func (s Barrier) NewListeners(n int32) (ListenerReading_List, error) {
+	l, err := NewListenerReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ListenerReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Barrier) Passed() (Passage_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Passage_List(p.List()), err
+}
+
+func (s Barrier) HasPassed() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Barrier) SetPassed(v Passage_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewPassed sets the passed field to a newly
+// allocated Passage_List, preferring placement in s's segment.
+func (s Barrier) NewPassed(n int32) (Passage_List, error) {
+	l, err := NewPassage_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Passage_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
+// Barrier_List is a list of Barrier.
+type Barrier_List = capnp.StructList[Barrier]
+
+// NewBarrier creates a new list of Barrier.
+func NewBarrier_List(s *capnp.Segment, sz int32) (Barrier_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3}, sz)
+	return capnp.StructList[Barrier](l), err
+}
+
+type Probe capnp.Struct
+
+// Probe_TypeID is the unique identifier for the type Probe.
+const Probe_TypeID = 0xe3f42fa9c0e66de8
+
+func NewProbe(s *capnp.Segment) (Probe, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Probe(st), err
+}
+
+func NewRootProbe(s *capnp.Segment) (Probe, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Probe(st), err
+}
+
+func ReadRootProbe(msg *capnp.Message) (Probe, error) {
+	root, err := msg.Root()
+	return Probe(root.Struct()), err
+}
+
+func (s Probe) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Probe) DecodeFromPtr(p capnp.Ptr) Probe {
+	return Probe(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Probe) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Probe) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Probe) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Probe) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Probe) Channel() (Channel, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Channel(p.Struct()), err
+}
+
+func (s Probe) HasChannel() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Probe) SetChannel(v Channel) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewChannel sets the channel field to a newly
+// allocated Channel struct, preferring placement in s's segment.
+func (s Probe) NewChannel() (Channel, error) {
+	ss, err := NewChannel(capnp.Struct(s).Segment())
+	if err != nil {
+		return Channel{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Probe) Number() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Probe) SetNumber(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Probe) Barrier() (Barrier, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Barrier(p.Struct()), err
+}
+
+func (s Probe) HasBarrier() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Probe) SetBarrier(v Barrier) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewBarrier sets the barrier field to a newly
+// allocated Barrier struct, preferring placement in s's segment.
+func (s Probe) NewBarrier() (Barrier, error) {
+	ss, err := NewBarrier(capnp.Struct(s).Segment())
+	if err != nil {
+		return Barrier{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// Probe_List is a list of Probe.
+type Probe_List = capnp.StructList[Probe]
+
+// NewProbe creates a new list of Probe.
+func NewProbe_List(s *capnp.Segment, sz int32) (Probe_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Probe](l), err
+}
+
+type ProbeAnswer capnp.Struct
+
+// ProbeAnswer_TypeID is the unique identifier for the type ProbeAnswer.
+const ProbeAnswer_TypeID = 0xc9fe21057de73f17
+
+func NewProbeAnswer(s *capnp.Segment) (ProbeAnswer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ProbeAnswer(st), err
+}
+
+func NewRootProbeAnswer(s *capnp.Segment) (ProbeAnswer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ProbeAnswer(st), err
+}
+
+func ReadRootProbeAnswer(msg *capnp.Message) (ProbeAnswer, error) {
+	root, err := msg.Root()
+	return ProbeAnswer(root.Struct()), err
+}
+
+func (s ProbeAnswer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ProbeAnswer) DecodeFromPtr(p capnp.Ptr) ProbeAnswer {
+	return ProbeAnswer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ProbeAnswer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ProbeAnswer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ProbeAnswer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ProbeAnswer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ProbeAnswer) Barrier() (Barrier, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Barrier(p.Struct()), err
+}
+
+func (s ProbeAnswer) HasBarrier() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ProbeAnswer) SetBarrier(v Barrier) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewBarrier sets the barrier field to a newly
+// allocated Barrier struct, preferring placement in s's segment.
+func (s ProbeAnswer) NewBarrier() (Barrier, error) {
+	ss, err := NewBarrier(capnp.Struct(s).Segment())
+	if err != nil {
+		return Barrier{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// ProbeAnswer_List is a list of ProbeAnswer.
+type ProbeAnswer_List = capnp.StructList[ProbeAnswer]
+
+// NewProbeAnswer creates a new list of ProbeAnswer.
+func NewProbeAnswer_List(s *capnp.Segment, sz int32) (ProbeAnswer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ProbeAnswer](l), err
+}
+
+type SourceProgress capnp.Struct
+
+// SourceProgress_TypeID is the unique identifier for the type SourceProgress.
+const SourceProgress_TypeID = 0xc0adaddeabc41181
+
+func NewSourceProgress(s *capnp.Segment) (SourceProgress, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1})
+	return SourceProgress(st), err
+}
+
+func NewRootSourceProgress(s *capnp.Segment) (SourceProgress, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1})
+	return SourceProgress(st), err
+}
+
+func ReadRootSourceProgress(msg *capnp.Message) (SourceProgress, error) {
+	root, err := msg.Root()
+	return SourceProgress(root.Struct()), err
+}
+
+func (s SourceProgress) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SourceProgress) DecodeFromPtr(p capnp.Ptr) SourceProgress {
+	return SourceProgress(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SourceProgress) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SourceProgress) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SourceProgress) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SourceProgress) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SourceProgress) Ingestor() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s SourceProgress) HasIngestor() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s SourceProgress) IngestorBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s SourceProgress) SetIngestor(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s SourceProgress) Run() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s SourceProgress) SetRun(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s SourceProgress) Started() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s SourceProgress) SetStarted(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+func (s SourceProgress) Stalled() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s SourceProgress) SetStalled(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
+func (s SourceProgress) Latest() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s SourceProgress) SetLatest(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
+// SourceProgress_List is a list of SourceProgress.
+type SourceProgress_List = capnp.StructList[SourceProgress]
+
+// NewSourceProgress creates a new list of SourceProgress.
+func NewSourceProgress_List(s *capnp.Segment, sz int32) (SourceProgress_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1}, sz)
+	return capnp.StructList[SourceProgress](l), err
+}
+
+type Progresses capnp.Struct
+
+// Progresses_TypeID is the unique identifier for the type Progresses.
+const Progresses_TypeID = 0xf7ea50f83f90fec5
+
+func NewProgresses(s *capnp.Segment) (Progresses, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Progresses(st), err
+}
+
+func NewRootProgresses(s *capnp.Segment) (Progresses, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Progresses(st), err
+}
+
+func ReadRootProgresses(msg *capnp.Message) (Progresses, error) {
+	root, err := msg.Root()
+	return Progresses(root.Struct()), err
+}
+
+func (s Progresses) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Progresses) DecodeFromPtr(p capnp.Ptr) Progresses {
+	return Progresses(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Progresses) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Progresses) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Progresses) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Progresses) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Progresses) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Progresses) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Progresses) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Progresses) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Progresses) Sources() (SourceProgress_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return SourceProgress_List(p.List()), err
+}
+
+func (s Progresses) HasSources() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Progresses) SetSources(v SourceProgress_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewSources sets the sources field to a newly
+// allocated SourceProgress_List, preferring placement in s's segment.
+func (s Progresses) NewSources(n int32) (SourceProgress_List, error) {
+	l, err := NewSourceProgress_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return SourceProgress_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Progresses_List is a list of Progresses.
+type Progresses_List = capnp.StructList[Progresses]
+
+// NewProgresses creates a new list of Progresses.
+func NewProgresses_List(s *capnp.Segment, sz int32) (Progresses_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[Progresses](l), err
+}
+
+type BranchQuestion capnp.Struct
+
+// BranchQuestion_TypeID is the unique identifier for the type BranchQuestion.
+const BranchQuestion_TypeID = 0xd44d5059a3623bab
+
+func NewBranchQuestion(s *capnp.Segment) (BranchQuestion, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return BranchQuestion(st), err
+}
+
+func NewRootBranchQuestion(s *capnp.Segment) (BranchQuestion, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return BranchQuestion(st), err
+}
+
+func ReadRootBranchQuestion(msg *capnp.Message) (BranchQuestion, error) {
+	root, err := msg.Root()
+	return BranchQuestion(root.Struct()), err
+}
+
+func (s BranchQuestion) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (BranchQuestion) DecodeFromPtr(p capnp.Ptr) BranchQuestion {
+	return BranchQuestion(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s BranchQuestion) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s BranchQuestion) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s BranchQuestion) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s BranchQuestion) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s BranchQuestion) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s BranchQuestion) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s BranchQuestion) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s BranchQuestion) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s BranchQuestion) Branch() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s BranchQuestion) HasBranch() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s BranchQuestion) BranchBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s BranchQuestion) SetBranch(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s BranchQuestion) Keys() (Chunk_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Chunk_List(p.List()), err
+}
+
+func (s BranchQuestion) HasKeys() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s BranchQuestion) SetKeys(v Chunk_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewKeys sets the keys field to a newly
+// allocated Chunk_List, preferring placement in s's segment.
+func (s BranchQuestion) NewKeys(n int32) (Chunk_List, error) {
+	l, err := NewChunk_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Chunk_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
+// BranchQuestion_List is a list of BranchQuestion.
+type BranchQuestion_List = capnp.StructList[BranchQuestion]
+
+// NewBranchQuestion creates a new list of BranchQuestion.
+func NewBranchQuestion_List(s *capnp.Segment, sz int32) (BranchQuestion_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[BranchQuestion](l), err
+}
+
+type BranchAnswer capnp.Struct
+
+// BranchAnswer_TypeID is the unique identifier for the type BranchAnswer.
+const BranchAnswer_TypeID = 0xdb1f74c21b67a84c
+
+func NewBranchAnswer(s *capnp.Segment) (BranchAnswer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return BranchAnswer(st), err
+}
+
+func NewRootBranchAnswer(s *capnp.Segment) (BranchAnswer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return BranchAnswer(st), err
+}
+
+func ReadRootBranchAnswer(msg *capnp.Message) (BranchAnswer, error) {
+	root, err := msg.Root()
+	return BranchAnswer(root.Struct()), err
+}
+
+func (s BranchAnswer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (BranchAnswer) DecodeFromPtr(p capnp.Ptr) BranchAnswer {
+	return BranchAnswer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s BranchAnswer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s BranchAnswer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s BranchAnswer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s BranchAnswer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s BranchAnswer) Times() (capnp.Int64List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.Int64List(p.List()), err
+}
+
+func (s BranchAnswer) HasTimes() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s BranchAnswer) SetTimes(v capnp.Int64List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewTimes sets the times field to a newly
+// allocated capnp.Int64List, preferring placement in s's segment.
+func (s BranchAnswer) NewTimes(n int32) (capnp.Int64List, error) {
+	l, err := capnp.NewInt64List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.Int64List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// BranchAnswer_List is a list of BranchAnswer.
+type BranchAnswer_List = capnp.StructList[BranchAnswer]
+
+// NewBranchAnswer creates a new list of BranchAnswer.
+func NewBranchAnswer_List(s *capnp.Segment, sz int32) (BranchAnswer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[BranchAnswer](l), err
+}
+
+type Subject capnp.Struct
+
+// Subject_TypeID is the unique identifier for the type Subject.
+const Subject_TypeID = 0xf682353fca61cd37
+
+func NewSubject(s *capnp.Segment) (Subject, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Subject(st), err
+}
+
+func NewRootSubject(s *capnp.Segment) (Subject, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Subject(st), err
+}
+
+func ReadRootSubject(msg *capnp.Message) (Subject, error) {
+	root, err := msg.Root()
+	return Subject(root.Struct()), err
+}
+
+func (s Subject) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Subject) DecodeFromPtr(p capnp.Ptr) Subject {
+	return Subject(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Subject) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Subject) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Subject) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Subject) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Subject) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Subject) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Subject) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Subject) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// Subject_List is a list of Subject.
+type Subject_List = capnp.StructList[Subject]
+
+// NewSubject creates a new list of Subject.
+func NewSubject_List(s *capnp.Segment, sz int32) (Subject_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[Subject](l), err
+}
+
+type Moves capnp.Struct
+
+// Moves_TypeID is the unique identifier for the type Moves.
+const Moves_TypeID = 0xe38ca7ced1b59581
+
+func NewMoves(s *capnp.Segment) (Moves, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return Moves(st), err
+}
+
+func NewRootMoves(s *capnp.Segment) (Moves, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return Moves(st), err
+}
+
+func ReadRootMoves(msg *capnp.Message) (Moves, error) {
+	root, err := msg.Root()
+	return Moves(root.Struct()), err
+}
+
+func (s Moves) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Moves) DecodeFromPtr(p capnp.Ptr) Moves {
+	return Moves(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Moves) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Moves) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Moves) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Moves) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Moves) Count() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Moves) SetCount(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// Moves_List is a list of Moves.
+type Moves_List = capnp.StructList[Moves]
+
+// NewMoves creates a new list of Moves.
+func NewMoves_List(s *capnp.Segment, sz int32) (Moves_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[Moves](l), err
+}
+
+type Roll capnp.Struct
+
+// Roll_TypeID is the unique identifier for the type Roll.
+const Roll_TypeID = 0x95c23626e40d62f7
+
+func NewRoll(s *capnp.Segment) (Roll, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Roll(st), err
+}
+
+func NewRootRoll(s *capnp.Segment) (Roll, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Roll(st), err
+}
+
+func ReadRootRoll(msg *capnp.Message) (Roll, error) {
+	root, err := msg.Root()
+	return Roll(root.Struct()), err
+}
+
+func (s Roll) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Roll) DecodeFromPtr(p capnp.Ptr) Roll {
+	return Roll(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Roll) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Roll) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Roll) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Roll) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Roll) Term() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Roll) SetTerm(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Roll) Current() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Roll) SetCurrent(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// Roll_List is a list of Roll.
+type Roll_List = capnp.StructList[Roll]
+
+// NewRoll creates a new list of Roll.
+func NewRoll_List(s *capnp.Segment, sz int32) (Roll_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[Roll](l), err
+}
+
+type Attendance capnp.Struct
+
+// Attendance_TypeID is the unique identifier for the type Attendance.
+const Attendance_TypeID = 0xcd668a9c0150a82e
+
+func NewAttendance(s *capnp.Segment) (Attendance, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Attendance(st), err
+}
+
+func NewRootAttendance(s *capnp.Segment) (Attendance, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Attendance(st), err
+}
+
+func ReadRootAttendance(msg *capnp.Message) (Attendance, error) {
+	root, err := msg.Root()
+	return Attendance(root.Struct()), err
+}
+
+func (s Attendance) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Attendance) DecodeFromPtr(p capnp.Ptr) Attendance {
+	return Attendance(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Attendance) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Attendance) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Attendance) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Attendance) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Attendance) Run() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Attendance) SetRun(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Attendance) Arrivals() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Attendance) SetArrivals(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// Attendance_List is a list of Attendance.
+type Attendance_List = capnp.StructList[Attendance]
+
+// NewAttendance creates a new list of Attendance.
+func NewAttendance_List(s *capnp.Segment, sz int32) (Attendance_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[Attendance](l), err
+}
+
+type Pause capnp.Struct
+
+// Pause_TypeID is the unique identifier for the type Pause.
+const Pause_TypeID = 0xd6653e7dc6196e4b
+
+func NewPause(s *capnp.Segment) (Pause, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	return Pause(st), err
+}
+
+func NewRootPause(s *capnp.Segment) (Pause, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	return Pause(st), err
+}
+
+func ReadRootPause(msg *capnp.Message) (Pause, error) {
+	root, err := msg.Root()
+	return Pause(root.Struct()), err
+}
+
+func (s Pause) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Pause) DecodeFromPtr(p capnp.Ptr) Pause {
+	return Pause(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Pause) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Pause) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Pause) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Pause) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Pause) Number() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Pause) SetNumber(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Pause) Whole() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s Pause) SetWhole(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+func (s Pause) Relays() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Pause) HasRelays() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Pause) SetRelays(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewRelays sets the relays field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Pause) NewRelays(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Pause) Entities() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Pause) HasEntities() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Pause) SetEntities(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewEntities sets the entities field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Pause) NewEntities(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Pause) Forced() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Pause) HasForced() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Pause) SetForced(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewForced sets the forced field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Pause) NewForced(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
+// Pause_List is a list of Pause.
+type Pause_List = capnp.StructList[Pause]
+
+// NewPause creates a new list of Pause.
+func NewPause_List(s *capnp.Segment, sz int32) (Pause_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3}, sz)
+	return capnp.StructList[Pause](l), err
+}
+
+type Order capnp.Struct
+
+// Order_TypeID is the unique identifier for the type Order.
+const Order_TypeID = 0xd8ba12bafcfff1df
+
+func NewOrder(s *capnp.Segment) (Order, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2})
+	return Order(st), err
+}
+
+func NewRootOrder(s *capnp.Segment) (Order, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2})
+	return Order(st), err
+}
+
+func ReadRootOrder(msg *capnp.Message) (Order, error) {
+	root, err := msg.Root()
+	return Order(root.Struct()), err
+}
+
+func (s Order) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Order) DecodeFromPtr(p capnp.Ptr) Order {
+	return Order(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Order) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Order) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Order) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Order) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Order) Term() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Order) SetTerm(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Order) Number() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Order) SetNumber(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Order) Duty() Duty {
+	return Duty(capnp.Struct(s).Uint16(16))
+}
+
+func (s Order) SetDuty(v Duty) {
+	capnp.Struct(s).SetUint16(16, uint16(v))
+}
+
+func (s Order) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Order) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Order) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Order) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Order) Index() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s Order) SetIndex(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
+
+func (s Order) Base() uint64 {
+	return capnp.Struct(s).Uint64(32)
+}
+
+func (s Order) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(32, v)
+}
+
+func (s Order) Pause() (Pause, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Pause(p.Struct()), err
+}
+
+func (s Order) HasPause() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Order) SetPause(v Pause) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewPause sets the pause field to a newly
+// allocated Pause struct, preferring placement in s's segment.
+func (s Order) NewPause() (Pause, error) {
+	ss, err := NewPause(capnp.Struct(s).Segment())
+	if err != nil {
+		return Pause{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Order) Met() uint64 {
+	return capnp.Struct(s).Uint64(40)
+}
+
+func (s Order) SetMet(v uint64) {
+	capnp.Struct(s).SetUint64(40, v)
+}
+
+func (s Order) Busy() bool {
+	return capnp.Struct(s).Bit(144)
+}
+
+func (s Order) SetBusy(v bool) {
+	capnp.Struct(s).SetBit(144, v)
+}
+
+// Order_List is a list of Order.
+type Order_List = capnp.StructList[Order]
+
+// NewOrder creates a new list of Order.
+func NewOrder_List(s *capnp.Segment, sz int32) (Order_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2}, sz)
+	return capnp.StructList[Order](l), err
+}
+
+type Handover capnp.Struct
+
+// Handover_TypeID is the unique identifier for the type Handover.
+const Handover_TypeID = 0xae3ed29ebe23ac5e
+
+func NewHandover(s *capnp.Segment) (Handover, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1})
+	return Handover(st), err
+}
+
+func NewRootHandover(s *capnp.Segment) (Handover, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1})
+	return Handover(st), err
+}
+
+func ReadRootHandover(msg *capnp.Message) (Handover, error) {
+	root, err := msg.Root()
+	return Handover(root.Struct()), err
+}
+
+func (s Handover) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Handover) DecodeFromPtr(p capnp.Ptr) Handover {
+	return Handover(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Handover) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Handover) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Handover) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Handover) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Handover) Emitter() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Handover) HasEmitter() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Handover) EmitterBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Handover) SetEmitter(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Handover) Rows() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Handover) SetRows(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Handover) Unconfirmed() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Handover) SetUnconfirmed(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Handover) From() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s Handover) SetFrom(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
+func (s Handover) To() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s Handover) SetTo(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
+func (s Handover) Dropped() uint64 {
+	return capnp.Struct(s).Uint64(32)
+}
+
+func (s Handover) SetDropped(v uint64) {
+	capnp.Struct(s).SetUint64(32, v)
+}
+
+func (s Handover) Undelivered() uint64 {
+	return capnp.Struct(s).Uint64(40)
+}
+
+func (s Handover) SetUndelivered(v uint64) {
+	capnp.Struct(s).SetUint64(40, v)
+}
+
+// Handover_List is a list of Handover.
+type Handover_List = capnp.StructList[Handover]
+
+// NewHandover creates a new list of Handover.
+func NewHandover_List(s *capnp.Segment, sz int32) (Handover_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1}, sz)
+	return capnp.StructList[Handover](l), err
+}
+
+type Compliance capnp.Struct
+
+// Compliance_TypeID is the unique identifier for the type Compliance.
+const Compliance_TypeID = 0xf6039600f2da99d9
+
+func NewCompliance(s *capnp.Segment) (Compliance, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
+	return Compliance(st), err
+}
+
+func NewRootCompliance(s *capnp.Segment) (Compliance, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
+	return Compliance(st), err
+}
+
+func ReadRootCompliance(msg *capnp.Message) (Compliance, error) {
+	root, err := msg.Root()
+	return Compliance(root.Struct()), err
+}
+
+func (s Compliance) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Compliance) DecodeFromPtr(p capnp.Ptr) Compliance {
+	return Compliance(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Compliance) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Compliance) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Compliance) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Compliance) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Compliance) Run() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Compliance) SetRun(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Compliance) Stage() Stage {
+	return Stage(capnp.Struct(s).Uint16(8))
+}
+
+func (s Compliance) SetStage(v Stage) {
+	capnp.Struct(s).SetUint16(8, uint16(v))
+}
+
+func (s Compliance) Meeting() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Compliance) SetMeeting(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s Compliance) Busy() bool {
+	return capnp.Struct(s).Bit(80)
+}
+
+func (s Compliance) SetBusy(v bool) {
+	capnp.Struct(s).SetBit(80, v)
+}
+
+func (s Compliance) Waited() bool {
+	return capnp.Struct(s).Bit(81)
+}
+
+func (s Compliance) SetWaited(v bool) {
+	capnp.Struct(s).SetBit(81, v)
+}
+
+func (s Compliance) Widened() bool {
+	return capnp.Struct(s).Bit(82)
+}
+
+func (s Compliance) SetWidened(v bool) {
+	capnp.Struct(s).SetBit(82, v)
+}
+
+func (s Compliance) Outcome() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Compliance) HasOutcome() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Compliance) SetOutcome(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s Compliance) State() uint8 {
+	return capnp.Struct(s).Uint8(11)
+}
+
+func (s Compliance) SetState(v uint8) {
+	capnp.Struct(s).SetUint8(11, v)
+}
+
+func (s Compliance) Handovers() (Handover_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Handover_List(p.List()), err
+}
+
+func (s Compliance) HasHandovers() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Compliance) SetHandovers(v Handover_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewHandovers sets the handovers field to a newly
+// allocated Handover_List, preferring placement in s's segment.
+func (s Compliance) NewHandovers(n int32) (Handover_List, error) {
+	l, err := NewHandover_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Handover_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Compliance_List is a list of Compliance.
+type Compliance_List = capnp.StructList[Compliance]
+
+// NewCompliance creates a new list of Compliance.
+func NewCompliance_List(s *capnp.Segment, sz int32) (Compliance_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2}, sz)
+	return capnp.StructList[Compliance](l), err
+}
+
+type Question capnp.Struct
+
+// Question_TypeID is the unique identifier for the type Question.
+const Question_TypeID = 0xc31c6d0361060d09
+
+func NewQuestion(s *capnp.Segment) (Question, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Question(st), err
+}
+
+func NewRootQuestion(s *capnp.Segment) (Question, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Question(st), err
+}
+
+func ReadRootQuestion(msg *capnp.Message) (Question, error) {
+	root, err := msg.Root()
+	return Question(root.Struct()), err
+}
+
+func (s Question) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Question) DecodeFromPtr(p capnp.Ptr) Question {
+	return Question(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Question) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Question) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Question) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Question) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Question) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Question) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Question) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Question) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Question) Statement() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s Question) HasStatement() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Question) SetStatement(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+// Question_List is a list of Question.
+type Question_List = capnp.StructList[Question]
+
+// NewQuestion creates a new list of Question.
+func NewQuestion_List(s *capnp.Segment, sz int32) (Question_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[Question](l), err
+}
+
+type EdgeReading capnp.Struct
+
+// EdgeReading_TypeID is the unique identifier for the type EdgeReading.
+const EdgeReading_TypeID = 0xe2f73e8ae9ffe5b3
+
+func NewEdgeReading(s *capnp.Segment) (EdgeReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return EdgeReading(st), err
+}
+
+func NewRootEdgeReading(s *capnp.Segment) (EdgeReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return EdgeReading(st), err
+}
+
+func ReadRootEdgeReading(msg *capnp.Message) (EdgeReading, error) {
+	root, err := msg.Root()
+	return EdgeReading(root.Struct()), err
+}
+
+func (s EdgeReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (EdgeReading) DecodeFromPtr(p capnp.Ptr) EdgeReading {
+	return EdgeReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s EdgeReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s EdgeReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s EdgeReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s EdgeReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s EdgeReading) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s EdgeReading) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s EdgeReading) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s EdgeReading) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s EdgeReading) Sent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s EdgeReading) SetSent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s EdgeReading) Flow() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s EdgeReading) HasFlow() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s EdgeReading) SetFlow(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+// EdgeReading_List is a list of EdgeReading.
+type EdgeReading_List = capnp.StructList[EdgeReading]
+
+// NewEdgeReading creates a new list of EdgeReading.
+func NewEdgeReading_List(s *capnp.Segment, sz int32) (EdgeReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[EdgeReading](l), err
+}
+
+type NodeReading capnp.Struct
+
+// NodeReading_TypeID is the unique identifier for the type NodeReading.
+const NodeReading_TypeID = 0xbf6f453623c33575
+
+func NewNodeReading(s *capnp.Segment) (NodeReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2})
+	return NodeReading(st), err
+}
+
+func NewRootNodeReading(s *capnp.Segment) (NodeReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2})
+	return NodeReading(st), err
+}
+
+func ReadRootNodeReading(msg *capnp.Message) (NodeReading, error) {
+	root, err := msg.Root()
+	return NodeReading(root.Struct()), err
+}
+
+func (s NodeReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (NodeReading) DecodeFromPtr(p capnp.Ptr) NodeReading {
+	return NodeReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s NodeReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s NodeReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s NodeReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s NodeReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s NodeReading) Kind() uint8 {
+	return capnp.Struct(s).Uint8(0)
+}
+
+func (s NodeReading) SetKind(v uint8) {
+	capnp.Struct(s).SetUint8(0, v)
+}
+
+func (s NodeReading) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s NodeReading) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s NodeReading) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s NodeReading) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s NodeReading) MessageErrors() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s NodeReading) SetMessageErrors(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s NodeReading) GeneralErrors() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s NodeReading) SetGeneralErrors(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s NodeReading) Retained() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s NodeReading) SetRetained(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
+
+func (s NodeReading) Pressed() bool {
+	return capnp.Struct(s).Bit(8)
+}
+
+func (s NodeReading) SetPressed(v bool) {
+	capnp.Struct(s).SetBit(8, v)
+}
+
+func (s NodeReading) Edges() (EdgeReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return EdgeReading_List(p.List()), err
+}
+
+func (s NodeReading) HasEdges() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s NodeReading) SetEdges(v EdgeReading_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewEdges sets the edges field to a newly
+// allocated EdgeReading_List, preferring placement in s's segment.
+func (s NodeReading) NewEdges(n int32) (EdgeReading_List, error) {
+	l, err := NewEdgeReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return EdgeReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// NodeReading_List is a list of NodeReading.
+type NodeReading_List = capnp.StructList[NodeReading]
+
+// NewNodeReading creates a new list of NodeReading.
+func NewNodeReading_List(s *capnp.Segment, sz int32) (NodeReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2}, sz)
+	return capnp.StructList[NodeReading](l), err
+}
+
+type Wait capnp.Struct
+
+// Wait_TypeID is the unique identifier for the type Wait.
+const Wait_TypeID = 0x95257776666aa97b
+
+func NewWait(s *capnp.Segment) (Wait, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return Wait(st), err
+}
+
+func NewRootWait(s *capnp.Segment) (Wait, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return Wait(st), err
+}
+
+func ReadRootWait(msg *capnp.Message) (Wait, error) {
+	root, err := msg.Root()
+	return Wait(root.Struct()), err
+}
+
+func (s Wait) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Wait) DecodeFromPtr(p capnp.Ptr) Wait {
+	return Wait(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Wait) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Wait) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Wait) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Wait) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Wait) Channel() (Channel, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Channel(p.Struct()), err
+}
+
+func (s Wait) HasChannel() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Wait) SetChannel(v Channel) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewChannel sets the channel field to a newly
+// allocated Channel struct, preferring placement in s's segment.
+func (s Wait) NewChannel() (Channel, error) {
+	ss, err := NewChannel(capnp.Struct(s).Segment())
+	if err != nil {
+		return Channel{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Wait) From() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Wait) HasFrom() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Wait) FromBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Wait) SetFrom(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Wait) To() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Wait) HasTo() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Wait) ToBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Wait) SetTo(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s Wait) Duration() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s Wait) SetDuration(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+func (s Wait) Reason() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Wait) HasReason() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Wait) ReasonBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Wait) SetReason(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s Wait) Branch() (string, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return p.Text(), err
+}
+
+func (s Wait) HasBranch() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Wait) BranchBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return p.TextBytes(), err
+}
+
+func (s Wait) SetBranch(v string) error {
+	return capnp.Struct(s).SetText(4, v)
+}
+
+// Wait_List is a list of Wait.
+type Wait_List = capnp.StructList[Wait]
+
+// NewWait creates a new list of Wait.
+func NewWait_List(s *capnp.Segment, sz int32) (Wait_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	return capnp.StructList[Wait](l), err
+}
+
+type Viewer capnp.Struct
+
+// Viewer_TypeID is the unique identifier for the type Viewer.
+const Viewer_TypeID = 0xc583c756ed6f6755
+
+func NewViewer(s *capnp.Segment) (Viewer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return Viewer(st), err
+}
+
+func NewRootViewer(s *capnp.Segment) (Viewer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return Viewer(st), err
+}
+
+func ReadRootViewer(msg *capnp.Message) (Viewer, error) {
+	root, err := msg.Root()
+	return Viewer(root.Struct()), err
+}
+
+func (s Viewer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Viewer) DecodeFromPtr(p capnp.Ptr) Viewer {
+	return Viewer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Viewer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Viewer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Viewer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Viewer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Viewer) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Viewer) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Viewer) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Viewer) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Viewer) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Viewer) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Viewer) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Viewer) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Viewer) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Viewer) HasUser() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Viewer) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Viewer) SetUser(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s Viewer) Address() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Viewer) HasAddress() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Viewer) AddressBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Viewer) SetAddress(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s Viewer) Lost() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Viewer) SetLost(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// Viewer_List is a list of Viewer.
+type Viewer_List = capnp.StructList[Viewer]
+
+// NewViewer creates a new list of Viewer.
+func NewViewer_List(s *capnp.Segment, sz int32) (Viewer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	return capnp.StructList[Viewer](l), err
+}
+
+type Readings capnp.Struct
+
+// Readings_TypeID is the unique identifier for the type Readings.
+const Readings_TypeID = 0xfe658ae0915dfab9
+
+func NewReadings(s *capnp.Segment) (Readings, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	return Readings(st), err
+}
+
+func NewRootReadings(s *capnp.Segment) (Readings, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	return Readings(st), err
+}
+
+func ReadRootReadings(msg *capnp.Message) (Readings, error) {
+	root, err := msg.Root()
+	return Readings(root.Struct()), err
+}
+
+func (s Readings) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Readings) DecodeFromPtr(p capnp.Ptr) Readings {
+	return Readings(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Readings) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Readings) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Readings) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Readings) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Readings) Nodes() (NodeReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return NodeReading_List(p.List()), err
+}
+
+func (s Readings) HasNodes() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Readings) SetNodes(v NodeReading_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewNodes sets the nodes field to a newly
+// allocated NodeReading_List, preferring placement in s's segment.
+func (s Readings) NewNodes(n int32) (NodeReading_List, error) {
+	l, err := NewNodeReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return NodeReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Readings) Waits() (Wait_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Wait_List(p.List()), err
+}
+
+func (s Readings) HasWaits() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Readings) SetWaits(v Wait_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewWaits sets the waits field to a newly
+// allocated Wait_List, preferring placement in s's segment.
+func (s Readings) NewWaits(n int32) (Wait_List, error) {
+	l, err := NewWait_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Wait_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Readings) Viewers() (Viewer_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Viewer_List(p.List()), err
+}
+
+func (s Readings) HasViewers() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Readings) SetViewers(v Viewer_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewViewers sets the viewers field to a newly
+// allocated Viewer_List, preferring placement in s's segment.
+func (s Readings) NewViewers(n int32) (Viewer_List, error) {
+	l, err := NewViewer_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Viewer_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s Readings) Absent() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Readings) HasAbsent() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Readings) AbsentBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Readings) SetAbsent(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+// Readings_List is a list of Readings.
+type Readings_List = capnp.StructList[Readings]
+
+// NewReadings creates a new list of Readings.
+func NewReadings_List(s *capnp.Segment, sz int32) (Readings_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
+	return capnp.StructList[Readings](l), err
+}
+
+type Notice capnp.Struct
+
+// Notice_TypeID is the unique identifier for the type Notice.
+const Notice_TypeID = 0xbbdb3bd5a7125a44
+
+func NewNotice(s *capnp.Segment) (Notice, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
+	return Notice(st), err
+}
+
+func NewRootNotice(s *capnp.Segment) (Notice, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
+	return Notice(st), err
+}
+
+func ReadRootNotice(msg *capnp.Message) (Notice, error) {
+	root, err := msg.Root()
+	return Notice(root.Struct()), err
+}
+
+func (s Notice) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Notice) DecodeFromPtr(p capnp.Ptr) Notice {
+	return Notice(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Notice) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Notice) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Notice) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Notice) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Notice) Severity() uint8 {
+	return capnp.Struct(s).Uint8(0)
+}
+
+func (s Notice) SetSeverity(v uint8) {
+	capnp.Struct(s).SetUint8(0, v)
+}
+
+func (s Notice) Time() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s Notice) SetTime(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+func (s Notice) Last() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s Notice) SetLast(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
+func (s Notice) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Notice) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Notice) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Notice) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Notice) Code() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Notice) HasCode() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Notice) CodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Notice) SetCode(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Notice) Text() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Notice) HasText() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Notice) TextBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Notice) SetText(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+// Notice_List is a list of Notice.
+type Notice_List = capnp.StructList[Notice]
+
+// NewNotice creates a new list of Notice.
+func NewNotice_List(s *capnp.Segment, sz int32) (Notice_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
+	return capnp.StructList[Notice](l), err
+}
+
+type Notices capnp.Struct
+
+// Notices_TypeID is the unique identifier for the type Notices.
+const Notices_TypeID = 0xb1fa419c8f903280
+
+func NewNotices(s *capnp.Segment) (Notices, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Notices(st), err
+}
+
+func NewRootNotices(s *capnp.Segment) (Notices, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Notices(st), err
+}
+
+func ReadRootNotices(msg *capnp.Message) (Notices, error) {
+	root, err := msg.Root()
+	return Notices(root.Struct()), err
+}
+
+func (s Notices) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Notices) DecodeFromPtr(p capnp.Ptr) Notices {
+	return Notices(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Notices) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Notices) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Notices) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Notices) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Notices) Notices() (Notice_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Notice_List(p.List()), err
+}
+
+func (s Notices) HasNotices() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Notices) SetNotices(v Notice_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewNotices sets the notices field to a newly
+// allocated Notice_List, preferring placement in s's segment.
+func (s Notices) NewNotices(n int32) (Notice_List, error) {
+	l, err := NewNotice_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Notice_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// Notices_List is a list of Notices.
+type Notices_List = capnp.StructList[Notices]
+
+// NewNotices creates a new list of Notices.
+func NewNotices_List(s *capnp.Segment, sz int32) (Notices_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[Notices](l), err
 }

@@ -41,7 +41,7 @@ func Progress() *rapid.Generator[*record.Progress] {
 }
 
 // DrawProgress draws a value that nests freely for depth levels.
-func DrawProgress(t *rapid.T, _ int) *record.Progress {
+func DrawProgress(t *rapid.T, depth int) *record.Progress {
 	return &record.Progress{
 		Index:          rapid.Uint64().Draw(t, "Index"),
 		Term:           rapid.Uint64().Draw(t, "Term"),
@@ -50,6 +50,9 @@ func DrawProgress(t *rapid.T, _ int) *record.Progress {
 		IntakeRevision: rapid.Uint64().Draw(t, "IntakeRevision"),
 		Fence:          rapid.Int64().Draw(t, "Fence"),
 		UserRevision:   rapid.Uint64().Draw(t, "UserRevision"),
+		Cordoned: canonicaltest.List(t, "Cordoned", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Cordoned")
+		}),
 	}
 }
 
@@ -1175,6 +1178,39 @@ func DrawResourceRemoval(t *rapid.T, _ int) *record.ResourceRemoval {
 	}
 }
 
+// Reassignment draws values of any shape.
+func Reassignment() *rapid.Generator[*record.Reassignment] {
+	return rapid.Custom(func(t *rapid.T) *record.Reassignment {
+		return DrawReassignment(t, canonicaltest.Depth)
+	})
+}
+
+// DrawReassignment draws a value that nests freely for depth levels.
+func DrawReassignment(t *rapid.T, depth int) *record.Reassignment {
+	return &record.Reassignment{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
+			return *DrawScheduledNode(t, depth-1)
+		}),
+	}
+}
+
+// Cordoning draws values of any shape.
+func Cordoning() *rapid.Generator[*record.Cordoning] {
+	return rapid.Custom(func(t *rapid.T) *record.Cordoning {
+		return DrawCordoning(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCordoning draws a value that nests freely for depth levels.
+func DrawCordoning(t *rapid.T, _ int) *record.Cordoning {
+	return &record.Cordoning{
+		Node:     canonicaltest.Text().Draw(t, "Node"),
+		Cordoned: rapid.Bool().Draw(t, "Cordoned"),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1229,6 +1265,10 @@ func DrawScheduledNode(t *rapid.T, depth int) *record.ScheduledNode {
 		Former: canonicaltest.List(t, "Former", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Former")
 		}),
+		Listeners: canonicaltest.List(t, "Listeners", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Listeners")
+		}),
+		Failovers: rapid.Uint64().Draw(t, "Failovers"),
 	}
 }
 
@@ -1269,9 +1309,9 @@ func Effect() *rapid.Generator[record.Effect] {
 
 // DrawEffect draws a value that nests freely for depth levels.
 func DrawEffect(t *rapid.T, depth int) record.Effect {
-	variants := 12
+	variants := 13
 	if depth <= 0 {
-		variants = 11
+		variants = 12
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Effect") {
 	case 0:
@@ -1296,6 +1336,8 @@ func DrawEffect(t *rapid.T, depth int) record.Effect {
 		return DrawDomainRemoval(t, depth-1)
 	case 10:
 		return DrawResourceRemoval(t, depth-1)
+	case 11:
+		return DrawCordoning(t, depth-1)
 	default:
 		return DrawResourceImport(t, depth-1)
 	}
@@ -1310,9 +1352,9 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 16
+	variants := 17
 	if depth <= 0 {
-		variants = 4
+		variants = 5
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Command") {
 	case 0:
@@ -1324,26 +1366,28 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 3:
 		return DrawTakeover(t, depth-1)
 	case 4:
-		return DrawConfigure(t, depth-1)
+		return DrawReassignment(t, depth-1)
 	case 5:
-		return DrawEnrol(t, depth-1)
+		return DrawConfigure(t, depth-1)
 	case 6:
-		return DrawAdmit(t, depth-1)
+		return DrawEnrol(t, depth-1)
 	case 7:
-		return DrawRecord(t, depth-1)
+		return DrawAdmit(t, depth-1)
 	case 8:
-		return DrawFinish(t, depth-1)
+		return DrawRecord(t, depth-1)
 	case 9:
-		return DrawDiscard(t, depth-1)
+		return DrawFinish(t, depth-1)
 	case 10:
-		return DrawAdmitCommit(t, depth-1)
+		return DrawDiscard(t, depth-1)
 	case 11:
-		return DrawRecordEngagement(t, depth-1)
+		return DrawAdmitCommit(t, depth-1)
 	case 12:
-		return DrawFinishStep(t, depth-1)
+		return DrawRecordEngagement(t, depth-1)
 	case 13:
-		return DrawStoreReport(t, depth-1)
+		return DrawFinishStep(t, depth-1)
 	case 14:
+		return DrawStoreReport(t, depth-1)
+	case 15:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

@@ -92,6 +92,8 @@ struct Progress {
   # Retry fence; it never moves back (CC-011).
   userRevision @6 :UInt64;
   # Revision that last changed a user.
+  cordoned @7 :List(Text);
+  # Cluster nodes that get no new owners, in order.
 }
 
 struct User {
@@ -859,6 +861,24 @@ struct ResourceRemoval {
   # The resource.
 }
 
+struct Reassignment {
+  # Follows a change of the live cluster nodes in one domain, also in its frozen steps.
+  domain @0 :Text;
+  # The domain.
+  base @1 :UInt64;
+  # Revision of the domain that it was planned against.
+  nodes @2 :List(ScheduledNode);
+  # The placement of all nodes, in key order.
+}
+
+struct Cordoning {
+  # The effect of CORDON NODE and UNCORDON NODE.
+  node @0 :Text;
+  # The cluster node.
+  cordoned @1 :Bool;
+  # Whether it gets no new owners from now on.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -897,6 +917,10 @@ struct ScheduledNode {
   former @4 :List(Text);
   # Cluster nodes from which it was taken over. State under its name on any other node belongs to a
   # dropped namesake.
+  listeners @5 :List(Text);
+  # The cluster nodes that run it when every live node does; empty while only one is live.
+  failovers @6 :UInt64;
+  # How often it has lost its owner. A move that counts here waits for no pause.
 }
 
 struct DomainSchedule {
@@ -935,6 +959,7 @@ struct Effect {
     userChange @10 :UserChange;
     domainRemoval @11 :DomainRemoval;
     resourceRemoval @12 :ResourceRemoval;
+    cordoning @13 :Cordoning;
   }
 }
 
@@ -959,5 +984,6 @@ struct Command {
     freeze @14 :Freeze;
     storeReport @15 :StoreReport;
     takeover @16 :Takeover;
+    reassignment @17 :Reassignment;
   }
 }

@@ -342,12 +342,12 @@ type Progress capnp.Struct
 const Progress_TypeID = 0x8364db0c0f6f89f8
 
 func NewProgress(s *capnp.Segment) (Progress, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2})
 	return Progress(st), err
 }
 
 func NewRootProgress(s *capnp.Segment) (Progress, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2})
 	return Progress(st), err
 }
 
@@ -439,12 +439,36 @@ func (s Progress) SetUserRevision(v uint64) {
 	capnp.Struct(s).SetUint64(40, v)
 }
 
+func (s Progress) Cordoned() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Progress) HasCordoned() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Progress) SetCordoned(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewCordoned sets the cordoned field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Progress) NewCordoned(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
 // Progress_List is a list of Progress.
 type Progress_List = capnp.StructList[Progress]
 
 // NewProgress creates a new list of Progress.
 func NewProgress_List(s *capnp.Segment, sz int32) (Progress_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2}, sz)
 	return capnp.StructList[Progress](l), err
 }
 
@@ -7693,6 +7717,184 @@ func NewResourceRemoval_List(s *capnp.Segment, sz int32) (ResourceRemoval_List, 
 	return capnp.StructList[ResourceRemoval](l), err
 }
 
+type Reassignment capnp.Struct
+
+// Reassignment_TypeID is the unique identifier for the type Reassignment.
+const Reassignment_TypeID = 0xadd47f824ca73bcd
+
+func NewReassignment(s *capnp.Segment) (Reassignment, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Reassignment(st), err
+}
+
+func NewRootReassignment(s *capnp.Segment) (Reassignment, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Reassignment(st), err
+}
+
+func ReadRootReassignment(msg *capnp.Message) (Reassignment, error) {
+	root, err := msg.Root()
+	return Reassignment(root.Struct()), err
+}
+
+func (s Reassignment) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Reassignment) DecodeFromPtr(p capnp.Ptr) Reassignment {
+	return Reassignment(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Reassignment) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Reassignment) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Reassignment) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Reassignment) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Reassignment) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Reassignment) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Reassignment) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Reassignment) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Reassignment) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Reassignment) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Reassignment) Nodes() (ScheduledNode_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ScheduledNode_List(p.List()), err
+}
+
+func (s Reassignment) HasNodes() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Reassignment) SetNodes(v ScheduledNode_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewNodes sets the nodes field to a newly
+// allocated ScheduledNode_List, preferring placement in s's segment.
+func (s Reassignment) NewNodes(n int32) (ScheduledNode_List, error) {
+	l, err := NewScheduledNode_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ScheduledNode_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Reassignment_List is a list of Reassignment.
+type Reassignment_List = capnp.StructList[Reassignment]
+
+// NewReassignment creates a new list of Reassignment.
+func NewReassignment_List(s *capnp.Segment, sz int32) (Reassignment_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Reassignment](l), err
+}
+
+type Cordoning capnp.Struct
+
+// Cordoning_TypeID is the unique identifier for the type Cordoning.
+const Cordoning_TypeID = 0xdb4eafcf74a50778
+
+func NewCordoning(s *capnp.Segment) (Cordoning, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Cordoning(st), err
+}
+
+func NewRootCordoning(s *capnp.Segment) (Cordoning, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Cordoning(st), err
+}
+
+func ReadRootCordoning(msg *capnp.Message) (Cordoning, error) {
+	root, err := msg.Root()
+	return Cordoning(root.Struct()), err
+}
+
+func (s Cordoning) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Cordoning) DecodeFromPtr(p capnp.Ptr) Cordoning {
+	return Cordoning(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Cordoning) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Cordoning) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Cordoning) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Cordoning) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Cordoning) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Cordoning) HasNode() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Cordoning) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Cordoning) SetNode(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Cordoning) Cordoned() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Cordoning) SetCordoned(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// Cordoning_List is a list of Cordoning.
+type Cordoning_List = capnp.StructList[Cordoning]
+
+// NewCordoning creates a new list of Cordoning.
+func NewCordoning_List(s *capnp.Segment, sz int32) (Cordoning_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Cordoning](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -7865,12 +8067,12 @@ type ScheduledNode capnp.Struct
 const ScheduledNode_TypeID = 0x876ed40918639401
 
 func NewScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
 	return ScheduledNode(st), err
 }
 
 func NewRootScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
 	return ScheduledNode(st), err
 }
 
@@ -7997,13 +8199,43 @@ func (s ScheduledNode) NewFormer(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
 	return l, err
 }
+func (s ScheduledNode) Listeners() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return capnp.TextList(p.List()), err
+}
+
+func (s ScheduledNode) HasListeners() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s ScheduledNode) SetListeners(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewListeners sets the listeners field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s ScheduledNode) NewListeners(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+func (s ScheduledNode) Failovers() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ScheduledNode) SetFailovers(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
 
 // ScheduledNode_List is a list of ScheduledNode.
 type ScheduledNode_List = capnp.StructList[ScheduledNode]
 
 // NewScheduledNode creates a new list of ScheduledNode.
 func NewScheduledNode_List(s *capnp.Segment, sz int32) (ScheduledNode_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5}, sz)
 	return capnp.StructList[ScheduledNode](l), err
 }
 
@@ -8204,10 +8436,11 @@ const (
 	Effect_Which_userChange          Effect_Which = 10
 	Effect_Which_domainRemoval       Effect_Which = 11
 	Effect_Which_resourceRemoval     Effect_Which = 12
+	Effect_Which_cordoning           Effect_Which = 13
 )
 
 func (w Effect_Which) String() string {
-	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemoval"
+	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemovalcordoning"
 	switch w {
 	case Effect_Which_none:
 		return s[0:4]
@@ -8235,6 +8468,8 @@ func (w Effect_Which) String() string {
 		return s[149:162]
 	case Effect_Which_resourceRemoval:
 		return s[162:177]
+	case Effect_Which_cordoning:
+		return s[177:186]
 
 	}
 	return "Effect_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -8673,6 +8908,38 @@ func (s Effect) NewResourceRemoval() (ResourceRemoval, error) {
 	return ss, err
 }
 
+func (s Effect) Cordoning() (Cordoning, error) {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != cordoning")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Cordoning(p.Struct()), err
+}
+
+func (s Effect) HasCordoning() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Effect) SetCordoning(v Cordoning) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewCordoning sets the cordoning field to a newly
+// allocated Cordoning struct, preferring placement in s's segment.
+func (s Effect) NewCordoning() (Cordoning, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewCordoning(capnp.Struct(s).Segment())
+	if err != nil {
+		return Cordoning{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Effect_List is a list of Effect.
 type Effect_List = capnp.StructList[Effect]
 
@@ -8703,10 +8970,11 @@ const (
 	Command_Which_freeze           Command_Which = 14
 	Command_Which_storeReport      Command_Which = 15
 	Command_Which_takeover         Command_Which = 16
+	Command_Which_reassignment     Command_Which = 17
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeover"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignment"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -8742,6 +9010,8 @@ func (w Command_Which) String() string {
 		return s[111:122]
 	case Command_Which_takeover:
 		return s[122:130]
+	case Command_Which_reassignment:
+		return s[130:142]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -9303,6 +9573,38 @@ func (s Command) NewTakeover() (Takeover, error) {
 	ss, err := NewTakeover(capnp.Struct(s).Segment())
 	if err != nil {
 		return Takeover{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) Reassignment() (Reassignment, error) {
+	if capnp.Struct(s).Uint16(0) != 17 {
+		panic("Which() != reassignment")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Reassignment(p.Struct()), err
+}
+
+func (s Command) HasReassignment() bool {
+	if capnp.Struct(s).Uint16(0) != 17 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetReassignment(v Reassignment) error {
+	capnp.Struct(s).SetUint16(0, 17)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewReassignment sets the reassignment field to a newly
+// allocated Reassignment struct, preferring placement in s's segment.
+func (s Command) NewReassignment() (Reassignment, error) {
+	capnp.Struct(s).SetUint16(0, 17)
+	ss, err := NewReassignment(capnp.Struct(s).Segment())
+	if err != nil {
+		return Reassignment{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

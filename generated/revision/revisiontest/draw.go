@@ -1026,6 +1026,12 @@ func DrawPlacement(t *rapid.T, depth int) *revision.Placement {
 			return canonicaltest.Text().Draw(t, "Replicas")
 		}),
 		EveryNode: rapid.Bool().Draw(t, "EveryNode"),
+		Listeners: canonicaltest.List(t, "Listeners", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Listeners")
+		}),
+		Former: canonicaltest.List(t, "Former", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Former")
+		}),
 	}
 }
 

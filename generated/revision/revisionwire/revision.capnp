@@ -861,6 +861,10 @@ struct Placement {
   # State replicas.
   everyNode @2 :Bool;
   # Endpoint ingestors run on every live node.
+  listeners @3 :List(Text);
+  # The nodes that run a listener; empty while only one is live.
+  former @4 :List(Text);
+  # Earlier owners. They keep what they have saved.
 }
 
 struct BranchContract {

@@ -6682,12 +6682,12 @@ type Placement capnp.Struct
 const Placement_TypeID = 0xf89ad742f0e9ac5a
 
 func NewPlacement(s *capnp.Segment) (Placement, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return Placement(st), err
 }
 
 func NewRootPlacement(s *capnp.Segment) (Placement, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
 	return Placement(st), err
 }
 
@@ -6767,12 +6767,59 @@ func (s Placement) SetEveryNode(v bool) {
 	capnp.Struct(s).SetBit(0, v)
 }
 
+func (s Placement) Listeners() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Placement) HasListeners() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Placement) SetListeners(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewListeners sets the listeners field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Placement) NewListeners(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s Placement) Former() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Placement) HasFormer() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Placement) SetFormer(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewFormer sets the former field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Placement) NewFormer(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
 // Placement_List is a list of Placement.
 type Placement_List = capnp.StructList[Placement]
 
 // NewPlacement creates a new list of Placement.
 func NewPlacement_List(s *capnp.Segment, sz int32) (Placement_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
 	return capnp.StructList[Placement](l), err
 }
 

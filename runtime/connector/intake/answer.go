@@ -29,8 +29,6 @@ type tally struct {
 	Errors  []recordError `json:"errors"`
 	// Reason tells why the request failed apart from single records.
 	Reason string `json:"reason,omitempty"`
-	// Leader is the URL of the node that takes records, in a 503 of another one.
-	Leader string `json:"leader,omitempty"`
 	// Hosts and Paths are the known ones, in a 404.
 	Hosts []string `json:"hosts,omitempty"`
 	Paths []string `json:"paths,omitempty"`

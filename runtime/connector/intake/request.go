@@ -73,15 +73,9 @@ func (s *Server) answer(w http.ResponseWriter, r *http.Request) *stream {
 	return opened
 }
 
-var (
-	errStarting = errors.New("domains are still coming up")
-	errFollower = errors.New("this node does not lead the cluster")
-)
+var errStarting = errors.New("domains are still coming up")
 
 func (s *Server) route(w http.ResponseWriter, r *http.Request) *stream {
-	if s.refer(w, r) {
-		return nil
-	}
 	starting := s.Starting.Load()
 	found := s.table.await(r.Context(), r.Host, r.URL.EscapedPath(), r.TLS != nil)
 	switch {
@@ -100,21 +94,6 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) *stream {
 		s.post(w, r, found.sources)
 	}
 	return nil
-}
-
-// refer answers on a node that does not lead, and reports whether it did.
-func (s *Server) refer(w http.ResponseWriter, r *http.Request) bool {
-	if s.options.Elsewhere == nil {
-		return false
-	}
-	leader, away := s.options.Elsewhere(r.TLS != nil)
-	if leader != "" {
-		w.Header().Set("Nervix-Leader", leader)
-	}
-	if away {
-		tally{Leader: leader}.unavailable(w, time.Second, errFollower)
-	}
-	return away
 }
 
 // cancelKey finds the function that cancels the context of a connection.

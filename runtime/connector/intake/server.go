@@ -38,9 +38,6 @@ type Options struct {
 	Connections int
 	// Senders decides about credentials; nil accepts none.
 	Senders *Senders
-	// Elsewhere reports whether another node takes the records, and the URL of its listener if that is known.
-	// It is called for every request. Nil takes them here.
-	Elsewhere func(secure bool) (leader string, away bool)
 	// Metrics count requests and connections; nil exposes nothing.
 	Metrics *metric.Families
 	// Budget counts the memory of bodies; those that it has no room for are refused. Nil has room.

@@ -5,7 +5,7 @@
 # Raise it when the frames of runtime/interconnect change.
 framing: 1
 # Record packages that travel as opaque bytes, as in Raft entries. The fingerprint covers them too.
-carries: [record]
+carries: [record, statement, checkpoint]
 
 bounds:
   - {name: max_peers, value: 64, doc: The number of other nodes that a node connects to.}
@@ -125,3 +125,101 @@ operations:
     deadline: 30s
     limit_kib: 1
     records: [Content]
+  - name: relay_delivery
+    doc: Offers a batch to the receiver of a channel, and is answered with how far it has come.
+    form: delivery
+    quota: relay
+    deadline: 2s
+    limit_kib: 32768
+    records: [Offer, Verdict]
+  - name: relay_cancellation
+    doc: Withdraws an offer, unless its batch is admitted.
+    form: request
+    quota: cancellation
+    deadline: 1s
+    limit_kib: 16
+    records: [Offer, Verdict]
+  - name: relay_report
+    doc: Tells a sender the outcomes of its rows, and which are still held.
+    form: request
+    quota: terminal
+    deadline: 5s
+    limit_kib: 256
+    records: [Report, ReportAnswer]
+  - name: relay_interests
+    doc: Tells a node which relays are subscribed to.
+    form: event
+    quota: management
+    deadline: 2s
+    limit_kib: 1024
+    records: [Interests]
+  - name: relay_probe
+    doc: Carries a barrier upstream.
+    form: request
+    quota: management
+    deadline: 2s
+    limit_kib: 1024
+    records: [Probe, ProbeAnswer]
+  - name: relay_state_fetch
+    doc: Fetches the materialized rows of a relay from its owner, as bodies of batches behind their lengths in four bytes.
+    form: download
+    quota: bulk
+    deadline: 30s
+    limit_kib: 16
+    records: [Offer]
+  - name: source_progress
+    doc: Asks how far ingestors have come.
+    form: request
+    quota: progress
+    deadline: 2s
+    limit_kib: 256
+    records: [Progresses, Progresses]
+  - name: branch_ingestions
+    doc: Asks when branches were last ingested, before they expire.
+    form: request
+    quota: commands
+    deadline: 2s
+    limit_kib: 8192
+    records: [BranchQuestion, BranchAnswer]
+  - name: domain_flush
+    doc: Lets the tasks of a domain publish what they hold, for a node that stops.
+    form: request
+    quota: commands
+    deadline: 5s
+    limit_kib: 16
+    records: [Subject, Moves]
+  - name: roll_call
+    doc: Tells a node that the leader counts on it.
+    form: request
+    quota: admission
+    deadline: 1s
+    limit_kib: 1
+    records: [Roll, Attendance]
+  - name: domain_order
+    doc: Gives a node a duty, and is answered at its next meeting, at its end, or after a while.
+    form: request
+    quota: commands
+    deadline: 2s
+    limit_kib: 8192
+    records: [Order, Compliance]
+  - name: domain_question
+    doc: Asks the owner of a node to describe it. The answer is a record.Outcome.
+    form: request
+    quota: commands
+    deadline: 10s
+    limit_kib: 8192
+    records: [Question, Chunk]
+  - name: domain_readings
+    doc: Asks what a domain has done on a node.
+    form: request
+    quota: commands
+    deadline: 2s
+    limit_kib: 8192
+    records: [Subject, Readings]
+  - name: runtime_notices
+    doc: Carries events to the sessions of another node.
+    form: event
+    quota: management
+    deadline: 2s
+    limit_kib: 1024
+    records: [Notices]

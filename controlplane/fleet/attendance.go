@@ -1,0 +1,106 @@
+package fleet
+
+import (
+	"maps"
+	"slices"
+	"sync"
+	"time"
+
+	"nervix/controlplane/cluster"
+	"nervix/controlplane/consensus"
+	"nervix/controlplane/scheduler"
+	"nervix/runtime/forward"
+)
+
+// Attendance tells which members of the cluster are lost. It is safe for concurrent use.
+//
+// Package cluster calls a process unavailable that it does not know yet. That must not cost a node what it owns, so
+// such a node has one interval to appear. This covers its restart and that of the whole cluster (CP-391).
+type Attendance struct {
+	self       string
+	interval   time.Duration
+	membership func() consensus.Membership
+	peers      func() []cluster.Peer
+
+	mu sync.Mutex
+	// missed has the members that are not available, with the time since which they are missed.
+	missed map[string]time.Time
+}
+
+// NewAttendance returns the attendance as a node sees it. It must be asked regularly, to notice when a node is missed.
+func NewAttendance(self string, interval time.Duration, membership func() consensus.Membership, peers func() []cluster.Peer) *Attendance {
+	return &Attendance{self: self, interval: interval, membership: membership, peers: peers, missed: map[string]time.Time{}}
+}
+
+// member is a node with what is known of it.
+type member struct {
+	forward.Node
+	voter, available bool
+}
+
+// members lists all members by name, this node included.
+func (a *Attendance) members() (list []member) {
+	membership, peers, now := a.membership(), a.peers(), time.Now()
+	voters := map[string]bool{}
+	for _, m := range membership.Members {
+		voters[m.Node] = voters[m.Node] || membership.IsVoter(m.ID) // a node that replaces its store is a member twice
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	maps.DeleteFunc(a.missed, func(name string, _ time.Time) bool { _, is := voters[name]; return !is })
+	for _, name := range slices.Sorted(maps.Keys(voters)) {
+		var p cluster.Peer
+		if at := slices.IndexFunc(peers, func(p cluster.Peer) bool { return p.Node == name }); at >= 0 {
+			p = peers[at]
+		}
+		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name]}
+		// A new process answers probes before gossip counts it as live.
+		m.available = name == a.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < a.interval
+		m.Silent = !m.available || p.Health.Outcome == cluster.Failed
+		m.Lost = a.lost(name, m.available, p.Health, now)
+		list = append(list, m)
+	}
+	return list
+}
+
+func (a *Attendance) lost(name string, available bool, health cluster.Health, now time.Time) bool {
+	if available {
+		delete(a.missed, name)
+		return false
+	}
+	since, known := a.missed[name]
+	if !known {
+		since = now
+	}
+	if health.Outcome == cluster.Failed && health.Since.Before(since) {
+		since = health.Since
+	}
+	a.missed[name] = since
+	return now.Sub(since) >= a.interval
+}
+
+// Others lists the other members.
+func (a *Attendance) Others() (nodes []forward.Node) {
+	for _, m := range a.members() {
+		if m.Name != a.self {
+			nodes = append(nodes, m.Node)
+		}
+	}
+	return nodes
+}
+
+// Members returns the nodes that count for schedules. The live ones take part in every order.
+func (a *Attendance) Members() (members scheduler.Members) {
+	for _, m := range a.members() {
+		switch {
+		case !m.voter:
+		case m.Lost:
+			members.Away = append(members.Away, m.Name)
+		default:
+			if members.Live = append(members.Live, m.Name); m.available {
+				members.Eligible = append(members.Eligible, m.Name)
+			}
+		}
+	}
+	return members
+}

@@ -1,0 +1,110 @@
+package fleet
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"math/rand/v2"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"nervix/controlplane/application"
+	"nervix/controlplane/state"
+	"nervix/generated/operation"
+	"nervix/runtime/interconnect"
+)
+
+// Commands is what a fleet asks of the command service. *command.Service implements it.
+type Commands interface {
+	View() *state.View
+	Outdated(d *state.Domain) bool
+	Reassign(ctx context.Context, domain string) error
+	Reinstall(domain string)
+	Failure(domain string) error
+	ContentArrived()
+	// Attempt runs a part of the installation of a domain, unless that has ended this process too often.
+	Attempt(ctx context.Context, domain string, install func() error) error
+}
+
+// Config assembles the part of one node.
+type Config struct {
+	Self        string
+	Hub         *interconnect.Hub
+	Attendance  *Attendance
+	Application *application.Application
+	// Applied returns once this node has applied a log index.
+	Applied func(ctx context.Context, index uint64) error
+	// Reset ends all domains of this node and gives the application a new host.
+	Reset func(ctx context.Context)
+	// Current is told whether the leader has installed every domain here.
+	Current func(bool)
+	// Patience is how long the domains run on without a call of a leader.
+	Patience time.Duration
+	Logger   *slog.Logger
+}
+
+// Fleet is one node's part in the runtime of a cluster. It is safe for concurrent use.
+type Fleet struct {
+	config   Config
+	commands Commands
+	life     context.Context
+	end      context.CancelFunc
+	tasks    sync.WaitGroup
+
+	// The leader's side.
+	orders atomic.Uint64 // numbers them
+	notify chan struct{}
+	roster roster
+
+	// The side of every node.
+	arrivals atomic.Uint64
+	mu       sync.Mutex
+	run      uint64 // 0 while the domains end
+	term     uint64 // the latest one that was heard of
+	called   time.Time
+	duties   map[slot]*duty
+	working  sync.WaitGroup // of the duties of the run
+}
+
+// New returns a fleet that obeys nobody before Serve.
+func New(config Config) *Fleet {
+	f := &Fleet{config: config, notify: make(chan struct{}, 1), run: newRun(), duties: map[slot]*duty{}}
+	f.life, f.end = context.WithCancel(context.Background())
+	f.roster.reset()
+	return f
+}
+
+func newRun() uint64 { return rand.Uint64() | 1 }
+
+// Serve begins to obey the leader, until Close.
+func (f *Fleet) Serve(commands Commands) error {
+	f.commands = commands
+	f.tasks.Go(f.guard)
+	return errors.Join(
+		interconnect.HandleCall(f.config.Hub, operation.RollCall, f.attend),
+		interconnect.HandleCall(f.config.Hub, operation.DomainOrder, f.obey),
+	)
+}
+
+// Close ends all duties and waits for them. It may be called again.
+func (f *Fleet) Close() {
+	f.mu.Lock()
+	f.end()
+	f.mu.Unlock()
+	f.tasks.Wait()
+	f.working.Wait()
+}
+
+// ContentArrived lets the leader try the domains again that lacked the content of a resource here.
+func (f *Fleet) ContentArrived() { f.arrivals.Add(1) }
+
+// sleep returns false if the context ends before the time has passed.
+func sleep(ctx context.Context, d time.Duration) bool {
+	select {
+	case <-time.After(d):
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}

@@ -1,0 +1,215 @@
+package frontend
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"time"
+
+	"nervix/controlplane/inspect"
+	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/message"
+	"nervix/generated/model"
+	"nervix/generated/operation"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+	"nervix/runtime/forward"
+	"nervix/runtime/interconnect"
+)
+
+// Peers lead to the other nodes of a cluster.
+type Peers struct {
+	Self string
+	Hub  *interconnect.Hub
+	// Others lists the other members.
+	Others func() []forward.Node
+}
+
+// answering lists the other members that are worth a question.
+func (p *Peers) answering() (nodes []string) {
+	for _, node := range p.Others() {
+		if !node.Silent {
+			nodes = append(nodes, node.Name)
+		}
+	}
+	return nodes
+}
+
+// Serve answers the reads of the other nodes, and takes their notices.
+func (s *Server) Serve() error {
+	return errors.Join(
+		interconnect.HandleCall(s.Peers.Hub, operation.DomainQuestion, s.answerQuestion),
+		interconnect.HandleCall(s.Peers.Hub, operation.DomainReadings, s.answerReadings),
+		interconnect.HandleEvent(s.Peers.Hub, operation.RuntimeNotices, s.Notices.receive),
+	)
+}
+
+const (
+	// installPatience is how long a read waits for the first installation of its domain on this node of several.
+	installPatience = 5 * time.Second
+	installGlance   = 10 * time.Millisecond
+)
+
+// awaitDomain returns nil when the runtime of this node can answer for a domain.
+func (s *Server) awaitDomain(ctx context.Context, domain string) error {
+	if s.Peers == nil {
+		return s.Commands.AwaitDomain(ctx, domain)
+	}
+	view, err := s.read(ctx)
+	if err != nil {
+		return err
+	}
+	if _, err := view.Domain(domain); err != nil {
+		return err
+	}
+	if err := s.Commands.Down(domain); err != nil {
+		return err
+	}
+	limit := time.After(installPatience)
+	for tried, _ := s.Application.Installation(domain); !tried; tried, _ = s.Application.Installation(domain) {
+		select {
+		case <-time.After(installGlance):
+		case <-limit:
+			return &failure.DomainComingUp{Domain: domain}
+		case <-ctx.Done():
+			return ctx.Err()
+		}
+	}
+	return nil
+}
+
+// survey asks the other nodes what they know of a domain, or without one what waits in all. One that does not answer is left out.
+func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
+	if s.Peers == nil {
+		return nil
+	}
+	nodes := s.Peers.answering()
+	readings := make([]inspect.Reading, len(nodes))
+	var asking sync.WaitGroup
+	for i, node := range nodes {
+		asking.Go(func() {
+			if answer, err := interconnect.Call(ctx, s.Peers.Hub, node, operation.DomainReadings, &message.Subject{Domain: domain}); err == nil {
+				readings[i] = inspect.Reading{Node: node, Readings: answer}
+			}
+		})
+	}
+	asking.Wait()
+	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
+}
+
+func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject *message.Subject) (answer *message.Readings, err error) {
+	if subject.Domain == "" {
+		return &message.Readings{Waits: s.waits()}, nil
+	}
+	answer = &message.Readings{}
+	for _, v := range s.slowViewers(subject.Domain) {
+		answer.Viewers = append(answer.Viewers, message.Viewer(v))
+	}
+	if local := s.Application.Host().Domain(subject.Domain); local != nil {
+		answer.Waits = local.Snapshot().Waits()
+		answer.Nodes, err = local.Snapshot().Readings()
+	}
+	if _, fault := s.Application.Installation(subject.Domain); fault != nil {
+		answer.Absent = state.Failure(state.Faults(fault)).Error()
+	}
+	return answer, err
+}
+
+// waits returns what waits on this node, of all domains.
+func (s *Server) waits() (list []message.Wait) {
+	for _, d := range s.Commands.View().Domains() {
+		if local := s.Application.Host().Domain(d.Record.Name); local != nil {
+			list = append(list, local.Snapshot().Waits()...)
+		}
+	}
+	return list
+}
+
+// atOwner answers a read about a node of the graph on the cluster node that owns it.
+func (i immediate) atOwner(key model.Key, read statement.Statement) answer {
+	s := i.server
+	if s.Peers == nil {
+		return linesOf(s.describe(i.ctx, i.domain, read))
+	}
+	view, err := s.read(i.ctx)
+	if err != nil {
+		return answer{err: err}
+	}
+	owner := s.Peers.Self
+	if d, err := view.Domain(i.domain); err == nil && key.Kind != model.KindHashMap { // every node has the table
+		if entry := scheduler.Find(d.Schedule, key); entry != nil && !entry.EveryNode {
+			owner = entry.Primary
+		}
+	}
+	lines, answered, err := s.describeOn(i.ctx, owner, i.domain, read)
+	if !answered {
+		return answer{err: (&failure.OwnerUnreachable{Node: owner, Subject: key.Kind.Text() + " '" + key.Name + "'"}).WithCause(err)}
+	}
+	// A branch exists once a row of it has reached any node.
+	if err == nil && inspect.Missing(read, lines) {
+		for _, node := range append(s.Peers.answering(), s.Peers.Self) {
+			if other, _, err := s.describeOn(i.ctx, node, i.domain, read); err == nil && !inspect.Missing(read, other) {
+				return linesOf(other, nil)
+			}
+		}
+	}
+	return linesOf(lines, err)
+}
+
+// describeOn is describe on a cluster node.
+func (s *Server) describeOn(ctx context.Context, node, domain string, read statement.Statement) (_ []string, answered bool, _ error) {
+	if node == s.Peers.Self {
+		lines, err := s.describe(ctx, domain, read)
+		return lines, true, err
+	}
+	if !slices.Contains(s.Peers.answering(), node) {
+		return nil, false, &failure.PeerDeparted{Node: node}
+	}
+	encoded, err := statement.EncodeStatement(read)
+	if err != nil {
+		return nil, true, err
+	}
+	reply, err := interconnect.Call(ctx, s.Peers.Hub, node, operation.DomainQuestion, &message.Question{Domain: domain, Statement: encoded})
+	if err != nil {
+		return nil, errors.Is(err, failure.CodeRemoteFailed), err
+	}
+	outcome, err := record.DecodeOutcome(reply.Bytes)
+	if err != nil {
+		return nil, true, err
+	}
+	return outcome.Lines, true, state.Failure(outcome.Faults)
+}
+
+func (s *Server) answerQuestion(ctx context.Context, _ interconnect.Peer, question *message.Question) (*message.Chunk, error) {
+	read, err := statement.DecodeStatement(question.Statement)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := s.describe(ctx, question.Domain, read)
+	encoded, err := (&record.Outcome{Lines: lines, Faults: state.Faults(err)}).Encode()
+	return &message.Chunk{Bytes: encoded}, err
+}
+
+// describe answers DESCRIBE of a model, or SHOW of a state, from the runtime of this node.
+func (s *Server) describe(ctx context.Context, domain string, read statement.Statement) ([]string, error) {
+	if err := s.awaitDomain(ctx, domain); err != nil {
+		return nil, err
+	}
+	subject, err := s.subject(ctx, domain)
+	if err != nil {
+		return nil, err
+	}
+	switch read := read.(type) {
+	case *statement.ShowState:
+		return subject.State(read)
+	case *statement.DescribeModel:
+		if subject.Spread(read.Key) {
+			subject.Elsewhere = s.survey(ctx, domain)
+		}
+		return subject.Describe(read)
+	}
+	return nil, &failure.NotExecutable{Form: read.Form()}
+}

@@ -1,0 +1,79 @@
+package scheduler
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/record"
+)
+
+// gather puts a group that REQUIRE COLOCATION forms on one cluster node.
+func (p *placement) gather(keys []model.Key) error {
+	entries := make([]*record.ScheduledNode, len(keys))
+	for i, key := range keys {
+		entries[i] = Find(p.next, key)
+	}
+	host, err := p.hostOf(entries)
+	if p.repairing {
+		entries, err = slices.DeleteFunc(entries, func(n *record.ScheduledNode) bool { return n.Primary != "" }), nil
+	}
+	switch {
+	case err != nil || len(entries) == 0:
+		return err
+	case host == "":
+		return p.choose(entries...)
+	}
+	p.give(host, entries...)
+	return nil
+}
+
+// hostOf returns where the state of a group lies, or else most of its members; empty when it is free to go anywhere.
+// State does not move between cluster nodes, so a group with state on two of them cannot be joined.
+func (p *placement) hostOf(entries []*record.ScheduledNode) (string, error) {
+	var anchor *record.ScheduledNode
+	counts := map[string]int{}
+	for _, entry := range entries {
+		if entry.Primary == "" {
+			continue
+		}
+		switch counts[entry.Primary]++; {
+		case !p.hasState(entry.Key):
+		case anchor == nil:
+			anchor = entry
+		case anchor.Primary != entry.Primary:
+			return anchor.Primary, &failure.StateImmovable{
+				First: violation.Owner(anchor.Key), FirstNode: anchor.Primary, Second: violation.Owner(entry.Key), SecondNode: entry.Primary,
+			}
+		}
+	}
+	if anchor != nil {
+		return anchor.Primary, nil
+	}
+	hosts := slices.Sorted(maps.Keys(counts))
+	if len(hosts) > 1 {
+		hosts = slices.DeleteFunc(hosts, func(host string) bool { return !slices.Contains(p.members.Eligible, host) })
+	}
+	if len(hosts) == 0 {
+		return "", nil
+	}
+	return slices.MaxFunc(hosts, func(a, b string) int { return cmp.Compare(counts[a], counts[b]) }), nil
+}
+
+// hasState reports whether the owner of a node may have saved something for it.
+func (p *placement) hasState(key model.Key) bool {
+	if p.previous.StartVersion == 0 {
+		return false
+	}
+	switch m := p.model(key).(type) {
+	case *model.Relay:
+		return m.Materialized
+	case *model.Ingestor:
+		kafka, is := m.Source.(*model.KafkaSource)
+		return is && kafka.ConsumerGroup == nil
+	}
+	return key.Kind.IsStateful()
+}

@@ -1,0 +1,89 @@
+package scheduler
+
+import (
+	"cmp"
+	"slices"
+
+	"nervix/generated/model"
+	"nervix/generated/record"
+)
+
+// wishes are what speaks for each cluster node as an owner, the strongest reason first.
+type wishes []map[string]int
+
+// compare puts the better one of two cluster nodes first.
+func (w wishes) compare(a, b string) int {
+	for _, scores := range w {
+		if order := cmp.Compare(scores[b], scores[a]); order != 0 {
+			return order
+		}
+	}
+	return 0
+}
+
+// wishes returns those of nodes that get one owner: the placements by rank, the neighbours, and the default of the domain.
+func (p *placement) wishes(entries []*record.ScheduledNode) wishes {
+	if plain(p.model(entries[0].Key)) {
+		return p.near(entries[0].Key)
+	}
+	ranks := make(wishes, p.rules.Ranks())
+	for i := range ranks {
+		ranks[i] = map[string]int{}
+	}
+	copies, fallback := map[string]int{}, map[string]int{}
+	for _, entry := range entries {
+		ruled := map[string]int{}
+		for other, rule := range p.rules.Decided(entry.Key) {
+			partner := Find(p.next, other)
+			if ranks[rule.Rank][partner.Primary] += pull(rule.Policy); works(partner) {
+				ruled[partner.Primary]++
+			}
+		}
+		for _, node := range p.members.Eligible {
+			fallback[node] += pull(p.policy) * (p.owned[node] - ruled[node])
+		}
+		for _, relation := range slices.Concat(p.graph.Relations(entry.Key), p.graph.Met(entry.Key)) {
+			if relation.Kind == record.EdgeKindState {
+				copies[Find(p.next, relation.From).Primary]++
+				copies[Find(p.next, relation.To).Primary]++
+			}
+		}
+	}
+	// A reader needs no copy of a state where its relay is. A relay that has lost its owner finds its rows at a reader.
+	if entries[0].Key.Kind == model.KindRelay && entries[0].Failovers > 0 {
+		return slices.Concat(wishes{copies}, ranks, wishes{fallback})
+	}
+	return append(ranks, copies, fallback)
+}
+
+// pull tells whether a policy draws two nodes together or apart.
+func pull(policy model.PlacementPolicy) int {
+	switch policy {
+	case model.PlacementPolicyRequireColocation, model.PlacementPolicyPreferColocation:
+		return 1
+	case model.PlacementPolicySuggestSeparation:
+		return -1
+	case model.PlacementPolicyNeutral:
+	}
+	return 0
+}
+
+// near returns where the consumers of a relay run, and then its producers. On any other cluster node its batches would
+// cross twice.
+func (p *placement) near(relay model.Key) wishes {
+	consumers, producers := map[string]int{}, map[string]int{}
+	for _, relation := range p.graph.Met(relay) {
+		switch {
+		case !relation.Carries():
+		case relation.From == relay:
+			consumers[Find(p.next, relation.To).Primary]++
+		default:
+			producers[Find(p.next, relation.From).Primary]++
+		}
+	}
+	both := map[string]int{}
+	for _, node := range p.members.Eligible {
+		both[node] = min(consumers[node], 1) + min(producers[node], 1)
+	}
+	return wishes{both, consumers}
+}

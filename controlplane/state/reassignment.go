@@ -1,0 +1,91 @@
+package state
+
+import (
+	"errors"
+	"slices"
+
+	"nervix/controlplane/scheduler"
+	"nervix/generated/model"
+	"nervix/generated/record"
+)
+
+// reassign gives a domain the owners and listeners that the live cluster nodes allow. It needs no fence: a failover
+// cannot wait for a COMMIT that may wait for the lost node. The frozen steps of that COMMIT follow in the same write.
+func (w *work) reassign(c *record.Reassignment) (Answer, error) {
+	d, err := w.Domain(c.Domain)
+	if err != nil || d.Record.Revision != c.Base {
+		return Answer{Stale: true}, nil
+	}
+	changed := map[model.Key][2]record.ScheduledNode{}
+	for i, after := range c.Nodes {
+		if before := d.Record.Nodes[i]; !before.Equal(&after) {
+			changed[after.Key] = [2]record.ScheduledNode{before, after}
+		}
+	}
+	follow := func(nodes []record.ScheduledNode) {
+		for i := range nodes {
+			if change, moves := changed[nodes[i].Key]; moves && change[0].Primary == nodes[i].Primary {
+				nodes[i] = *change[1].Clone()
+			}
+		}
+	}
+	steps, former := w.pendingSteps(), &work{View: w.fork()}
+	r := d.Record.Clone()
+	r.Revision, r.Nodes = w.change(), c.Nodes
+	if err := w.putDomain(r, d.Schedule.Models); err != nil {
+		return Answer{}, err
+	}
+	return Answer{}, w.replace(slices.DeleteFunc(steps, func(s *record.Step) bool { return domainOf(s.Effect) != c.Domain }), former, follow)
+}
+
+// replace changes the placements of frozen steps.
+func (w *work) replace(steps []*record.Step, former *work, change func([]record.ScheduledNode)) error {
+	for _, s := range steps {
+		s = s.Clone()
+		change(placementOf(s.Effect))
+		if s.Replaced != nil {
+			change(s.Replaced.Change.Nodes)
+		}
+		if err := errors.Join(w.keepRestorable(s.Replaced, former), w.putStep(s)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// domainOf returns the domain of an effect with a placement.
+func domainOf(effect record.Effect) string {
+	switch c := effect.(type) {
+	case *record.ModelChange:
+		return c.Domain
+	case *record.LifecycleChange:
+		return c.Domain
+	case *record.DomainAlteration:
+		return c.Domain
+	}
+	return ""
+}
+
+// Load returns scheduler.Members.Load for a domain.
+func (v *View) Load(domain string) map[string]int {
+	load := map[string]int{}
+	for _, d := range v.Domains() {
+		if d.Record.Name != domain {
+			scheduler.Load(d.Schedule, load)
+		}
+	}
+	return load
+}
+
+// VisitCordoning keeps new owners away from a cluster node, or lets them come again.
+func (e *effects) VisitCordoning(c *record.Cordoning) error {
+	cordoned := slices.DeleteFunc(slices.Clone(e.Cordoned), func(node string) bool { return node == c.Node })
+	if c.Cordoned {
+		cordoned = append(cordoned, c.Node)
+		slices.Sort(cordoned)
+	}
+	if e.Cordoned = cordoned; len(cordoned) == 0 {
+		e.Cordoned = nil
+	}
+	return nil
+}

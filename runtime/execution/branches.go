@@ -1,0 +1,103 @@
+package execution
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"nervix/generated/message"
+	"nervix/generated/operation"
+	"nervix/runtime/branch"
+	"nervix/runtime/clock"
+	"nervix/runtime/interconnect"
+)
+
+const (
+	// questionBytes bounds the keys that one question to another node names.
+	questionBytes = 256 << 10
+	// expiryShare bounds the questions: one TTL holds no more than so many, unless branches are left over.
+	expiryShare = 64
+)
+
+// expireBranches evicts idle branches; it wakes when the next one could be due.
+func (d *Domain) expireBranches(ctx context.Context) {
+	timer := time.NewTimer(0)
+	defer timer.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-timer.C:
+		case <-d.rescan:
+		}
+		wait := d.config.BranchScan
+		current := d.snapshot.Load()
+		for _, registry := range current.Branches {
+			now := d.clock.Now()
+			gone, next := d.expire(ctx, current, registry, now)
+			d.evicted(gone)
+			if next > 0 {
+				wait = min(wait, d.clock.Until(clock.Add(now, int64(next))))
+			}
+		}
+		timer.Reset(max(wait, time.Millisecond))
+	}
+}
+
+// expire is branch.Registry.Expire for a branch that other cluster nodes may ingest too.
+func (d *Domain) expire(ctx context.Context, s *Snapshot, registry *branch.Registry, now int64) ([]branch.Eviction, time.Duration) {
+	if s.layout == nil {
+		return registry.Expire(now)
+	}
+	keys, more := registry.Idle(now, questionBytes)
+	gone := registry.ExpireIdle(now, keys, d.ingestions(ctx, s, registry.Name(), keys))
+	if more {
+		return gone, 1
+	}
+	return gone, max(time.Duration(registry.NextIdle(now)), time.Duration(registry.TTL()/expiryShare), 1)
+}
+
+// ingestions returns when the other nodes have last ingested branches. One that does not answer has no say.
+func (d *Domain) ingestions(ctx context.Context, s *Snapshot, name string, keys []string) []int64 {
+	if len(keys) == 0 {
+		return nil
+	}
+	port, question := d.config.Peers.port, &message.BranchQuestion{Domain: s.Revision.Domain, Branch: name}
+	for _, key := range keys {
+		question.Keys = append(question.Keys, message.Chunk{Bytes: []byte(key)})
+	}
+	times := slices.Repeat([]int64{branch.Unknown}, len(keys))
+	for _, other := range s.layout.others() {
+		if port.Node(other).Silent {
+			continue
+		}
+		if answer, err := interconnect.Call(ctx, port.Hub(), other, operation.BranchIngestions, question); err == nil && len(answer.Times) == len(keys) {
+			for i, at := range answer.Times {
+				times[i] = max(times[i], at)
+			}
+		}
+	}
+	return times
+}
+
+// evicted tells every node to forget branches.
+func (d *Domain) evicted(gone []branch.Eviction) {
+	if len(gone) == 0 {
+		return
+	}
+	keys := make([]*branch.Key, len(gone))
+	for i, eviction := range gone {
+		keys[i] = eviction.Key
+	}
+	d.countEvictions(gone)
+	current := d.snapshot.Load()
+	for _, r := range current.Relays {
+		if state := r.State(); state != nil {
+			state.Drop(keys)
+		}
+		r.Meter.Depths.Drop(keys)
+	}
+	for _, task := range current.Tasks {
+		task.Drop(keys)
+	}
+}

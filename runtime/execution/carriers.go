@@ -1,0 +1,159 @@
+package execution
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"nervix/generated/message"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/forward"
+	"nervix/runtime/node"
+	"nervix/runtime/relay"
+)
+
+// carriers are the tasks that take the batches of a graph to other cluster nodes, and from them. A snapshot never
+// changes its own.
+type carriers struct {
+	outlets map[forward.Channel]*node.Outlet
+	inlets  map[forward.Channel]*node.Inlet
+}
+
+// tasks lists those whose channels are chosen: inlets first, as rows pass them.
+func (c carriers) tasks(chosen func(forward.Channel) bool) (tasks []*node.Task) {
+	for channel, inlet := range c.inlets {
+		if chosen(channel) {
+			tasks = append(tasks, inlet.Task)
+		}
+	}
+	for channel, outlet := range c.outlets {
+		if chosen(channel) {
+			tasks = append(tasks, outlet.Task)
+		}
+	}
+	return tasks
+}
+
+func (c carriers) all() []*node.Task { return c.tasks(func(forward.Channel) bool { return true }) }
+
+// without lists the tasks that the others do not have.
+func (c carriers) without(others carriers) []*node.Task {
+	theirs := map[*node.Task]bool{}
+	for _, task := range others.all() {
+		theirs[task] = true
+	}
+	return slices.DeleteFunc(c.all(), func(task *node.Task) bool { return theirs[task] })
+}
+
+// carry returns the carriers of a revision. Those of the present one stay where their channel does, so that a change
+// keeps the order and the queues of the relays that it does not touch.
+func (d *Domain) carry(env *node.Environment, l *layout, present carriers) carriers {
+	if l == nil || env.Revision.Mode != revision.BuildModeRunning {
+		return carriers{}
+	}
+	port, next := d.config.Peers.port, carriers{map[forward.Channel]*node.Outlet{}, map[forward.Channel]*node.Inlet{}}
+	out, in := l.channels()
+	for c := range out {
+		if next.outlets[c] = present.outlets[c]; next.outlets[c] == nil {
+			next.outlets[c] = node.NewOutlet(env, port, c, d.isHurried)
+		}
+		next.outlets[c].Serve(l.needsBehind(c.Relay))
+	}
+	for c := range in {
+		if next.inlets[c] = present.inlets[c]; next.inlets[c] == nil {
+			next.inlets[c] = node.NewInlet(env, port, c, env.Relay(c.Relay), env.Shape(c.Relay))
+		}
+	}
+	return next
+}
+
+// run starts the tasks that the present snapshot adds, and ends the carriers that it has no more.
+//
+// Invariant: a relay never lacks a consumer of its revision, because it would acknowledge rows without it. So new
+// tasks attach before old carriers leave, and other nodes learn of the revision in between. That makes a failover
+// safe without a pause.
+func (d *Domain) run(tasks []*node.Task) {
+	s := d.snapshot.Load()
+	tasks = slices.Concat(tasks, s.carriers.without(d.running))
+	for _, task := range tasks {
+		task.Attach()
+	}
+	if s.layout != nil && s.Revision.Mode == revision.BuildModeRunning {
+		d.route(s)
+		d.views.follow(s)
+		d.config.Peers.port.Install(s.Revision.Domain, message.Stamp{Source: s.Revision.SourceDigest, Revision: s.Revision.ClusterRevision})
+		d.copyStates(s)
+	}
+	for _, task := range d.running.without(s.carriers) {
+		task.Stop(ack.ErrStopped)
+	}
+	d.running = s.carriers
+	for _, task := range tasks {
+		task.Start()
+	}
+}
+
+// route lets the producers of every relay reach its owner.
+func (d *Domain) route(s *Snapshot) {
+	for name, r := range s.Relays {
+		outlet := s.carriers.outlets[forward.Channel{Domain: s.Revision.Domain, Relay: name, Role: message.RoleProduced, Peer: s.layout.owners[name]}]
+		switch {
+		case s.layout.owns(name):
+			r.Route(nil)
+		case outlet != nil:
+			r.Route(outlet.Inbox())
+		default:
+			r.Route(nowhere{})
+		}
+	}
+}
+
+// nowhere stands for the way to the owner of a relay that has no producer on this node.
+type nowhere struct{}
+
+// Publish implements relay.Publisher.
+func (nowhere) Publish(_ context.Context, b *batch.Batch) error {
+	b.Acks.Resolve(relay.ErrClosed)
+	return relay.ErrClosed
+}
+
+// copyStates brings the copies of materialized relays up to date. A copy whose node has become the owner is all there is.
+func (d *Domain) copyStates(s *Snapshot) {
+	for c, inlet := range s.carriers.inlets {
+		if c.Role == message.RoleRouted {
+			inlet.CopyState()
+		}
+	}
+	for name, r := range s.Relays {
+		if state := r.State(); state != nil && s.layout.owns(name) {
+			state.Complete()
+		}
+	}
+}
+
+// isHurried reports whether a drain waits for the outlets.
+func (d *Domain) isHurried() bool { return d.hurries.Load() > 0 }
+
+// hurry keeps outlets from waiting for lost nodes until the returned function is called.
+func (d *Domain) hurry() (done func()) {
+	d.hurries.Add(1)
+	return func() { d.hurries.Add(-1) }
+}
+
+// all lists the tasks of the graph, its carriers and those of its subscriptions.
+func (d *Domain) all() []*node.Task {
+	s := d.snapshot.Load()
+	if s.layout == nil {
+		return s.Tasks
+	}
+	return slices.Concat(s.Tasks, s.carriers.all(), d.views.tasks())
+}
+
+// shutInlets stops the admission of all batches from other nodes.
+func (d *Domain) shutInlets(ctx context.Context) {
+	for _, inlet := range slices.AppendSeq(d.views.inlets(), maps.Values(d.running.inlets)) {
+		_ = inlet.Receiver.Shut(ctx) // it is shut also when the wait ends
+	}
+}

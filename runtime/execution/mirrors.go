@@ -1,0 +1,89 @@
+package execution
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"nervix/generated/message"
+	"nervix/generated/operation"
+	"nervix/runtime/connector"
+	"nervix/runtime/interconnect"
+	"nervix/runtime/node"
+	"nervix/runtime/watermark"
+)
+
+// mirrors are the sources of other cluster nodes that windows and correlators of this one depend on: by node, then by
+// ingestor.
+type mirrors map[string]map[string]*watermark.Mirror
+
+// mirror tells the tasks of a snapshot their sources on all nodes, and returns the mirrors among those.
+func (s *Snapshot) mirror(present mirrors) mirrors {
+	if s.layout == nil {
+		return nil
+	}
+	next := mirrors{}
+	for _, f := range s.layout.flows {
+		found, runs := s.byID[f.identity]
+		if !runs || s.layout.needs[f.identity] == 0 {
+			continue
+		}
+		var sources []node.Source
+		for _, ingestor := range s.layout.ingestorsBefore(f) {
+			for _, host := range s.layout.hosts[ingestor] {
+				if local, runs := s.byID[ingestor]; host != s.layout.self {
+					sources = append(sources, node.Source{Name: ingestor.Name, Progress: next.take(present, host, ingestor.Name)})
+				} else if runs {
+					sources = append(sources, node.Source{Name: ingestor.Name, Progress: local.task.Progress()})
+				}
+			}
+		}
+		found.task.Follow(sources)
+	}
+	return next
+}
+
+// take returns the mirror of a source, which is the present one if there is one.
+func (m mirrors) take(present mirrors, host, ingestor string) *watermark.Mirror {
+	if m[host] == nil {
+		m[host] = map[string]*watermark.Mirror{}
+	}
+	if m[host][ingestor] == nil {
+		if m[host][ingestor] = present[host][ingestor]; m[host][ingestor] == nil {
+			m[host][ingestor] = watermark.NewMirror(ingestor)
+		}
+	}
+	return m[host][ingestor]
+}
+
+// watchSources keeps the mirrors up to date.
+func (d *Domain) watchSources(ctx context.Context) {
+	for running := true; running; running = connector.Pause(ctx, node.MirrorInterval) {
+		s := d.snapshot.Load()
+		var round sync.WaitGroup
+		for host, of := range s.mirrors {
+			round.Go(func() { d.askSources(ctx, s.Revision.Domain, host, of) })
+		}
+		round.Wait()
+	}
+}
+
+func (d *Domain) askSources(ctx context.Context, domain, host string, of map[string]*watermark.Mirror) {
+	question := &message.Progresses{Domain: domain}
+	for _, mirror := range of {
+		question.Sources = append(question.Sources, mirror.Question())
+	}
+	var answers []message.SourceProgress
+	ctx, cancel := context.WithTimeout(ctx, 2*node.MirrorInterval)
+	defer cancel()
+	if answer, err := interconnect.Call(ctx, d.config.Peers.port.Hub(), host, operation.SourceProgress, question); err == nil {
+		answers = answer.Sources
+	}
+	for _, asked := range question.Sources {
+		var told *message.SourceProgress
+		if at := slices.IndexFunc(answers, func(a message.SourceProgress) bool { return a.Ingestor == asked.Ingestor }); at >= 0 {
+			told = &answers[at]
+		}
+		of[asked.Ingestor].Hear(d.clock.Now(), asked, told)
+	}
+}

@@ -1,0 +1,168 @@
+package execution
+
+import (
+	"maps"
+	"slices"
+
+	"nervix/generated/message"
+	"nervix/generated/revision"
+	"nervix/runtime/forward"
+	"nervix/runtime/node"
+)
+
+// layout is where the parts of a revision run, as one cluster node sees it. Every node derives the same channels from
+// the same revision. A nil layout is that of a host without peers, which runs everything.
+type layout struct {
+	self   string
+	domain string
+	owners map[string]string // of the relays
+	hosts  map[revision.Identity][]string
+	flows  []flow
+	needs  map[revision.Identity]node.Needs
+	// producers and consumers are the flows at each relay. Readers of its state are not listed.
+	producers, consumers map[string][]*flow
+}
+
+func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
+	if peers == nil {
+		return nil
+	}
+	l := &layout{
+		self: peers.port.Self(), domain: desired.Domain, flows: (&Snapshot{Revision: desired}).flows(), owners: map[string]string{},
+		hosts: map[revision.Identity][]string{}, needs: map[revision.Identity]node.Needs{},
+		producers: map[string][]*flow{}, consumers: map[string][]*flow{},
+	}
+	for i := range desired.Nodes {
+		planned := &desired.Nodes[i]
+		l.hosts[planned.Identity], l.needs[planned.Identity] = planned.Placement.Listeners, node.NeedsOf(planned.Plan)
+		if !planned.Placement.EveryNode {
+			l.hosts[planned.Identity] = []string{planned.Placement.Primary}
+		}
+		if planned.Identity.Kind == revision.NodeKindRelay {
+			l.owners[planned.Identity.Name] = planned.Placement.Primary
+		}
+	}
+	for i := range l.flows {
+		f := &l.flows[i]
+		if len(l.hosts[f.identity]) == 0 {
+			l.hosts[f.identity] = []string{l.owners[f.to[0]]} // a listener of the only live node
+		}
+		for _, name := range f.to {
+			l.producers[name] = append(l.producers[name], f)
+		}
+		for _, name := range f.from {
+			l.consumers[name] = append(l.consumers[name], f)
+		}
+	}
+	return l
+}
+
+// runs reports whether a node of the graph runs here.
+func (l *layout) runs(identity revision.Identity) bool {
+	return l == nil || slices.Contains(l.hosts[identity], l.self)
+}
+
+// owns reports whether this node owns a relay.
+func (l *layout) owns(relay string) bool { return l == nil || l.owners[relay] == l.self }
+
+// keepsState reports whether this node has the materialized state of a relay, or a copy of it.
+func (l *layout) keepsState(relay string) bool {
+	return l.owns(relay) || slices.ContainsFunc(l.flows, func(f flow) bool { return slices.Contains(f.states, relay) && l.runs(f.identity) })
+}
+
+// keepsSaved reports whether what this node has saved under the name of a node belongs to that node.
+func (l *layout) keepsSaved(planned *revision.Node) bool {
+	return l.runs(planned.Identity) || slices.Contains(planned.Placement.Former, l.self)
+}
+
+// edge is one channel between two cluster nodes.
+type edge struct {
+	relay    string
+	role     message.Role
+	from, to string
+}
+
+// edges lists the channels of all nodes. A producer sends to the owner of its relay, and the owner to all consumers
+// and readers.
+func (l *layout) edges() map[edge]bool {
+	all := map[edge]bool{}
+	for _, f := range l.flows {
+		for _, host := range l.hosts[f.identity] {
+			for _, name := range f.to {
+				all[edge{name, message.RoleProduced, host, l.owners[name]}] = true
+			}
+			for _, name := range slices.Concat(f.from, f.states) {
+				all[edge{name, message.RoleRouted, l.owners[name], host}] = true
+			}
+		}
+	}
+	maps.DeleteFunc(all, func(e edge, _ bool) bool { return e.from == e.to })
+	return all
+}
+
+// channels returns those on which this node sends and those on which it receives.
+func (l *layout) channels() (out, in map[forward.Channel]bool) {
+	out, in = map[forward.Channel]bool{}, map[forward.Channel]bool{}
+	for e := range l.edges() {
+		switch l.self {
+		case e.from:
+			out[forward.Channel{Domain: l.domain, Relay: e.relay, Role: e.role, Peer: e.to}] = true
+		case e.to:
+			in[forward.Channel{Domain: l.domain, Relay: e.relay, Role: e.role, Peer: e.from}] = true
+		}
+	}
+	return out, in
+}
+
+// crossing returns the relays whose batches go from one cluster node to another.
+func (l *layout) crossing() map[string]bool {
+	relays := map[string]bool{}
+	if l != nil {
+		for e := range l.edges() {
+			relays[e.relay] = true
+		}
+	}
+	return relays
+}
+
+// others lists the other cluster nodes that run a part of the domain.
+func (l *layout) others() []string {
+	var nodes []string
+	for _, hosts := range l.hosts {
+		nodes = append(nodes, hosts...)
+	}
+	slices.Sort(nodes)
+	return slices.DeleteFunc(slices.Compact(nodes), func(name string) bool { return name == l.self })
+}
+
+// walk visits the flows that can be reached from relays: at lists those at a relay, and on gives the next relays.
+func walk(relays []string, at map[string][]*flow, on func(*flow) []string) {
+	seen := map[*flow]bool{}
+	for relays = slices.Clone(relays); len(relays) > 0; relays = relays[1:] {
+		for _, f := range at[relays[0]] {
+			if !seen[f] {
+				seen[f], relays = true, append(relays, on(f)...)
+			}
+		}
+	}
+}
+
+// needsBehind returns what the nodes downstream of a relay need.
+func (l *layout) needsBehind(relay string) (needs node.Needs) {
+	walk([]string{relay}, l.consumers, func(f *flow) []string {
+		needs |= l.needs[f.identity]
+		return f.to
+	})
+	return needs
+}
+
+// ingestorsBefore lists the ingestors upstream of a node.
+func (l *layout) ingestorsBefore(f flow) (ingestors []revision.Identity) {
+	walk(f.from, l.producers, func(before *flow) []string {
+		if before.identity.Kind == revision.NodeKindIngestor {
+			ingestors = append(ingestors, before.identity)
+		}
+		return before.from
+	})
+	return ingestors
+}

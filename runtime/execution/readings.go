@@ -1,0 +1,72 @@
+package execution
+
+import (
+	"time"
+
+	"nervix/generated/checkpoint"
+	"nervix/generated/message"
+	"nervix/generated/revision"
+	"nervix/runtime/summary"
+)
+
+// Readings returns what the nodes of the graph have done here, for another cluster node to add up.
+func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
+	for i := range s.Revision.Nodes {
+		identity := s.Revision.Nodes[i].Identity
+		local, _ := s.Inspect(identity)
+		reading := message.NodeReading{
+			Kind: uint8(identity.Kind), Name: identity.Name, MessageErrors: local.MessageErrors, GeneralErrors: local.GeneralErrors,
+			Retained: uint64(local.Retained), Pressed: local.Pressed,
+		}
+		for _, t := range local.Traffic {
+			flow, err := t.Flow.Save().Encode()
+			if err != nil {
+				return nil, err
+			}
+			reading.Edges = append(reading.Edges, message.EdgeReading{Relay: t.Relay, Sent: t.Sent, Flow: flow})
+		}
+		if reading.Edges != nil || reading.Pressed || reading.MessageErrors+reading.GeneralErrors+reading.Retained > 0 {
+			list = append(list, reading)
+		}
+	}
+	return list, nil
+}
+
+// Add adds what a node has done on another cluster node, whose readings are given.
+func (i *Inspection) Add(identity revision.Identity, host string, readings []message.NodeReading) {
+	for _, r := range readings {
+		if r.Name != identity.Name || r.Kind != uint8(identity.Kind) {
+			continue
+		}
+		i.MessageErrors, i.GeneralErrors = i.MessageErrors+r.MessageErrors, i.GeneralErrors+r.GeneralErrors
+		i.Retained, i.Pressed = i.Retained+int(r.Retained), i.Pressed || r.Pressed
+		for _, edge := range r.Edges {
+			saved, err := checkpoint.DecodeFlow(edge.Flow)
+			if err != nil {
+				continue // the same build has encoded it
+			}
+			if flow, err := summary.RestoreFlow(saved); err == nil {
+				i.Traffic = append(i.Traffic, Traffic{Relay: edge.Relay, Sent: edge.Sent, Flow: flow, Host: host})
+			}
+		}
+	}
+}
+
+// longWait is the time from which a batch between two cluster nodes is worth telling of.
+const longWait = time.Second
+
+// Waits returns the batches that this node has long been sending, and the branches that keep those of others out.
+// The second kind has no duration.
+func (s *Snapshot) Waits() (list []message.Wait) {
+	for c, outlet := range s.carriers.outlets {
+		if waited, reason := outlet.Sender.Waiting(); waited >= longWait {
+			list = append(list, message.Wait{Channel: c.Message(), From: s.Host, To: c.Peer, Duration: int64(waited), Reason: reason})
+		}
+	}
+	for c := range s.carriers.inlets {
+		if full := s.Relays[c.Relay].Full(); full != nil {
+			list = append(list, message.Wait{Channel: c.Message(), From: c.Peer, To: s.Host, Branch: full.Shown()})
+		}
+	}
+	return list
+}

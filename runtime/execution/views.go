@@ -1,0 +1,164 @@
+package execution
+
+import (
+	"slices"
+	"sync"
+
+	"nervix/generated/message"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/branch"
+	"nervix/runtime/forward"
+	"nervix/runtime/node"
+	"nervix/runtime/relay"
+)
+
+// viewedBranches bounds the keys that a node remembers for the subscriptions to one relay of another node.
+const viewedBranches = 4096
+
+// views carry the rows of relays to the subscriptions of other cluster nodes, and from the owners to those of this
+// one. They have channels of their own, so they come and go without a change of the domain.
+type views struct {
+	port *forward.Port // nil without peers
+
+	mu sync.Mutex
+	// s is nil before the domain runs and after it has ended.
+	s       *Snapshot
+	outlets map[forward.Channel]*node.Outlet
+	remotes map[*relay.Relay]*remote
+}
+
+// remote is what the subscriptions to a relay of another node attach to.
+type remote struct {
+	relay *relay.Relay
+	shape forward.Shape
+	inlet *node.Inlet // nil while the domain does not run
+}
+
+// follow brings the views to a snapshot.
+func (v *views) follow(s *Snapshot) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.s = s
+	for local, r := range v.remotes {
+		if s.Relays[local.Name] != local || s.layout.owns(local.Name) {
+			r.disconnect()
+			delete(v.remotes, local)
+			continue
+		}
+		r.relay.SetCapacity(local.Capacity())
+		v.connect(r)
+	}
+	v.serve()
+}
+
+// review brings the outlets to what the other nodes subscribe to.
+func (v *views) review() {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.s != nil {
+		v.serve()
+	}
+}
+
+func (v *views) serve() {
+	wanted := slices.DeleteFunc(v.port.Watchers(v.s.Revision.Domain), func(c forward.Channel) bool { return !v.s.layout.owns(c.Relay) })
+	for c, outlet := range v.outlets {
+		if !slices.Contains(wanted, c) {
+			outlet.Task.Stop(ack.ErrStopped)
+			delete(v.outlets, c)
+		}
+	}
+	for _, c := range wanted {
+		if v.outlets[c] == nil {
+			v.outlets[c] = node.NewOutlet(v.s.env, v.port, c, func() bool { return true })
+			startTasks([]*node.Task{v.outlets[c].Task})
+		}
+	}
+}
+
+// of returns what a subscription to a relay attaches to; nil when there is no such relay.
+func (v *views) of(s *Snapshot, name string) *relay.Relay {
+	local := s.Relays[name]
+	if local == nil || s.layout.owns(name) || s.Revision.Mode != revision.BuildModeRunning {
+		return local
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	r := v.remotes[local]
+	if r == nil {
+		r = &remote{relay: relay.New(name, local.Schema, local.Capacity()), shape: viewedShape(s, name)}
+		v.remotes[local] = r
+	}
+	if v.s == s {
+		v.connect(r)
+	}
+	return r.relay
+}
+
+// viewedShape gives the rows branches of their own. Looking at a row must not create or evict a branch of the graph.
+func viewedShape(s *Snapshot, name string) forward.Shape {
+	shape := forward.Shape{Schema: s.Relays[name].Schema}
+	plan := s.Revision.Relays[slices.IndexFunc(s.Revision.Relays, func(r revision.Relay) bool { return r.Name == name })]
+	if plan.Branch.Branched {
+		declared := s.Revision.Branches[plan.Branch.Branch]
+		declared.MaxInstances = viewedBranches
+		shape.Branches = branch.NewRegistry(&declared, &s.Revision.Schemas[declared.Schema])
+	}
+	return shape
+}
+
+// connect gives a remote an inlet from the present owner.
+func (v *views) connect(r *remote) {
+	c := forward.Channel{Domain: v.s.Revision.Domain, Relay: r.relay.Name, Role: message.RoleWatched, Peer: v.s.layout.owners[r.relay.Name]}
+	if r.inlet != nil && r.inlet.Receiver.Channel() == c {
+		return
+	}
+	r.disconnect()
+	r.inlet = node.NewInlet(v.s.env, v.port, c, r.relay, r.shape)
+	startTasks([]*node.Task{r.inlet.Task})
+}
+
+func (r *remote) disconnect() {
+	if r.inlet != nil {
+		r.inlet.Task.Stop(ack.ErrStopped)
+		r.inlet = nil
+	}
+}
+
+func (v *views) inlets() (inlets []*node.Inlet) {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	for _, r := range v.remotes {
+		if r.inlet != nil {
+			inlets = append(inlets, r.inlet)
+		}
+	}
+	return inlets
+}
+
+func (v *views) tasks() (tasks []*node.Task) {
+	for _, inlet := range v.inlets() {
+		tasks = append(tasks, inlet.Task)
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	for _, outlet := range v.outlets {
+		tasks = append(tasks, outlet.Task)
+	}
+	return tasks
+}
+
+// close ends all views for good.
+func (v *views) close() {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	v.s = nil
+	for _, r := range v.remotes {
+		r.disconnect()
+	}
+	for _, outlet := range v.outlets {
+		outlet.Task.Stop(ack.ErrStopped)
+	}
+	clear(v.outlets)
+}

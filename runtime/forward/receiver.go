@@ -1,0 +1,247 @@
+package forward
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math/rand/v2"
+	"sync/atomic"
+
+	"nervix/generated/failure"
+	"nervix/generated/machine"
+	"nervix/generated/message"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/interconnect"
+	"nervix/runtime/relay"
+)
+
+// Landing is where the batches of a channel go.
+type Landing struct {
+	Shape
+	// Queue takes the batches that are admitted.
+	Queue *relay.Inbox
+	// Tracker knows their rows until they are settled.
+	Tracker *ack.Tracker
+}
+
+// Receiver is the receiving end of a channel. It is safe for concurrent use.
+type Receiver struct {
+	port    *Port
+	channel Channel
+	landing Landing
+	// id is random, so that no sender takes a receiver of a later process for the one that it knows.
+	id uint64
+
+	// turn holds a value while an offer is handled, and guards last and logs.
+	turn chan struct{}
+	last arrival
+	logs map[uint64]*ack.Log
+
+	// door is closed while batches are not admitted.
+	door relay.Gate
+	// ready returns once batches may be admitted for the first time.
+	ready func(context.Context) error
+
+	moves      atomic.Uint64
+	unreported atomic.Int64
+}
+
+// arrival is the last batch of a channel. It is the watermark, the grant and the verdict in one.
+type arrival struct {
+	epoch, sender, sequence uint64
+	state                   machine.ArrivalState
+	// rows and root are those of a RECEIVED batch, and fault is why it was REFUSED or CANCELLED.
+	rows  *batch.Batch
+	root  *ack.Root
+	fault error
+}
+
+func (a *arrival) move(event machine.ArrivalEvent) bool {
+	next, allowed := a.state.Next(event)
+	if allowed {
+		a.state = next
+	}
+	return allowed
+}
+
+// end fences a batch that is not admitted.
+func (a *arrival) end(event machine.ArrivalEvent, fault error) {
+	if a.state.Terminal() || !a.move(event) {
+		return
+	}
+	if a.root != nil {
+		a.root.Abandon(fault)
+	}
+	a.rows, a.root, a.fault = nil, nil, fault
+}
+
+// NewReceiver returns the receiver of a channel, which takes nothing before Listen. Every admission waits for ready,
+// which may be nil.
+func (p *Port) NewReceiver(c Channel, landing Landing, ready func(context.Context) error) *Receiver {
+	if ready == nil {
+		ready = func(context.Context) error { return nil }
+	}
+	return &Receiver{port: p, channel: c, landing: landing, id: rand.Uint64() | 1, turn: make(chan struct{}, 1), logs: map[uint64]*ack.Log{}, ready: ready}
+}
+
+// Channel returns the channel of the receiver.
+func (r *Receiver) Channel() Channel { return r.channel }
+
+// Listen makes it the receiver of its channel.
+func (r *Receiver) Listen() { r.port.change(func() { r.port.receivers[r.channel] = r }) }
+
+// Shut stops the admission until Open, and waits for one that is under way. Senders wait meanwhile.
+func (r *Receiver) Shut(ctx context.Context) error { return r.door.Close(ctx) }
+
+// Open admits batches again.
+func (r *Receiver) Open() { r.door.Open() }
+
+// Close ends the receiver. The outcomes of admitted rows are still reported.
+func (r *Receiver) Close() {
+	r.port.change(func() {
+		if r.port.receivers[r.channel] == r {
+			delete(r.port.receivers, r.channel)
+		}
+	})
+	_ = r.Shut(context.Background()) // an admission waits for a moment only
+	r.turn <- struct{}{}
+	defer func() { <-r.turn }()
+	r.last.end(machine.ArrivalEventCancel, ack.ErrStopped)
+	r.logs = nil
+}
+
+// Moves counts the batches that were admitted, settled and reported so far.
+func (r *Receiver) Moves() uint64 { return r.moves.Load() }
+
+// Reporting reports whether a sender has yet to hear of a settled batch.
+func (r *Receiver) Reporting() bool { return r.unreported.Load() > 0 }
+
+// take brings an offered batch as far as it can before the context ends, and writes the verdict.
+func (r *Receiver) take(ctx context.Context, from interconnect.Peer, offer *message.Offer, body interconnect.Offer, verdict *message.Verdict) error {
+	select {
+	case r.turn <- struct{}{}:
+		defer func() { <-r.turn }()
+	case <-ctx.Done():
+		return nil
+	}
+	if !r.follow(from, offer, verdict) {
+		return nil
+	}
+	if r.last.state == machine.ArrivalStateUnknown {
+		if err := r.receive(offer, body); err != nil {
+			return err
+		}
+	}
+	if r.last.state == machine.ArrivalStateReceived {
+		r.admit(ctx, from, offer.Registration)
+	}
+	r.last.tell(verdict)
+	return nil
+}
+
+// follow makes the batch of an offer the last one. It returns false, with a verdict, for an offer that came too late.
+func (r *Receiver) follow(from interconnect.Peer, offer *message.Offer, verdict *message.Verdict) bool {
+	order := cmp.Or(cmp.Compare(offer.Sender, r.last.sender), cmp.Compare(offer.Sequence, r.last.sequence))
+	switch {
+	case r.logs == nil:
+		verdict.Standing, verdict.Receiver = message.StandingStranger, 0
+		return false
+	case from.Epoch != r.last.epoch || order > 0:
+		r.last.end(machine.ArrivalEventCancel, ack.ErrStopped)
+		r.last = arrival{epoch: from.Epoch, sender: offer.Sender, sequence: offer.Sequence, state: machine.ArrivalStateInitial}
+	case order < 0:
+		verdict.Standing, verdict.Fault = message.StandingRefused, faultOf(r.port.refusal(r.channel, "a later one has come"))
+		return false
+	}
+	return true
+}
+
+// receive takes and decodes the body. The transport's memory is returned before the batch waits: batches that wait
+// could otherwise use up what those need that they wait for.
+func (r *Receiver) receive(offer *message.Offer, body interconnect.Offer) error {
+	a := &r.last
+	a.move(machine.ArrivalEventOpened)
+	data, release, err := body.Accept()
+	if err != nil {
+		a.move(machine.ArrivalEventLost)
+		return err
+	}
+	defer release()
+	a.move(machine.ArrivalEventBody)
+	rows, rest, err := r.landing.decode(data)
+	switch {
+	case err != nil:
+	case offer.Registration == 0:
+		a.root = ack.Forwarded(1, r.landing.Tracker, nil)
+		rows.Acks = ack.Uniform(a.root, rows.Rows)
+	default:
+		a.root, err = rest.shares(rows, r.landing.Tracker, r.logsOf(offer))
+	}
+	if a.rows = rows; err != nil {
+		a.end(machine.ArrivalEventRefuse, r.port.refusal(r.channel, err.Error()))
+	}
+	return nil
+}
+
+// logsOf returns the logs of an offer, brought up to date. A channel has logs of its own, because a committed offset
+// must not go back, and another channel may be behind.
+func (r *Receiver) logsOf(offer *message.Offer) []*ack.Log {
+	logs := make([]*ack.Log, len(offer.Logs))
+	for i, told := range offer.Logs {
+		if r.logs[told.ID] == nil {
+			r.logs[told.ID] = &ack.Log{ID: told.ID}
+		}
+		logs[i] = r.logs[told.ID]
+		logs[i].Committed.Store(told.Committed)
+	}
+	return logs
+}
+
+// admit puts the received batch into the queue, unless the context ends first.
+func (r *Receiver) admit(ctx context.Context, from interconnect.Peer, registration uint64) {
+	if r.ready(ctx) != nil || r.door.Enter(ctx) != nil {
+		return
+	}
+	defer r.door.Leave()
+	a := &r.last
+	var held *holding
+	if registration != 0 {
+		held = r.port.prepare(from, registration, a.root, r)
+	}
+	switch err := r.landing.Queue.Put(ctx, a.rows); {
+	case err == nil:
+		r.moves.Add(1)
+		a.move(machine.ArrivalEventAdmit)
+		a.rows, a.root = nil, nil
+		r.port.hold(held)
+	case errors.Is(err, failure.CodeConsumerEnded):
+		a.end(machine.ArrivalEventRefuse, err)
+	}
+}
+
+// cancel fences the batch of an offer unless it is admitted, and writes the verdict.
+func (r *Receiver) cancel(ctx context.Context, from interconnect.Peer, offer *message.Offer, verdict *message.Verdict) error {
+	select {
+	case r.turn <- struct{}{}:
+		defer func() { <-r.turn }()
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+	if r.follow(from, offer, verdict) {
+		r.last.end(machine.ArrivalEventCancel, ack.ErrStopped)
+		r.last.tell(verdict)
+	}
+	return nil
+}
+
+func (a *arrival) tell(verdict *message.Verdict) {
+	switch {
+	case a.state == machine.ArrivalStateAdmitted:
+		verdict.Standing = message.StandingAdmitted
+	case a.state.Terminal():
+		verdict.Standing, verdict.Fault = message.StandingRefused, faultOf(a.fault)
+	default:
+		verdict.Standing = message.StandingWaiting
+	}
+}

@@ -1,0 +1,244 @@
+package forward
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"nervix/generated/failure"
+	"nervix/generated/machine"
+	"nervix/generated/message"
+	"nervix/generated/metric"
+	"nervix/generated/operation"
+	"nervix/runtime/batch"
+	"nervix/runtime/interconnect"
+)
+
+// retryPause lies between an offer that got no answer and the next one.
+const retryPause = 50 * time.Millisecond
+
+// keptBuffer bounds the memory that a sender keeps between two batches.
+const keptBuffer = 1 << 20
+
+// Sender is the sending end of a channel. One goroutine sends; Waiting is safe for concurrent use.
+type Sender struct {
+	port    *Port
+	channel Channel
+	shape   Shape
+	// hurried tells that a drain waits for the sender.
+	hurried func() bool
+
+	id, sequence uint64
+	// receiver and epoch are those of the last answer; 0 before.
+	receiver, epoch uint64
+	// trouble is why the last offer did not reach a receiver; nil if it did.
+	trouble error
+	buffer  bytes.Buffer
+
+	since       atomic.Pointer[time.Time] // nil while no batch is on its way
+	reason      atomic.Pointer[string]
+	rows, bytes prometheus.Counter
+	unwatch     func()
+}
+
+// What a batch waits for.
+var (
+	waitsForRoom   = "room in the relay"
+	waitsForNode   = "an answer"
+	waitsForDomain = "the domain to run there"
+)
+
+// errAbsent is the trouble of a sender whose peer answers, but does not run the domain.
+var errAbsent = errors.New("the domain does not run there")
+
+// NewSender returns the sender of a channel. While hurried says so, it gives a batch up instead of waiting for a node
+// that is lost or does not run the domain.
+func (p *Port) NewSender(c Channel, shape Shape, hurried func() bool) *Sender {
+	s := &Sender{port: p, channel: c, shape: shape, hurried: hurried, id: p.numbers.Add(1), unwatch: func() {}}
+	metrics, labels := p.config.Metrics, metric.ChannelLabels{Domain: c.Domain, Relay: c.Relay, Node: c.Peer}
+	s.rows, s.bytes = metrics.ForwardedRowsTotal.With(labels), metrics.ForwardedBytesTotal.With(labels)
+	if c.Role != message.RoleWatched {
+		s.unwatch = metrics.ForwardWaitSeconds.Watch(labels, func() float64 {
+			waited, _ := s.Waiting()
+			return waited.Seconds()
+		})
+	}
+	return s
+}
+
+// Close ends the sender. Rows that are admitted stay awaited.
+func (s *Sender) Close() { s.unwatch() }
+
+// Channel returns the channel of the sender.
+func (s *Sender) Channel() Channel { return s.channel }
+
+// Waiting returns how long the batch on its way has waited, and for what; 0 without one.
+func (s *Sender) Waiting() (time.Duration, string) {
+	since := s.since.Load()
+	if since == nil {
+		return 0, ""
+	}
+	return time.Since(*since), *cmp.Or(s.reason.Load(), &waitsForNode)
+}
+
+// Send takes over a batch and returns once the peer has admitted it. With positions, state behind the channel can tell
+// a repeated row. With an error the shares that were not admitted have failed, and lost counts those of their rows
+// that no source delivers again.
+func (s *Sender) Send(ctx context.Context, b *batch.Batch, positions bool) (lost int, err error) {
+	s.since.Store(new(time.Now()))
+	defer s.since.Store(nil)
+	for _, piece := range pieces(b) {
+		unawaited := piece.Acks.Unawaited(piece.Rows)
+		if err != nil {
+			piece.Acks.Resolve(err) // it must not overtake the repetition of the piece before
+		} else if err = s.send(ctx, piece, positions); err == nil {
+			continue
+		}
+		lost += unawaited
+	}
+	return lost, err
+}
+
+// send delivers one piece and settles the shares that the peer will not report on.
+func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) error {
+	s.sequence++
+	offer := &message.Offer{Channel: s.channel.Message(), Sender: s.id, Sequence: s.sequence}
+	t := s.shape.tableOf(b)
+	shares := t.addShares(b)
+	if positions && shares != nil {
+		offer.Logs = t.addPositions(b)
+	}
+	if s.buffer.Reset(); s.buffer.Cap() > keptBuffer && b.Size < keptBuffer/2 {
+		s.buffer = bytes.Buffer{}
+	}
+	err := s.shape.encode(&s.buffer, t, b)
+	if err == nil && shares != nil {
+		offer.Registration, err = s.port.register(ctx, s.channel.Peer, shares)
+	}
+	if err != nil {
+		b.Acks.Resolve(err)
+		return err
+	}
+	if err = s.deliver(ctx, offer); err == nil {
+		s.rows.Add(float64(b.Rows))
+		s.bytes.Add(float64(s.buffer.Len()))
+	}
+	s.conclude(b, offer.Registration, len(shares), err)
+	return err
+}
+
+// conclude settles the rows that end with the admission of their batch, or with its failure.
+func (s *Sender) conclude(b *batch.Batch, registration uint64, awaited int, err error) {
+	if registration == 0 {
+		b.Acks.Resolve(err)
+		return
+	}
+	for row := 0; awaited < b.Rows && row < b.Rows; row++ {
+		if share := b.Acks.Row(row); !share.Awaited() {
+			share.Resolve(err)
+		}
+	}
+	s.port.awaited.conclude(registration, s.epoch, err)
+}
+
+// deliver offers the body until its fate is known.
+func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
+	state := machine.DeliveryStateInitial
+	for {
+		if ctx.Err() != nil || s.hopeless() {
+			return s.withdraw(ctx, offer, state)
+		}
+		offer.Stamp, offer.Receiver = s.port.stamp(s.channel.Domain), s.receiver
+		verdict, granted, err := interconnect.Deliver(ctx, s.port.config.Hub, s.channel.Peer, operation.RelayDelivery, offer, s.buffer.Bytes())
+		if next, allowed := state.Next(machine.DeliveryEventGranted); granted && allowed {
+			state = next
+		}
+		if err != nil {
+			if s.buffer.Len() > operation.RelayDelivery.Limit {
+				return err
+			}
+			s.trouble = err
+			s.reason.Store(&waitsForNode)
+			pause(ctx, retryPause)
+			continue
+		}
+		if decided, err := s.judge(verdict, state); decided {
+			return err
+		}
+	}
+}
+
+// judge reads the answer to an offer.
+func (s *Sender) judge(verdict *message.Verdict, state machine.DeliveryState) (decided bool, _ error) {
+	restarted := s.epoch != 0 && verdict.Epoch != s.epoch
+	if restarted {
+		s.port.awaited.fail(func(p *pending) bool { return p.node == s.channel.Peer && p.epoch != 0 && p.epoch != verdict.Epoch })
+		s.receiver = 0
+	}
+	s.trouble, s.epoch = nil, verdict.Epoch
+	if verdict.Standing == message.StandingStranger {
+		s.receiver = verdict.Receiver
+	}
+	switch {
+	case (restarted || verdict.Standing == message.StandingStranger) && state != machine.DeliveryStateOpening:
+		return true, s.indeterminate()
+	case verdict.Standing == message.StandingAdmitted:
+		s.reason.Store(nil)
+		return true, nil
+	case verdict.Standing == message.StandingRefused:
+		return true, errorOf(verdict.Fault)
+	case verdict.Standing == message.StandingAbsent:
+		s.trouble = errAbsent
+		s.reason.Store(&waitsForDomain)
+	case verdict.Standing == message.StandingWaiting:
+		s.reason.Store(&waitsForRoom)
+	}
+	return false, nil
+}
+
+// hopeless reports whether a batch is given up without another offer. A viewer never holds a relay for a silent node.
+func (s *Sender) hopeless() bool {
+	switch {
+	case s.trouble == nil:
+		return false
+	case s.channel.Role == message.RoleWatched:
+		return s.port.Node(s.channel.Peer).Silent || s.gaveUpOnAbsent()
+	}
+	return s.hurried() && (s.port.Node(s.channel.Peer).Lost || s.gaveUpOnAbsent())
+}
+
+// gaveUpOnAbsent gives up one batch for each answer that the domain does not run. The next one asks again.
+func (s *Sender) gaveUpOnAbsent() bool {
+	absent := s.trouble == errAbsent
+	if absent {
+		s.trouble = nil
+	}
+	return absent
+}
+
+// withdraw fences an offer, and returns nil if it was admitted first.
+func (s *Sender) withdraw(ctx context.Context, offer *message.Offer, state machine.DeliveryState) error {
+	if state == machine.DeliveryStateOpening {
+		return &failure.DeliveryRefused{Node: s.channel.Peer, Relay: s.channel.Relay, Reason: "it was not reached in time"}
+	}
+	if s.port.Node(s.channel.Peer).Silent {
+		return s.indeterminate()
+	}
+	switch verdict, err := interconnect.Call(context.WithoutCancel(ctx), s.port.config.Hub, s.channel.Peer, operation.RelayCancellation, offer); {
+	case err != nil || verdict.Standing == message.StandingStranger:
+		return s.indeterminate()
+	case verdict.Standing == message.StandingAdmitted:
+		return nil
+	default:
+		return errorOf(verdict.Fault)
+	}
+}
+
+func (s *Sender) indeterminate() error {
+	return &failure.DeliveryIndeterminate{Node: s.channel.Peer, Relay: s.channel.Relay}
+}

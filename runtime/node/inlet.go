@@ -1,0 +1,143 @@
+package node
+
+import (
+	"context"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/message"
+	"nervix/runtime/batch"
+	"nervix/runtime/connector"
+	"nervix/runtime/forward"
+	"nervix/runtime/relay"
+)
+
+// Inlet is the task that gives a relay the batches that another cluster node sends.
+type Inlet struct {
+	noHooks
+	Task *Task
+	// Receiver admits the batches into the inbox.
+	Receiver *forward.Receiver
+
+	port  *forward.Port
+	into  *relay.Relay
+	shape forward.Shape
+	// copied is the state that has got the rows of the owner, or is getting them.
+	copied *relay.State
+
+	// life bounds the questions that the inlet asks the other node.
+	life   context.Context
+	end    context.CancelFunc
+	asking sync.WaitGroup
+}
+
+// NewInlet makes the inlet of a channel into a relay, whose rows have a shape.
+func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *relay.Relay, shape forward.Shape) *Inlet {
+	i := &Inlet{Task: newCarrier(env, c), port: port, into: into, shape: shape}
+	i.life, i.end = context.WithCancel(context.Background())
+	queue := relay.New(into.Name, into.Schema, 1)
+	consumer := &relay.Consumer{Inbox: relay.NewInbox(queue.Capacity, i.Task.notify), Attached: true}
+	i.Task.work, i.Task.inputs = i, []*input{{relay: queue, consumer: consumer}}
+	landing := forward.Landing{Shape: shape, Queue: consumer.Inbox, Tracker: env.Tracker}
+	if i.Task.viewing {
+		landing.Tracker = nil
+	}
+	// A batch that overtook the rows of the owner could be replaced by an older one of the same time.
+	i.Receiver = port.NewReceiver(c, landing, func(ctx context.Context) error {
+		if state := into.State(); state != nil {
+			return state.Await(ctx)
+		}
+		return nil
+	})
+	return i
+}
+
+func (i *Inlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
+	rows, acks := b.Rows, b.Acks
+	if err := i.into.FanOut(ctx, b); err != nil {
+		i.Task.lose(acks.Unawaited(rows), err)
+	}
+}
+
+func (i *Inlet) start() { i.Receiver.Listen() }
+
+func (i *Inlet) stop(error) {
+	i.Receiver.Close()
+	i.end()
+	i.asking.Wait()
+}
+
+// decoding keeps a drain waiting until the senders have heard of their rows.
+func (i *Inlet) decoding() bool { return i.Receiver.Reporting() }
+
+func (i *Inlet) moved() uint64 { return i.Receiver.Moves() }
+
+// Delays between two questions to the other node.
+const (
+	firstQuestion = time.Millisecond
+	lastQuestion  = 100 * time.Millisecond
+)
+
+// ask repeats a question in the background until it has its answer or the inlet ends.
+func (i *Inlet) ask(question func() (answered bool)) {
+	i.asking.Go(func() {
+		for wait := firstQuestion; !question() && connector.Pause(i.life, wait); {
+			wait = min(2*wait, lastQuestion)
+		}
+	})
+}
+
+// CopyState lets the state of the relay, if it has one, get the rows of the owner. Its readers wait until then.
+func (i *Inlet) CopyState() {
+	state := i.into.State()
+	if state == nil || state == i.copied {
+		return
+	}
+	i.copied = state
+	state.Expect()
+	i.ask(func() bool {
+		if i.into.State() == state && i.port.FetchState(i.life, i.Receiver.Channel(), i.shape, state) != nil {
+			return false
+		}
+		state.Complete()
+		return true
+	})
+}
+
+// remote sends a barrier that stands at an inlet through the other node first. The barrier lists the channels that it
+// has passed, so it takes each once and ends in a cycle too.
+func (b *barrier) remote(t *Task) {
+	i, is := t.work.(*Inlet)
+	if !is {
+		return
+	}
+	c := i.Receiver.Channel()
+	passage := message.Passage{Channel: c.Message(), From: c.Peer, To: i.port.Self()}
+	if slices.Contains(b.Passed, passage) {
+		return
+	}
+	b.Passed = append(b.Passed, passage)
+	probe := &message.Probe{Channel: c.Message(), Number: rand.Uint64(), Barrier: b.Barrier}
+	var answered atomic.Pointer[message.Barrier]
+	i.ask(func() bool {
+		answer, err := i.port.Probe(i.life, c.Peer, probe)
+		if err != nil || answer.Barrier == nil {
+			return false
+		}
+		answered.Store(answer.Barrier)
+		t.wakeUp()
+		return true
+	})
+	b.fences = append(b.fences, func() bool {
+		if learnt := answered.Load(); learnt != nil {
+			b.Barrier = *learnt
+			return true
+		}
+		return false
+	})
+}

@@ -1,0 +1,42 @@
+package node
+
+import "nervix/generated/revision"
+
+// Needs is what a kind of processor asks of the nodes upstream.
+type Needs uint32
+
+const (
+	// needsPositions asks that a repeated row has the position of its first copy.
+	needsPositions Needs = 1 << iota
+	// needsProgress asks when the sources stall, and needsMarks for the watermark of every row.
+	needsProgress
+	needsMarks
+)
+
+// NeedsOf returns the needs of a node, also of one that runs on another cluster node.
+func NeedsOf(plan revision.Plan) Needs {
+	if processor, is := plan.(*revision.Processor); is {
+		return revision.VisitProcessorOperation[Needs](processor.Operation, needsOf{})
+	}
+	return 0
+}
+
+type needsOf struct{}
+
+func (needsOf) VisitJunction(*revision.Junction) Needs         { return 0 }
+func (needsOf) VisitDeduplicator(*revision.Deduplicator) Needs { return 0 }
+func (needsOf) VisitReingest(*revision.Reingest) Needs         { return 0 }
+func (needsOf) VisitGenerator(*revision.Generator) Needs       { return 0 }
+func (needsOf) VisitReorderer(*revision.Reorderer) Needs       { return needsPositions }
+func (needsOf) VisitCorrelator(*revision.Correlator) Needs     { return needsPositions }
+
+func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {
+	needs := needsPositions
+	if plan.Width.Duration > 0 {
+		needs |= needsProgress
+	}
+	if plan.Alignment != nil {
+		needs |= needsMarks
+	}
+	return needs
+}

@@ -1,0 +1,132 @@
+package node
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/message"
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/batch"
+	"nervix/runtime/forward"
+	"nervix/runtime/relay"
+	"nervix/runtime/report"
+)
+
+// Outlet is the task that sends the batches of a relay to another cluster node. Its inbox gives the bound for each
+// branch and the back pressure.
+//
+// An outlet to consumers is attached even if they are DETACHED. The relay over there then acknowledges as that of a
+// single node does.
+type Outlet struct {
+	noHooks
+	Task   *Task
+	Sender *forward.Sender
+	// produced is the relay whose producers publish into the inbox; nil for an outlet of the owner.
+	produced *relay.Relay
+	failing  bool
+
+	mu     sync.Mutex
+	probes map[uint64]*asked
+}
+
+// asked is a barrier that another node waits for.
+type asked struct {
+	*barrier
+	from *upstream
+	at   time.Time // of the last question
+}
+
+// NewOutlet makes the outlet of a channel. See forward.Port.NewSender for hurried.
+func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, hurried func() bool) *Outlet {
+	source := env.Relay(c.Relay)
+	o := &Outlet{Task: newCarrier(env, c), Sender: port.NewSender(c, env.Shape(c.Relay), hurried), probes: map[uint64]*asked{}}
+	consumer := &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, o.Task.notify), Attached: c.Role != message.RoleWatched}
+	if consumer.Attached {
+		lost := env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossForwarded})
+		consumer.Lost = func(rows int) { lost.Add(float64(rows)) }
+	}
+	if c.Role == message.RoleProduced {
+		o.produced, source = source, relay.New(source.Name, source.Schema, 1)
+	}
+	o.Task.work, o.Task.inputs = o, []*input{{relay: source, consumer: consumer}}
+	return o
+}
+
+// newCarrier makes the task of an inlet or an outlet. It goes by the name of its relay.
+func newCarrier(env *Environment, c forward.Channel) *Task {
+	t := &Task{env: env, identity: revision.Identity{Kind: revision.NodeKindRelay, Name: c.Relay}, clock: env.Clock, viewing: c.Role == message.RoleWatched}
+	t.init()
+	return t
+}
+
+// Inbox returns what the producers of the relay publish into, when the outlet leads to its owner.
+func (o *Outlet) Inbox() relay.Publisher { return o.Task.inputs[0].consumer.Inbox }
+
+// Serve tells what the nodes behind the outlet need. It counts from the next Link on.
+func (o *Outlet) Serve(needs Needs) { o.Task.needs = needs }
+
+func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
+	rows := b.Rows
+	lost, err := o.Sender.Send(ctx, b, Needs(o.Task.asked.Load())&needsPositions != 0)
+	if o.Task.viewing {
+		return
+	}
+	if lost > 0 {
+		o.Task.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossForwarded}).Add(float64(lost))
+		o.Task.lost += lost
+	}
+	if err != nil && !o.failing && ctx.Err() == nil {
+		o.Task.env.general(o.Task.identity, report.GeneralError, err, rows)
+	}
+	o.failing = err != nil
+}
+
+func (o *Outlet) stop(error) { o.Sender.Close() }
+
+const (
+	// probeWait is how long the answer to a probe waits for its barrier.
+	probeWait = 20 * time.Millisecond
+	// probeMemory is how long a barrier is kept for which nobody asks any more.
+	probeMemory = 30 * time.Second
+)
+
+// Probe sends a barrier through all that feeds the outlet. It returns what the barrier has learnt once the rows before
+// it are admitted on the other node. Until then it returns nil, and is called again with the same number.
+func (o *Outlet) Probe(ctx context.Context, number uint64, known message.Barrier) *message.Barrier {
+	b := o.barrierOf(number, known)
+	select {
+	case <-b.done:
+	case <-time.After(probeWait):
+		return nil
+	case <-ctx.Done():
+		return nil
+	}
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	delete(o.probes, number)
+	return &b.Barrier
+}
+
+func (o *Outlet) barrierOf(number uint64, known message.Barrier) *barrier {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	now, from := time.Now(), o.Task.upstream.Load()
+	// A change of the graph may have ended the task at which the barrier stood.
+	if found := o.probes[number]; found != nil && found.from == from {
+		found.at = now
+		return found.barrier
+	}
+	for other, old := range o.probes {
+		if now.Sub(old.at) > probeMemory {
+			delete(o.probes, other)
+		}
+	}
+	b := &barrier{Barrier: known, hops: from.hops, done: make(chan struct{})}
+	o.probes[number] = &asked{b, from, now}
+	b.send()
+	return b
+}

@@ -1,0 +1,135 @@
+package node
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/zeebo/xxh3"
+
+	"nervix/runtime/relay"
+	"nervix/runtime/watermark"
+)
+
+// upstream is what feeds a task. It never changes.
+type upstream struct {
+	hops    []hop // in the order of the flow; the last one is the task
+	sources []watermark.Progress
+	names   []int64 // hashes of those of the sources, which are stored
+}
+
+// Source is an ingestor somewhere before a task.
+type Source struct {
+	Name     string
+	Progress watermark.Progress
+}
+
+// Follow tells a task all of its sources, since Link finds only those whose rows stay on this cluster node. It counts
+// from the next Link on.
+func (t *Task) Follow(sources []Source) { t.followed = sources }
+
+// Progress returns that of an ingestor; nil for other nodes.
+func (t *Task) Progress() *watermark.Source { return t.progress }
+
+// Link tells the tasks of a graph what lies upstream and downstream of them. It may be called while they run.
+func Link(tasks []*Task) {
+	publishers := publishersOf(tasks)
+	asked := map[*Task]Needs{}
+	for _, t := range tasks {
+		if t.needs == 0 {
+			continue
+		}
+		found, before := t.findUpstream(publishers), t.upstream.Load()
+		for _, h := range found.hops {
+			asked[h.task] |= t.needs
+		}
+		same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
+		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) {
+			t.upstream.Store(found)
+			t.wakeUp()
+		}
+	}
+	for _, t := range tasks {
+		if t.asked.Store(uint32(asked[t])); t.progress != nil {
+			t.progress.Want(asked[t]&needsProgress != 0)
+		}
+	}
+}
+
+// publishersOf lists the tasks before each consumed relay. The producers of a relay that another cluster node owns come
+// before its outlet, and its inlet before its consumers.
+func publishersOf(tasks []*Task) map[*relay.Relay][]*Task {
+	publishers, routed := map[*relay.Relay][]*Task{}, map[*relay.Relay]*relay.Relay{}
+	for _, t := range tasks {
+		if o, is := t.work.(*Outlet); is && o.produced != nil {
+			routed[o.produced] = t.inputs[0].relay
+		}
+	}
+	for _, t := range tasks {
+		if i, is := t.work.(*Inlet); is {
+			publishers[i.into] = append(publishers[i.into], t)
+		}
+		for out := range t.buffered() {
+			target := cmp.Or(routed[out.target], out.target)
+			publishers[target] = append(publishers[target], t)
+		}
+	}
+	return publishers
+}
+
+// isAsked reports whether the task or one downstream has a need.
+func (t *Task) isAsked(need Needs) bool { return (t.needs|Needs(t.asked.Load()))&need != 0 }
+
+func (t *Task) findUpstream(publishers map[*relay.Relay][]*Task) *upstream {
+	found, leading := &upstream{}, map[*Task][]*relay.Relay{}
+	var visit func(at *Task)
+	visit = func(at *Task) {
+		for _, in := range at.inputs {
+			way := in.relay
+			if o, is := at.work.(*Outlet); is && o.produced != nil {
+				way = o.produced
+			}
+			for _, before := range publishers[in.relay] {
+				if before == t {
+					continue
+				}
+				if leading[before] = append(leading[before], way); len(leading[before]) == 1 {
+					visit(before)
+				}
+			}
+		}
+		if found.hops = append(found.hops, hop{task: at}); at.progress != nil {
+			found.add(Source{at.identity.Name, at.progress})
+		}
+	}
+	visit(t)
+	for _, source := range t.followed {
+		found.add(source)
+	}
+	for i := range found.hops {
+		found.hops[i].relays = leading[found.hops[i].task]
+	}
+	return found
+}
+
+func (u *upstream) add(s Source) {
+	if !slices.Contains(u.sources, s.Progress) {
+		u.sources, u.names = append(u.sources, s.Progress), append(u.names, int64(xxh3.HashString(s.Name)))
+	}
+}
+
+// several reports whether there is more than one ingestor. An endpoint has a source on each cluster node.
+func (u *upstream) several() bool {
+	return slices.ContainsFunc(u.names, func(name int64) bool { return name != u.names[0] })
+}
+
+// latest returns the latest time that the sources of an ingestor have read.
+func (u *upstream) latest(name int64) int64 {
+	latest := watermark.None
+	for i, source := range u.sources {
+		if u.names[i] == name {
+			read, _ := source.Latest()
+			latest = max(latest, read)
+		}
+	}
+	return latest
+}

@@ -1,0 +1,103 @@
+package watermark
+
+import (
+	"sync"
+
+	"nervix/generated/message"
+)
+
+// Progress is what a window asks of a source beside its watermark. A Source or a Mirror answers.
+type Progress interface {
+	Stalled() int64
+	Started() bool
+	Latest() (latest int64, idle bool)
+	Resume(latest int64)
+}
+
+// Mirror is the progress of a source on another cluster node, as that node has last told it. It is safe for
+// concurrent use.
+type Mirror struct {
+	mu      sync.Mutex
+	told    message.SourceProgress
+	stalled int64
+	// at is the domain time of the last question; 0 before.
+	at int64
+	// resumed tells that the source knows latest.
+	latest  int64
+	resumed bool
+}
+
+// NewMirror returns the mirror of an ingestor that has told nothing yet.
+func NewMirror(ingestor string) *Mirror {
+	return &Mirror{told: message.SourceProgress{Ingestor: ingestor, Latest: None}, latest: None}
+}
+
+// Question returns what the node of the source is asked.
+func (m *Mirror) Question() message.SourceProgress {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	question := message.SourceProgress{Ingestor: m.told.Ingestor, Latest: m.latest}
+	if m.resumed {
+		question.Run = m.told.Run
+	}
+	return question
+}
+
+// Answer answers the question of a mirror. A source that the mirror does not know goes on from its time.
+func (s *Source) Answer(question message.SourceProgress) message.SourceProgress {
+	if question.Run != s.run {
+		s.Resume(question.Latest)
+	}
+	latest, _ := s.Latest()
+	return message.SourceProgress{Ingestor: question.Ingestor, Run: s.run, Started: s.Started(), Stalled: s.Stalled(), Latest: latest}
+}
+
+// Hear takes the answer to a question at the domain time now. A source that gives none, nil, was stalled since the last one.
+func (m *Mirror) Hear(now int64, question message.SourceProgress, answer *message.SourceProgress) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	switch {
+	case m.at == 0:
+	case answer == nil:
+		m.stalled += max(0, now-m.at)
+	case answer.Run == m.told.Run:
+		m.stalled += max(0, answer.Stalled-m.told.Stalled)
+	default:
+		m.stalled += answer.Stalled
+	}
+	if m.at = now; answer != nil {
+		if m.told, m.resumed = *answer, m.latest == question.Latest; m.resumed {
+			m.latest = answer.Latest
+		}
+	}
+}
+
+// Stalled returns the domain time that the source is known to have been stalled for.
+func (m *Mirror) Stalled() int64 {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.stalled
+}
+
+// Started reports whether the source has come far enough to deliver.
+func (m *Mirror) Started() bool {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.told.Started
+}
+
+// Latest returns the latest time that the source has told. Only a barrier learns whether it is idle.
+func (m *Mirror) Latest() (latest int64, idle bool) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.told.Latest, false
+}
+
+// Resume lets the next question tell the source the latest time that a predecessor had read.
+func (m *Mirror) Resume(latest int64) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	if latest > m.latest {
+		m.latest, m.resumed = latest, false
+	}
+}
