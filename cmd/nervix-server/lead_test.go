@@ -25,8 +25,8 @@ CREATE INGESTOR rows FROM ENDPOINT rows MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10
 START;
 COMMIT;`
 
-// Another leader may renew or drop the certificate, and this node would never hear of it.
-func TestNothingOfADomainOutlivesTheTenure(t *testing.T) {
+// The cluster may renew or drop the certificate, and a node that no leader calls would never hear of it.
+func TestNothingOfADomainOutlivesItsEnd(t *testing.T) {
 	n := start(t, local(t))
 	c, err := client.Dial(t.Context(), client.Config{Address: address(n.listeners.session), User: n.settings.SuperuserName, Domain: "d"})
 	require.NoError(t, err)
@@ -61,7 +61,8 @@ func TestNothingOfADomainOutlivesTheTenure(t *testing.T) {
 	}
 	for range 2 {
 		require.Subset(t, shown(), []string{"certificate", `nervix_domain_running{domain="d"} 1`})
-		n.resign(t.Context())
+		n.commands.Resign()
+		n.endDomains(t.Context())
 		require.Empty(t, shown())
 		require.NoError(t, n.beginTenure(t.Context()))
 		require.NoError(t, n.commands.AwaitDomains(t.Context()))

@@ -221,7 +221,7 @@ func TestSlowDomainIsNotBlamedForAnother(t *testing.T) {
 		m.loading = 20 * time.Second
 		for range 4 {
 			m.restart(true)
-			require.NoError(t, m.service.down("good"))
+			require.NoError(t, m.service.Down("good"))
 			for !slices.Contains(m.runtime.take(), "activate bad") {
 				time.Sleep(time.Second)
 			}

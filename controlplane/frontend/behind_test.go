@@ -74,20 +74,19 @@ func TestReadIsCheckedAgainstTheStateThatItShows(t *testing.T) {
 	require.ErrorIs(t, err, failure.ClassAuthentication)
 }
 
-// The runtime of a node is empty after its tenure, so it would show a relay without rows.
-func TestReadOfTheRuntimeEndsWithTheTenure(t *testing.T) {
+// The runtime of a node is empty during a rebuild and after its domains have ended. It would show a relay without rows.
+func TestReadOfTheRuntimeWaitsForItsExecution(t *testing.T) {
 	sessions, server, log := startLagging(t)
 	c := connect(t, sessions)
 	must(t, c, "CREATE DOMAIN d;")
 	must(t, c, declarations)
-	for _, text := range []string{"DESCRIBE RELAY r;", "DESCRIBE DOMAIN;", "DESCRIBE RESOURCE files;"} {
-		once, err := client.Dial(t.Context(), client.Config{
-			Address: sessions.Address, Dial: sessions.Dial, User: "admin", Password: "pw", Domain: "d", Retry: client.Retry{Attempts: 1},
-		})
-		require.NoError(t, err)
-		log.next.Store(new(func() error { server.Commands.Resign(); return nil }))
-		require.ErrorIs(t, run(t, once, text).Err(), failure.ClassRedirect, text)
-		once.Close(t.Context())
-		require.NoError(t, server.Commands.Recover(t.Context()))
+	require.NoError(t, server.Application.Host().Remove(t.Context(), "d"))
+	// The first look finds no execution, and the barrier of the second one brings it.
+	second := func() error {
+		_, err := server.Application.Prepare(t.Context(), "d")
+		return err
 	}
+	log.next.Store(new(func() error { log.next.Store(&second); return nil }))
+	must(t, c, "DESCRIBE RELAY r;")
+	require.NotNil(t, server.Application.Host().Domain("d"))
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"sync"
-	"time"
 
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/scheduler"
@@ -45,40 +44,6 @@ func (s *Server) Serve() error {
 		interconnect.HandleCall(s.Peers.Hub, operation.DomainReadings, s.answerReadings),
 		interconnect.HandleEvent(s.Peers.Hub, operation.RuntimeNotices, s.Notices.receive),
 	)
-}
-
-const (
-	// installPatience is how long a read waits for the first installation of its domain on this node of several.
-	installPatience = 5 * time.Second
-	installGlance   = 10 * time.Millisecond
-)
-
-// awaitDomain returns nil when the runtime of this node can answer for a domain.
-func (s *Server) awaitDomain(ctx context.Context, domain string) error {
-	if s.Peers == nil {
-		return s.Commands.AwaitDomain(ctx, domain)
-	}
-	view, err := s.read(ctx)
-	if err != nil {
-		return err
-	}
-	if _, err := view.Domain(domain); err != nil {
-		return err
-	}
-	if err := s.Commands.Down(domain); err != nil {
-		return err
-	}
-	limit := time.After(installPatience)
-	for tried, _ := s.Application.Installation(domain); !tried; tried, _ = s.Application.Installation(domain) {
-		select {
-		case <-time.After(installGlance):
-		case <-limit:
-			return &failure.DomainComingUp{Domain: domain}
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
-	return nil
 }
 
 // survey asks the other nodes what they know of a domain, or without one what waits in all. One that does not answer is left out.
@@ -195,10 +160,7 @@ func (s *Server) answerQuestion(ctx context.Context, _ interconnect.Peer, questi
 
 // describe answers DESCRIBE of a model, or SHOW of a state, from the runtime of this node.
 func (s *Server) describe(ctx context.Context, domain string, read statement.Statement) ([]string, error) {
-	if err := s.awaitDomain(ctx, domain); err != nil {
-		return nil, err
-	}
-	subject, err := s.subject(ctx, domain)
+	subject, err := s.installed(ctx, domain)
 	if err != nil {
 		return nil, err
 	}

@@ -49,10 +49,11 @@ func (i immediate) inDomain(read func(*inspect.Subject) ([]string, error)) answe
 
 // inRuntime answers a read that would be wrong while the domain is not up.
 func (i immediate) inRuntime(read func(*inspect.Subject) ([]string, error)) answer {
-	if err := i.server.awaitDomain(i.ctx, i.domain); err != nil {
+	subject, err := i.server.installed(i.ctx, i.domain)
+	if err != nil {
 		return answer{err: err}
 	}
-	return i.inDomain(read)
+	return linesOf(read(subject))
 }
 
 func (immediate) VisitModel(s statement.ModelStatement) answer   { return misrouted(s) }
@@ -77,7 +78,7 @@ func (i immediate) VisitSession(s statement.SessionStatement) answer {
 }
 
 func (i immediate) VisitCreateSubscription(s *statement.CreateSubscription) answer {
-	if err := i.server.awaitDomain(i.ctx, i.domain); err != nil {
+	if _, err := i.server.installed(i.ctx, i.domain); err != nil {
 		return answer{err: err}
 	}
 	return linesOf(i.subscribe(i.ctx, i.domain, s))
@@ -140,7 +141,7 @@ func (i immediate) VisitLookup(s *statement.Lookup) answer {
 }
 
 func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
-	absent := i.server.awaitDomain(i.ctx, i.domain)
+	_, absent := i.server.installed(i.ctx, i.domain)
 	if errors.Is(absent, failure.ClassRedirect) {
 		return answer{err: absent}
 	}
@@ -194,9 +195,9 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 	if err := access.Require(c.server.Commands.View(), c.peer.User, s.Form(), statement.RightRead, inspection.Domain); err != nil {
 		return wire.Result{}, c.denied(inspection.Domain, s, err)
 	}
-	_ = c.server.awaitDomain(ctx, inspection.Domain) // A repair can be described without the counts.
-	if local := c.server.Application.Host().Domain(inspection.Domain); local != nil {
-		subject := &inspect.Subject{Snapshot: local.Snapshot(), Elsewhere: c.server.survey(ctx, inspection.Domain)}
+	// A repair can be described without the counts.
+	if subject, err := c.server.installed(ctx, inspection.Domain); err == nil && subject.Snapshot != nil {
+		subject.Elsewhere = c.server.survey(ctx, inspection.Domain)
 		inspection.CountDiscards(func(key model.Key) int {
 			all, _ := subject.Inspect(planner.Identity(key))
 			return all.Retained

@@ -123,3 +123,32 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 	}
 	return subject, nil
 }
+
+const (
+	// installPatience is how long a read waits for the execution of its domain.
+	installPatience = 5 * time.Second
+	installGlance   = 5 * time.Millisecond
+)
+
+// installed is subject for a read that would be wrong without the execution, or without the reason why there is none.
+// An execution is missing before the first installation and during a rebuild. It fails like command.Service.AwaitDomain.
+func (s *Server) installed(ctx context.Context, domain string) (*inspect.Subject, error) {
+	err := s.Commands.Down(domain)
+	if s.Peers == nil {
+		err = s.Commands.AwaitDomain(ctx, domain)
+	}
+	for limit := time.After(installPatience); err == nil; {
+		var subject *inspect.Subject
+		if subject, err = s.subject(ctx, domain); err != nil || subject.Snapshot != nil || subject.Absent != nil {
+			return subject, err
+		}
+		select {
+		case <-time.After(installGlance):
+		case <-limit:
+			err = &failure.DomainComingUp{Domain: domain}
+		case <-ctx.Done():
+			err = ctx.Err()
+		}
+	}
+	return nil, err
+}

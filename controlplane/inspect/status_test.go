@@ -100,7 +100,7 @@ func TestStatusWarnsWhereItsSourcesDisagree(t *testing.T) {
 	require.Subset(t, lines, []string{"live_nodes: self,stranger", "raft.current_leader: (none)", "seed_nodes: (none)"})
 	require.Equal(t, []string{
 		"[warnings]", "- member 'gone' is unavailable", "- member 'unheard' is not visible in gossip",
-		"- no leader is known; domains do not run here, and this status may be out of date",
+		"- no leader is known; domains stop here unless one is elected, and this status may be out of date",
 		"- node 'stranger' is visible in gossip but is no member",
 	}, lines[slices.Index(lines, "[warnings]"):])
 }

@@ -15,41 +15,77 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/record"
 )
 
 // TestPlace runs testdata. Commands:
 //
-//	models                                      replaces the graph
-//	place live=(…) eligible=(…) [replicas=n]    places it after the last schedule and prints the new one
+//	models [fresh]       replaces the graph; fresh forgets the last schedule
+//	place MEMBERS …      places it after the last schedule and prints the new one; it takes start=n, stopped and default=POLICY
+//	repair MEMBERS       prints the last schedule after a change of the members
+//
+// MEMBERS are live=(…) [eligible=(…)] [away=(…)] [busy=(…)] [replicas=n]. Each name in busy is one node of another domain.
 func TestPlace(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		graph := registrytest.Empty(t)
 		var previous *record.DomainSchedule
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {
-			switch d.Cmd {
+			var next *record.DomainSchedule
+			var err error
+			switch members, lifecycle := membersOf(t, d), lifecycleOf(t, d); d.Cmd {
 			case "models":
-				graph = registrytest.Graph(t, d.Input)
+				if graph = registrytest.Graph(t, d.Input); d.HasArg("fresh") {
+					previous = nil
+				}
 				return fmt.Sprintf("%d models\n", len(graph.Keys()))
 			case "place":
-				var members scheduler.Members
-				members.Live, members.Eligible = values(d, "live"), values(d, "eligible")
-				d.MaybeScanArgs(t, "replicas", &members.Replicas)
-				next, err := scheduler.Place(previous, graph, scheduler.Lifecycle{}, members)
-				if err != nil {
-					return err.Error() + "\n"
+				next, err = scheduler.Place(previous, graph, lifecycle, members)
+			case "repair":
+				if !scheduler.Outdated(previous, members) {
+					return "nothing to repair\n"
 				}
-				text := render(next)
-				if previous != nil {
-					text += fmt.Sprintf("relocations: %d\n", len(scheduler.Moved(previous, next)))
-				}
-				previous = next
-				return text
+				next, err = scheduler.Repair(previous, graph, lifecycle.Policy, members)
+			default:
+				t.Fatalf("unknown command %s", d.Cmd)
 			}
-			t.Fatalf("unknown command %s", d.Cmd)
-			return ""
+			if err != nil {
+				return err.Error() + "\n"
+			}
+			text := render(next)
+			if previous != nil {
+				text += fmt.Sprintf("relocations: %d\n", len(scheduler.Moved(previous, next)))
+			}
+			previous = next
+			return text
 		})
 	})
+}
+
+func membersOf(t *testing.T, d *datadriven.TestData) scheduler.Members {
+	members := scheduler.Members{Live: values(d, "live"), Eligible: values(d, "live"), Away: values(d, "away"), Load: map[string]int{}}
+	if d.HasArg("eligible") {
+		members.Eligible = values(d, "eligible")
+	}
+	for _, node := range values(d, "busy") {
+		members.Load[node]++
+	}
+	d.MaybeScanArgs(t, "replicas", &members.Replicas)
+	return members
+}
+
+func lifecycleOf(t *testing.T, d *datadriven.TestData) scheduler.Lifecycle {
+	lifecycle := scheduler.Lifecycle{Status: record.DomainStatusRunning, Policy: model.PlacementPolicyNeutral}
+	if d.HasArg("stopped") {
+		lifecycle.Status = record.DomainStatusStopped
+	}
+	d.MaybeScanArgs(t, "start", &lifecycle.StartVersion)
+	for _, name := range values(d, "default") {
+		lifecycle.Policy = map[string]model.PlacementPolicy{
+			"require": model.PlacementPolicyRequireColocation, "prefer": model.PlacementPolicyPreferColocation,
+		}[name]
+	}
+	return lifecycle
 }
 
 func values(d *datadriven.TestData, key string) []string {
@@ -71,6 +107,9 @@ func render(s *record.DomainSchedule) string {
 		fmt.Fprintf(&text, "%s: %s", violation.Owner(node.Key), owner)
 		if len(node.Replicas) > 0 {
 			fmt.Fprintf(&text, " replicas %s", strings.Join(node.Replicas, " "))
+		}
+		if len(node.Former) > 0 {
+			fmt.Fprintf(&text, " former %s", strings.Join(node.Former, " "))
 		}
 		text.WriteByte('\n')
 	}

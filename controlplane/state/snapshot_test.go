@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 func TestSnapshotOfSeveralStagesIsRestoredWholeOrNotAtAll(t *testing.T) {
@@ -38,4 +39,21 @@ func TestSnapshotOfSeveralStagesIsRestoredWholeOrNotAtAll(t *testing.T) {
 		_, exists := crashed.machine.View().User(name(i))
 		require.True(t, exists, "user %d", i)
 	}
+}
+
+func TestCordonsAreKeptOnDiskAndInSnapshots(t *testing.T) {
+	from := prepared(t)
+	for i, c := range []record.Cordoning{{Node: "c", Cordoned: true}, {Node: "b", Cordoned: true}, {Node: "a", Cordoned: true}, {Node: "b"}} {
+		r := reference(from.at, uint16(i))
+		from.ok(admit(r, &statement.StartDomain{}))
+		from.ok(&record.Record{Reference: r, Effect: &c, Outcome: text("x"), Final: true})
+	}
+	disk := vfs.NewCrashableMem()
+	to := newLog(t, disk)
+	defer to.machine.Close()
+	at, membership := from.machine.Applied()
+	require.NoError(t, to.machine.Restore(t.Context(), bytes.NewReader(from.bytes()), at, membership))
+	crashed := newLog(t, disk.CrashClone(vfs.CrashCloneCfg{}))
+	defer crashed.machine.Close()
+	require.Equal(t, []string{"a", "c"}, crashed.machine.View().Cordoned)
 }

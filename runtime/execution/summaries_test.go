@@ -108,7 +108,7 @@ func TestSummariesEndWithTheirNode(t *testing.T) {
 	r := pouring()
 	r.Relays = r.Relays[:1]
 	s.prune(r)
-	require.Len(t, s.traffic(pass), 1)
+	require.Len(t, s.traffic(pass, ""), 1)
 	require.Empty(t, s.depths)
 }
 
