@@ -63,6 +63,8 @@ type Config struct {
 	Members func() scheduler.Members
 	// Spread tells that Runtime runs domains on all of them. Otherwise this node takes the domains over.
 	Spread bool
+	// Silent reports whether Runtime waits for a member that does not answer and is not lost yet. Default: never.
+	Silent func() bool
 	// Settings are the limits that the cluster goes by once this node leads.
 	Settings record.Settings
 	// DeriveQuiesce is the setting of the same name.
@@ -134,6 +136,9 @@ func (c *Config) prepare() {
 	}
 	if c.Attempts == nil {
 		c.Attempts = new(lifecycle.Attempts)
+	}
+	if c.Silent == nil {
+		c.Silent = func() bool { return false }
 	}
 	if c.Patience <= 0 {
 		c.Patience = 5 * time.Second

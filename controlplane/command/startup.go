@@ -125,6 +125,20 @@ func within(ctx context.Context, limit time.Duration, startup *lifecycle.Startup
 	return false
 }
 
+// comesUp reports whether a startup ends within Config.Patience. The wait for a silent cluster node does not count: it
+// ends by itself, and no repair of the domain would shorten it.
+func (s *Service) comesUp(ctx context.Context, startup *lifecycle.Startup) bool {
+	for {
+		silent := s.config.Silent()
+		if within(ctx, s.config.Patience, startup) {
+			return true
+		}
+		if ctx.Err() != nil || !silent && !s.config.Silent() {
+			return false
+		}
+	}
+}
+
 // Down returns failure.DomainDown for a domain that is not installed again before its next START.
 func (s *Service) Down(domain string) error {
 	if s.config.Attempts.Exhausted(s.installation(domain)) {
@@ -189,7 +203,7 @@ func (s *Service) lockBehind(ctx context.Context, startup *lifecycle.Startup, e 
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		}
-	case !within(ctx, s.config.Patience, startup):
+	case !s.comesUp(ctx, startup):
 		startup.Hurry()
 	}
 	lock, err := s.locks.Wait(ctx, domain)
@@ -229,7 +243,7 @@ func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
 	if startup == nil || !startup.Restart() {
 		return s.installed(ctx, r.domain)
 	}
-	if within(ctx, s.config.Patience, startup) {
+	if s.comesUp(ctx, startup) {
 		return false, startup.Err()
 	}
 	return false, new(failure.ActivationFailed{Domain: r.domain}).WithCause(&failure.DomainComingUp{Domain: r.domain})

@@ -35,6 +35,7 @@ type mortal struct {
 	hung     atomic.Int32
 	spared   atomic.Int32  // how often that work succeeds first
 	loading  time.Duration // of every other domain
+	silent   atomic.Bool   // some cluster node is
 }
 
 func withMortal(t *testing.T, test func(*testing.T, *mortal)) {
@@ -55,6 +56,7 @@ func (m *mortal) configure(c *Config) {
 	m.attempts, _ = lifecycle.OpenAttempts(m.file)
 	m.Runtime, m.ending = c.Runtime, make(chan struct{})
 	c.Runtime, c.ContentCheck, c.Attempts, c.Patience = m, m, m.attempts, 5*time.Second
+	c.Silent = m.silent.Load
 }
 
 func (m *mortal) hang(work, domain string, until <-chan struct{}) bool {
@@ -226,6 +228,16 @@ func TestSlowDomainIsNotBlamedForAnother(t *testing.T) {
 				time.Sleep(time.Second)
 			}
 		}
+	})
+}
+
+// A new leader brings its domains up only when the former one is back or lost. That takes longer than its patience.
+func TestChangeWaitsForASilentNodeWhileItsDomainComesUp(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.loading = time.Minute
+		m.restart(false)
+		m.silent.Store(true)
+		m.must("1", "good", `DROP RELAY r;`)
 	})
 }
 

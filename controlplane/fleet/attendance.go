@@ -89,6 +89,11 @@ func (a *Attendance) Others() (nodes []forward.Node) {
 	return nodes
 }
 
+// Silent reports whether orders wait for a node that does not answer.
+func (a *Attendance) Silent() bool {
+	return slices.ContainsFunc(a.members(), func(m member) bool { return m.voter && m.Silent && !m.Lost })
+}
+
 // Members returns the nodes that count for schedules. The live ones take part in every order.
 func (a *Attendance) Members() (members scheduler.Members) {
 	for _, m := range a.members() {
