@@ -2,12 +2,14 @@ package fleet
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 	"sync"
 	"time"
 
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
@@ -199,11 +201,13 @@ func (f *Fleet) review(live []string) {
 
 func (f *Fleet) reviewDomain(d *state.Domain, runs map[string]uint64, lacking map[string]bool) {
 	name, again := d.Record.Name, false
-	failed, outdated := f.commands.Failure(name) != nil, f.commands.Outdated(d)
+	fault, outdated := f.commands.Failure(name), f.commands.Outdated(d)
 	f.roster.with(name, func(i *installation) {
 		for node, run := range runs {
 			again = again || i.runs[node] != run && len(i.turn) == 0
-			lacking[node] = lacking[node] || !failed && (i.finished[node] != run || outdated && !i.unplaced)
+			// A failure counts for a run only once it has tried too. Before that it would not know the endpoints.
+			untried := i.runs[node] != run && !errors.Is(fault, failure.CodeDomainDown)
+			lacking[node] = lacking[node] || untried || fault == nil && (i.finished[node] != run || outdated && !i.unplaced)
 		}
 		if again && i.interrupt != nil {
 			i.interrupt()
