@@ -4,9 +4,12 @@ import (
 	"bytes"
 	"context"
 	_ "embed"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -22,7 +25,7 @@ import (
 )
 
 //go:embed cluster.nspl
-var emitters string
+var additions string
 
 const (
 	// senders post side by side, so that the kill meets requests on their way.
@@ -31,16 +34,16 @@ const (
 	clusterPatience = 3 * time.Minute
 )
 
-// clusterGraph is flights.nspl with an endpoint that answers once the broker has the flights.
+// victims are the values of -kill, each with the part of the graph whose owner is killed.
+var victims = map[string]string{"path": "junction check_in", "windows": "window_processor origin_windows"}
+
+// clusterGraph is flights.nspl with a longer way in, and with a broker behind its relays.
 func clusterGraph(broker string) string {
-	return strings.NewReplacer(
-		"MODE NO_ACK SEQUENTIAL", "MODE ACK PARALLEL MAX 1024 ACK TIMEOUT 20s",
-		"COMMIT;", strings.ReplaceAll(emitters, "${KAFKA}", broker)+"COMMIT;",
-	).Replace(graph)
+	return "CORDON NODE node-1;\n" + graph + strings.ReplaceAll(additions, "${KAFKA}", broker)
 }
 
-// runCluster shows and checks a failover.
-func runCluster(ctx context.Context, binaries string, out io.Writer, _ bool) (err error) {
+// runCluster shows and checks the failover of a part of the graph.
+func runCluster(ctx context.Context, binaries string, out io.Writer, part string) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, clusterPatience)
 	defer cancel()
 	directory, err := os.MkdirTemp("", "nervix-demo-")
@@ -72,6 +75,9 @@ func runCluster(ctx context.Context, binaries string, out io.Writer, _ bool) (er
 		return err
 	}
 	f := &failover{cluster: c, broker: broker, out: out, total: bytes.Count(data, []byte("\n"))}
+	if err := f.aim(ctx, leader, part); err != nil {
+		return err
+	}
 	if err := f.send(ctx); err != nil {
 		return err
 	}
@@ -84,33 +90,62 @@ func runCluster(ctx context.Context, binaries string, out io.Writer, _ bool) (er
 	return err
 }
 
-// failover posts the flights and kills the leader when half of them are answered.
+// failover posts the flights to all nodes, and kills one when half of them are answered.
 type failover struct {
 	cluster *trio.Cluster
 	broker  sink
 	out     io.Writer
 	total   int
+	victim  *trio.Node
+	// stateLives tells that the victim owns neither the deduplicator nor the windows.
+	stateLives bool
 
 	mu       sync.Mutex
 	answered int
-	// early is the first body that was answered.
-	early []byte
-	// killed and successor are nil until there is one. The gap is from the kill to the successor's first 200.
-	killed, successor *trio.Node
-	killedAt          time.Time
-	gap               time.Duration
+	// The gap is the longest time without a 200 since the kill. last is zero before the kill.
+	last time.Time
+	gap  time.Duration
 }
 
+// aim shows who owns what, and chooses the victim.
+func (f *failover) aim(ctx context.Context, leader *trio.Node, part string) error {
+	status, err := leader.Status(ctx)
+	if err != nil {
+		return err
+	}
+	owners, owned := status.Owners("flights"), map[string][]string{}
+	for _, node := range slices.Sorted(maps.Keys(owners)) {
+		owned[owners[node]] = append(owned[owners[node]], node)
+	}
+	for _, n := range f.cluster.Nodes {
+		fmt.Fprintf(f.out, "%s owns: %s\n", n.Name, strings.Join(owned[n.Name], ", "))
+	}
+	if f.victim = f.cluster.Node(owners[part]); f.victim == nil {
+		return fmt.Errorf("nobody owns the %s", part)
+	}
+	f.stateLives = !slices.Contains([]string{owners["deduplicator unique_flights"], owners[victims["windows"]]}, f.victim.Name)
+	return nil
+}
+
+// send gives each origin to one sender. A sender waits for each answer, so the flights of an origin keep their order.
 func (f *failover) send(ctx context.Context) error {
-	bodies := slices.Collect(chunks(data, chunkLines))
+	var shares [senders][]byte
+	for line := range bytes.Lines(data) {
+		var one flight
+		if err := json.Unmarshal(line, &one); err != nil {
+			return err
+		}
+		at := crc32.ChecksumIEEE([]byte(one.Origin)) % senders
+		shares[at] = append(shares[at], line...)
+	}
 	group, ctx := errgroup.WithContext(ctx)
-	for first := range senders {
+	for _, share := range shares {
 		group.Go(func() error {
 			sender := trio.Sender{Nodes: f.cluster.Nodes}
-			for i := first; i < len(bodies); i += senders {
-				by, err := sender.Post(ctx, "/flights", bodies[i])
+			for body := range chunks(share, chunkLines) {
+				by, err := sender.Post(ctx, "/flights", body)
 				if err == nil {
-					err = f.note(by, bodies[i])
+					err = f.note(by, body)
 				}
 				if err != nil {
 					return err
@@ -126,77 +161,85 @@ func (f *failover) send(ctx context.Context) error {
 func (f *failover) note(by *trio.Node, body []byte) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.killed != nil && f.successor == nil && by != f.killed {
-		f.successor, f.gap = by, time.Since(f.killedAt)
-		fmt.Fprintf(f.out, "%s leads and answers, %.1f s after the kill\n", by.Name, f.gap.Seconds())
-	}
-	if f.early == nil {
-		f.early = body
-	}
 	before := f.answered
 	if f.answered += bytes.Count(body, []byte("\n")); f.answered*10/f.total > before*10/f.total {
-		fmt.Fprintf(f.out, "%d of %d flights answered 200 by %s\n", f.answered, f.total, by.Name)
+		fmt.Fprintf(f.out, "%d of %d flights answered 200, the last by %s\n", f.answered, f.total, by.Name)
 	}
-	if f.killed != nil || f.answered < f.total/2 {
-		return nil
+	switch {
+	case !f.last.IsZero():
+		f.gap, f.last = max(f.gap, time.Since(f.last)), time.Now()
+	case f.answered >= f.total/2:
+		fmt.Fprintf(f.out, "kill -9 of %s; the others wait for it until --node-unavailability-interval is over\n", f.victim.Name)
+		f.last = time.Now()
+		return f.victim.Kill()
 	}
-	fmt.Fprintf(f.out, "kill -9 of the leader %s\n", by.Name)
-	f.killed, f.killedAt = by, time.Now()
-	return by.Kill()
+	return nil
 }
 
-// judge requires every flight in departures, and shows what the new leader did not inherit.
+// awaitRest waits for the flights that the deduplicator has answered for. It keeps them until their way is open again.
+func (f *failover) awaitRest(ctx context.Context, want *totals) error {
+	return f.cluster.Until(ctx, func() error {
+		if f.broker.length(topicUnique) < count(want.Unique) {
+			return fmt.Errorf("only %d of %d unique flights have arrived", f.broker.length(topicUnique), count(want.Unique))
+		}
+		got, err := f.broker.totals(ctx)
+		if err != nil {
+			return err
+		}
+		if got = got.flights(); count(got.Unique) < count(want.Unique) || count(got.Late) < count(want.Late) {
+			return fmt.Errorf("only %d unique and %d late flights have arrived", count(got.Unique), count(got.Late))
+		}
+		return nil
+	})
+}
+
+// judge requires every flight in departures, and the totals of all that did not lose its state. STOP drains the graph.
 func (f *failover) judge(ctx context.Context) error {
-	if f.successor == nil {
-		return errors.New("no flight was answered after the kill")
+	want, err := expect(data)
+	if err == nil {
+		err = f.awaitRest(ctx, want)
+	}
+	if err == nil {
+		err = f.execute(ctx, "STOP;")
+	}
+	if err != nil {
+		return err
 	}
 	sent, err := countFlights(data)
 	arrived, unread := f.broker.flights(ctx, topicDepartures)
-	anew, failed := f.beganAnew(ctx)
-	if err = errors.Join(err, unread, failed); err != nil {
+	got, unsummed := f.broker.totals(ctx)
+	if err = errors.Join(err, unread, unsummed); err != nil {
 		return err
 	}
 	found := compareArrivals(sent, arrived)
+	got.Accepted = f.answered
 	t := table.NewWriter()
 	t.SetStyle(table.StyleLight)
+	t.AppendHeader(table.Row{"", "now", "without a kill"})
 	t.AppendRows([]table.Row{
-		{"flights answered 200", found.answered},
-		{"missing in departures", found.missing},
-		{"there more than once", found.repeated},
-		{"from the kill to the next 200", fmt.Sprintf("%.1f s", f.gap.Seconds())},
+		{"flights answered 200", f.answered, want.Accepted},
+		{"missing in departures", found.missing, 0},
+		{"there more than once", found.repeated, 0},
+		{"unique flights", count(got.Unique), count(want.Unique)},
+		{"late flights", count(got.Late), count(want.Late)},
+		{"windows of 50 flights", count(got.Windows), count(want.Windows)},
+		{"delay in those windows", got.delays(), want.delays()},
 	})
-	t.AppendSeparator()
-	t.AppendRows(anew)
-	fmt.Fprintln(f.out, t.Render())
+	fmt.Fprintf(f.out, "%s\nthe longest time without a 200 was %.1f s\n", t.Render(), f.gap.Seconds())
 	if err := found.err(); err != nil {
 		return err
 	}
 	fmt.Fprintln(f.out, "every flight that was answered 200 arrived in departures at least once")
-	fmt.Fprintf(f.out, "recent keys and open windows began anew on %s\n", f.successor.Name)
-	fmt.Fprintf(f.out, "those of %s stay on its disk, with the flights that its deduplicator and windows still held\n", f.killed.Name)
+	verdict := "every total agrees with the plain computation over the file"
+	if !f.stateLives {
+		verdict = "every unique and every late flight arrived; the windows began anew, and those that were open stay on the disk of " + f.victim.Name
+		want, got = want.flights(), got.flights()
+	}
+	if found := differences(want, got); len(found) > 0 {
+		return fmt.Errorf("the totals differ from the plain computation:\n  %s", strings.Join(found[:min(len(found), 20)], "\n  "))
+	}
+	fmt.Fprintln(f.out, verdict)
 	return nil
-}
-
-// beganAnew compares what lies behind the deduplicator with a run without a kill. STOP drains the graph and keeps its state.
-func (f *failover) beganAnew(ctx context.Context) ([]table.Row, error) {
-	if err := f.execute(ctx, "STOP;"); err != nil {
-		return nil, err
-	}
-	windows, passed := f.broker.length(topicWindows), f.broker.length(topicUnique)
-	unique, unread := f.broker.flights(ctx, topicUnique)
-	want, err := expect(data)
-	if err = errors.Join(err, unread, f.execute(ctx, "START;")); err != nil {
-		return nil, err
-	}
-	if _, err := (&trio.Sender{Nodes: f.cluster.Nodes}).Post(ctx, "/flights", f.early); err != nil {
-		return nil, err
-	}
-	err = f.execute(ctx, "STOP;")
-	return []table.Row{
-		{"unique flights", fmt.Sprintf("%d; without a kill %d", len(unique), count(want.Unique))},
-		{"windows of 50 flights", fmt.Sprintf("%d; without a kill %d", windows, count(want.Windows))},
-		{"early flights, posted again, that counted as new", fmt.Sprintf("%d of %d; without a kill 0", f.broker.length(topicUnique)-passed, chunkLines)},
-	}, err
 }
 
 func (f *failover) execute(ctx context.Context, statement string) error {

@@ -102,6 +102,18 @@ func (t *totals) delays() int64 {
 	return sum
 }
 
+// flights returns which flights there are, without their order, repetitions and windows.
+func (t *totals) flights() *totals {
+	distinct := func(perOrigin map[string][]int64) map[string][]int64 {
+		sets := map[string][]int64{}
+		for origin, ids := range perOrigin {
+			sets[origin] = slices.Compact(slices.Sorted(slices.Values(ids)))
+		}
+		return sets
+	}
+	return &totals{Accepted: t.Accepted, Unique: distinct(t.Unique), Late: distinct(t.Late)}
+}
+
 // differences tells where two totals disagree; nothing when they are equal.
 func differences(want, got *totals) []string {
 	var found []string

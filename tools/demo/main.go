@@ -33,11 +33,19 @@ const arrivalPatience = 30 * time.Second
 
 func main() {
 	binaries := flag.String("bin", "bin", "directory of nervix-server and nervix-cli")
-	cluster := flag.Bool("cluster", false, "runs three nodes and kills the leader in the middle")
+	cluster := flag.Bool("cluster", false, "runs three nodes and kills one in the middle")
+	kill := flag.String("kill", "path", "whom -cluster kills: the owner of a part of the path without state, or that of the windows")
 	flag.Parse()
+	part, known := victims[*kill]
+	if !known {
+		fmt.Fprintln(os.Stderr, "demo: -kill must be path or windows")
+		os.Exit(2)
+	}
 	show := run
 	if *cluster {
-		show = runCluster
+		show = func(ctx context.Context, binaries string, out io.Writer, _ bool) error {
+			return runCluster(ctx, binaries, out, part)
+		}
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

@@ -14,6 +14,7 @@ import (
 const (
 	topicDepartures = "departures"
 	topicUnique     = "unique_flights"
+	topicLate       = "late_flights"
 	topicWindows    = "origin_windows"
 )
 
@@ -21,14 +22,14 @@ const (
 type sink struct{ *kfake.Cluster }
 
 func startSink() (sink, error) {
-	broker, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, topicDepartures, topicUnique, topicWindows))
+	broker, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, topicDepartures, topicUnique, topicLate, topicWindows))
 	return sink{broker}, err
 }
 
 func (s sink) length(topic string) int { return int(s.PartitionInfo(topic, 0).HighWatermark) }
 
-// flights counts how often each flight is in a topic.
-func (s sink) flights(ctx context.Context, topic string) (map[flight]int, error) {
+// lines returns the records of a topic.
+func (s sink) lines(ctx context.Context, topic string) ([]byte, error) {
 	reader, err := kgo.NewClient(kgo.SeedBrokers(s.ListenAddrs()...), kgo.ConsumeTopics(topic))
 	if err != nil {
 		return nil, err
@@ -43,7 +44,45 @@ func (s sink) flights(ctx context.Context, topic string) (map[flight]int, error)
 		fetches.EachRecord(func(r *kgo.Record) { lines = append(append(lines, r.Value...), '\n') })
 		read += fetches.NumRecords()
 	}
+	return lines, nil
+}
+
+// flights counts how often each flight is in a topic.
+func (s sink) flights(ctx context.Context, topic string) (map[flight]int, error) {
+	lines, err := s.lines(ctx, topic)
+	if err != nil {
+		return nil, err
+	}
 	return countFlights(lines)
+}
+
+// totals returns what has arrived behind the deduplicator.
+func (s sink) totals(ctx context.Context) (*totals, error) {
+	got := newTotals()
+	for topic, ids := range map[string]map[string][]int64{topicUnique: got.Unique, topicLate: got.Late, topicWindows: nil} {
+		lines, err := s.lines(ctx, topic)
+		if err != nil {
+			return nil, err
+		}
+		for line := range bytes.Lines(lines) {
+			var r struct {
+				flight
+				Flights int64   `json:"flights"`
+				Total   int64   `json:"total_delay"`
+				Max     int64   `json:"max_delay"`
+				Mean    float64 `json:"mean_delay"`
+			}
+			if err := json.Unmarshal(line, &r); err != nil {
+				return nil, fmt.Errorf("%.100q in %s: %w", line, topic, err)
+			}
+			if topic == topicWindows {
+				got.Windows[r.Origin] = append(got.Windows[r.Origin], window{r.Flights, r.Total, r.Max, r.Mean})
+			} else {
+				ids[r.Origin] = append(ids[r.Origin], r.ID)
+			}
+		}
+	}
+	return got, nil
 }
 
 // countFlights counts how often each flight is among some lines.

@@ -35,12 +35,16 @@ func TestClusterKillsLoseAndRepeatNothing(t *testing.T) {
 	t.Logf("seed %d, %d kills; repeat with -seed", chosen, *clusterKills)
 	random := rand.New(rand.NewPCG(chosen, 0))
 	// A short log makes nodes come back by snapshots too. A long run must not fill the history.
-	c := startCluster(t, trio.Config{Settings: map[string]string{"snapshot-log-entries": "200", "command-history-capacity": "1000000"}})
+	c := startCluster(t, trio.Config{Settings: map[string]string{
+		"snapshot-log-entries": "200", "command-history-capacity": "1000000",
+		"node-unavailability-interval": "3s",
+	}})
 	c.allow(patience + time.Duration(*clusterKills)*20*time.Second)
 	load := c.startLoad(3, true)
 	leaders := 0
 	for left := *clusterKills; left > 0; {
-		leader := c.post(left)
+		c.post(left)
+		leader := c.settle()
 		victims := chooseVictims(random, c.Nodes, leader)
 		victims = victims[:min(left, len(victims))]
 		// The moment of the kill is the point of the test, not a wait for something.
@@ -51,7 +55,7 @@ func TestClusterKillsLoseAndRepeatNothing(t *testing.T) {
 		if left -= len(victims); slices.Contains(victims, leader) {
 			leaders++
 		}
-		if len(victims) == 1 && random.IntN(2) == 0 {
+		if len(victims) == 1 && random.IntN(4) == 0 {
 			load.await(10)
 		}
 		for _, n := range victims {

@@ -3,7 +3,6 @@ package scenario
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"os/exec"
 	"path/filepath"
 	"sync"
@@ -17,21 +16,6 @@ import (
 	wire "nervix/generated/session"
 	"nervix/tools/trio"
 )
-
-// refersTo waits until a node answers a post with the address of the leader. It must take none meanwhile.
-func (c *running) refersTo(n, leader *trio.Node) {
-	c.t.Helper()
-	c.must(c.Until(c.ctx, func() error {
-		answer, err := n.Post(c.ctx, "/rows", oneRow(-1))
-		c.must(err)
-		require.Equal(c.t, http.StatusServiceUnavailable, answer.Status, answer.Body)
-		require.NotEmpty(c.t, answer.RetryAfter)
-		if answer.Leader != "http://"+leader.HTTP {
-			return fmt.Errorf("%s names %q instead of %s at %s", n.Name, answer.Leader, leader.Name, leader.HTTP)
-		}
-		return nil
-	}))
-}
 
 // watched is a subscription to rows that goes on after the loss of its server.
 type watched struct {
@@ -64,11 +48,15 @@ func (c *running) watch(at *trio.Node) watched {
 }
 
 // passes posts a row and requires it to be the next one of a subscription.
-func (c *running) passes(w watched, id int, leader *trio.Node) {
+func (c *running) passes(w watched, id int, to *trio.Node) {
 	c.t.Helper()
-	require.Same(c.t, leader, c.post(id, leader))
-	// The reader sends an error when the context ends.
-	require.Equal(c.t, fmt.Sprint(id), <-w.ids)
+	c.post(id, to)
+	// A post that had to be repeated may show its row again. The reader sends an error when the context ends.
+	next := <-w.ids
+	for next == fmt.Sprint(id-1) {
+		next = <-w.ids
+	}
+	require.Equal(c.t, fmt.Sprint(id), next)
 }
 
 func (c *running) resumes(w watched) {
@@ -84,10 +72,7 @@ func (c *running) resumes(w watched) {
 func TestKilledLeaderIsReplaced(t *testing.T) {
 	c := startCluster(t, electing)
 	former := c.settle()
-	for _, n := range c.Running(former) {
-		c.refersTo(n, former)
-	}
-	w := c.watch(c.Running(former)[0])
+	w := c.watch(former)
 	c.passes(w, 1, former)
 	open := c.session(client.Config{Address: former.Session})
 	completed(t, c.ctx, open, "BEGIN;", createRelay("before"))
@@ -100,16 +85,16 @@ func TestKilledLeaderIsReplaced(t *testing.T) {
 	leader := c.settle()
 	c.resumes(w)
 	c.passes(w, 2, leader)
-	c.refersTo(c.Running(leader)[0], leader)
+	c.passes(w, 3, c.Running(leader)[0])
 	c.holds(c.Running())
 	completed(t, c.ctx, open, "COMMIT;")
 
 	require.Same(t, leader, c.startAll())
 	c.holds(c.Nodes, "before", "after")
-	c.refersTo(former, leader)
+	c.passes(w, 4, former)
 }
 
-// TestThawedLeaderStopsExecuting freezes the leader until another runs its domain. A broker tells who
+// TestThawedLeaderStopsExecuting freezes the leader until another node has its ingestor. A broker tells who
 // executes: each execution has a connection to it.
 func TestThawedLeaderStopsExecuting(t *testing.T) {
 	c := startCluster(t, electing)
@@ -133,13 +118,13 @@ func TestThawedLeaderStopsExecuting(t *testing.T) {
 		}))
 		return ids
 	}
-	c.run("CREATE CLIENT bus TYPE NATS CONFIG {'addr' = '"+broker.ClientURL()+"'};",
+	former := c.settle()
+	c.on(former, "CREATE CLIENT bus TYPE NATS CONFIG {'addr' = '"+broker.ClientURL()+"'};",
 		`CREATE INGESTOR bus FROM NATS bus SUBJECT 'rows' QUEUE GROUP all_nodes INSTANCES 1 MODE NO_ACK SEQUENTIAL
 		ON QUIESCE BUFFER MAX SIZE 1MiB ON OVERFLOW DROP OLDEST DECODE USING json
 		TO rows INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`)
-	former := c.settle()
 	first := connections(1)
-	w, stale := c.watch(former), c.session(client.Config{Address: former.Session})
+	stale := c.session(client.Config{Address: former.Session})
 
 	c.must(former.Freeze())
 	leader := c.settle(c.Running(former)...)
@@ -150,9 +135,7 @@ func TestThawedLeaderStopsExecuting(t *testing.T) {
 	completed(t, c.ctx, stale, createRelay("thawed"))
 	require.NotEqual(t, first, connections(1))
 	require.Same(t, leader, c.settle())
-	c.refersTo(former, leader)
-	c.resumes(w)
-	c.passes(w, 1, leader)
+	c.passes(c.watch(former), 1, former)
 	c.holds(c.Nodes, "meanwhile", "thawed")
 }
 
@@ -168,6 +151,7 @@ func TestStoppedLeaderHandsOver(t *testing.T) {
 	c.shows(c.Running()[0], "another leader", func(s trio.Status) bool { return s.Leader != "" && s.Leader != former.Name })
 	require.Less(t, time.Since(asked), earliestElection)
 
+	c.must(former.Start())
 	completed(t, c.ctx, s, createRelay("after"))
 	leader := c.settle()
 	c.resumes(w)
@@ -184,13 +168,15 @@ func TestClusterDemoLosesNoFlight(t *testing.T) {
 	demo := filepath.Join(t.TempDir(), "nervix-demo")
 	output, err := exec.Command("go", "build", "-o", demo, "nervix/tools/demo").CombinedOutput()
 	require.NoError(t, err, string(output))
-	// The demo has a deadline of its own, and ends its servers.
-	output, err = exec.Command(demo, "-bin", binaries, "-cluster").CombinedOutput()
-	require.NoError(t, err, string(output))
-	for _, want := range []string{
-		`kill -9 of the leader node-\d`, `flights answered 200 +│ 20000 `, `missing in departures +│ 0 `,
-		`counted as new +│ 250 of 250`, `recent keys and open windows began anew`,
-	} {
-		require.Regexp(t, want, string(output))
+	for kill, verdict := range map[string]string{"path": "every total agrees", "windows": "every unique and every late flight arrived"} {
+		t.Run(kill, func(t *testing.T) {
+			t.Parallel()
+			// The demo has a deadline of its own, and ends its servers.
+			output, err := exec.Command(demo, "-bin", binaries, "-cluster", "-kill", kill).CombinedOutput()
+			require.NoError(t, err, string(output))
+			for _, want := range []string{`kill -9 of node-\d`, `flights answered 200 +│ +20000 `, `missing in departures +│ +0 `, verdict} {
+				require.Regexp(t, want, string(output))
+			}
+		})
 	}
 }

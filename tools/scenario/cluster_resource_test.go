@@ -104,6 +104,6 @@ func TestDomainWithoutItsResourceSaysSoAndComesUpAfterAFetch(t *testing.T) {
 		return strings.Contains(strings.Join(s.Sections["warnings"], ""), "domain 'served' could not be installed")
 	})
 	c.must(holder.Start())
-	c.post(1)
+	c.takes(c.Nodes...)
 	require.Contains(t, strings.Join(c.run("LOOKUP known KEY 7;"), "\n"), `{"id":7}`)
 }

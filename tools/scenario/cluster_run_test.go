@@ -67,7 +67,8 @@ func TestClusterRunOutlivesItsLeader(t *testing.T) {
 			others, want[n.Name] = append(others, n), 0
 		}
 	}
-	c.post(1, others...)
+	c.settle(others...)
+	c.takes(others...)
 
 	c.must(syscall.Kill(-command.Process.Pid, syscall.SIGINT))
 	<-read

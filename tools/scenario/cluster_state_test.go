@@ -2,10 +2,8 @@ package scenario
 
 import (
 	"errors"
-	"net/http"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -15,13 +13,18 @@ import (
 	"nervix/tools/trio"
 )
 
-// handOver restarts the leader, and returns its successor.
-func (c *running) handOver() *trio.Node {
+// restart ends a node cleanly and waits until it is back.
+func (c *running) restart(n *trio.Node) {
 	c.t.Helper()
-	former := c.settle()
-	c.must(former.Stop())
-	c.must(former.Start())
-	return c.settle()
+	c.must(n.Stop())
+	c.startAll()
+}
+
+// moves waits until the leader has given a node of the domain served to an owner, and has installed that.
+func (c *running) moves(node string, to *trio.Node) {
+	c.t.Helper()
+	c.shows(to, node+" as its own", func(s trio.Status) bool { return s.Owners("served")[node] == to.Name })
+	c.run(createRelay("passing"), "DROP RELAY passing;")
 }
 
 func (c *running) posts(to *trio.Node, path, body string, status int) {
@@ -36,34 +39,37 @@ func latestOf(name string) string {
 		" FROM rows UNBRANCHED TO " + name + " INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;"
 }
 
-func TestFormerLeaderKeepsItsStateButNotThatOfWhatWasDropped(t *testing.T) {
+func TestRestartedOwnerKeepsItsStateButNotThatOfWhatWasDropped(t *testing.T) {
 	c := startCluster(t, steady)
-	first := c.settle()
-	c.run(latestOf("kept"), latestOf("dropped"))
-	c.posts(first, "/rows", `{"id":7}`, http.StatusOK)
-	require.NotEqual(t, first, c.handOver())
-	c.run("BEGIN; DROP JUNCTION to_dropped; DROP RELAY dropped; COMMIT;", latestOf("dropped"))
-	for c.handOver() != first {
+	owner := c.settle()
+	c.on(owner, latestOf("kept"), latestOf("dropped"))
+	c.post(7, c.Running(owner)[0])
+	c.restart(owner)
+	c.on(owner, "BEGIN; DROP JUNCTION to_dropped; DROP RELAY dropped; COMMIT;", latestOf("dropped"))
+	c.restart(owner)
+	for _, n := range c.Nodes {
+		s := c.session(client.Config{Address: n.Session})
+		require.Contains(t, strings.Join(completed(t, c.ctx, s, "SHOW RELAY kept MATERIALIZED STATE;"), "\n"), `{"id":7}`)
+		require.Contains(t, strings.Join(completed(t, c.ctx, s, "SHOW RELAY dropped MATERIALIZED STATE;"), "\n"), "is empty")
 	}
-	require.Contains(t, strings.Join(c.run("SHOW RELAY kept MATERIALIZED STATE;"), "\n"), `{"id":7}`)
-	require.Contains(t, strings.Join(c.run("SHOW RELAY dropped MATERIALIZED STATE;"), "\n"), "is empty")
 }
 
-func TestNamesakeOfADomainInheritsNothingOnAFormerLeader(t *testing.T) {
-	c := startCluster(t, steady)
-	first := c.settle()
+// TestNamesakeOfADomainInheritsNothingOnAFormerOwner replaces a domain while its owner is lost, and then fails over to it.
+func TestNamesakeOfADomainInheritsNothingOnAFormerOwner(t *testing.T) {
+	c := startCluster(t, electing)
+	first, second := c.Nodes[1], c.Nodes[2]
 	const counted = "BEGIN; CREATE RELAY fresh SCHEMA row UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP; CREATE DEDUPLICATOR once " +
 		"FROM rows DEDUPLICATE ON id MAX TIME 1h UNBRANCHED TO fresh INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;"
-	c.run(counted)
-	c.posts(first, "/rows", `{"id":7}`, http.StatusOK)
+	c.on(first, counted)
+	c.post(7)
 	c.must(first.Stop())
-	c.settle(slices.DeleteFunc(slices.Clone(c.Nodes), func(n *trio.Node) bool { return n == first })...)
-	c.run("STOP;", "DROP DOMAIN served;", "CREATE DOMAIN served;", servedGraph, counted, "START;")
-	c.must(first.Start())
-	for leader := c.settle(); leader != first; leader = c.handOver() {
-	}
+	c.on(second, "STOP;", "DROP DOMAIN served;", "CREATE DOMAIN served;", servedGraph, counted, "START;")
+	c.startAll()
+	c.run(c.Only(first)...)
+	c.must(second.Stop())
+	c.moves("deduplicator once", first)
 	require.Contains(t, strings.Join(c.run("SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), "is empty")
-	c.posts(first, "/rows", `{"id":7}`, http.StatusOK)
+	c.post(7, first)
 	require.Contains(t, strings.Join(c.run("STOP;", "SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 }
 

@@ -25,9 +25,11 @@ import (
 // The ticks of consensus in scenarios. An election begins after ten silent ones, which a busy machine must
 // not bring about by itself.
 var (
-	// electing is for scenarios that wait for an election, steady for those without one.
+	// electing is for scenarios that wait for an election or the loss of a node. In a steady one no node is ever lost.
 	electing = trio.Config{Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "3s"}}
-	steady   = trio.Config{Settings: map[string]string{"raft-tick": "1s", "node-unavailability-interval": "3s"}}
+	steady   = trio.Config{Settings: map[string]string{"raft-tick": "1s", "node-unavailability-interval": "10m"}}
+	// lasting elects quickly, and loses no node either.
+	lasting = trio.Config{Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "10m"}}
 )
 
 // servedGraph takes posts at /rows and answers 200.
@@ -47,6 +49,8 @@ type running struct {
 	*trio.Cluster
 	t   *testing.T
 	ctx context.Context
+	// domain is that of its sessions.
+	domain string
 }
 
 // startCluster starts real processes for a test that runs beside others, and the domain served on them.
@@ -57,7 +61,7 @@ func startCluster(t *testing.T, config trio.Config) *running {
 	}
 	t.Parallel()
 	config.Binaries = binaries
-	c := &running{Cluster: trio.Start(t, config), t: t}
+	c := &running{Cluster: trio.Start(t, config), t: t, domain: "served"}
 	c.allow(patience)
 	c.run("CREATE DOMAIN served;", servedGraph, "START;")
 	return c
@@ -75,11 +79,11 @@ func (c *running) must(err error) {
 	require.NoError(c.t, err)
 }
 
-// session opens one that follows the leader. Its domain is served unless the configuration names another.
+// session opens one that follows the leader.
 func (c *running) session(config client.Config) *client.Client {
 	c.t.Helper()
 	if config.Domain == "" {
-		config.Domain = "served"
+		config.Domain = c.domain
 	}
 	s, err := c.Dial(c.ctx, config)
 	c.must(err)
@@ -162,7 +166,7 @@ func createRelay(name string) string { return "CREATE RELAY " + name + " SCHEMA 
 
 func oneRow(id int) []byte { return fmt.Appendf(nil, `{"id":%d}`+"\n", id) }
 
-// post follows the leader until a row is answered 200, and returns who answered.
+// post tries the nodes in turn until a row is answered 200, and returns who answered.
 func (c *running) post(id int, nodes ...*trio.Node) *trio.Node {
 	c.t.Helper()
 	if len(nodes) == 0 {
@@ -171,6 +175,26 @@ func (c *running) post(id int, nodes ...*trio.Node) *trio.Node {
 	by, err := (&trio.Sender{Nodes: nodes}).Post(c.ctx, "/rows", oneRow(id))
 	c.must(err)
 	return by
+}
+
+// takes has each node answer a row with 200.
+func (c *running) takes(nodes ...*trio.Node) {
+	c.t.Helper()
+	for id, n := range nodes {
+		c.post(id, n)
+	}
+}
+
+// on runs statements whose new nodes all get one owner.
+func (c *running) on(owner *trio.Node, texts ...string) {
+	c.t.Helper()
+	c.run(slices.Concat(c.Only(owner), texts, c.Only(nil))...)
+}
+
+// owners returns who owns the nodes of the domain, by names such as "relay rows".
+func (c *running) owners() map[string]string {
+	c.t.Helper()
+	return c.status(c.settle()).Owners(c.domain)
 }
 
 var threeNodes = []string{"node-1", "node-2", "node-3"}
@@ -193,7 +217,7 @@ func TestClusterIsFounded(t *testing.T) {
 		completed(t, c.ctx, c.session(client.Config{Address: n.Session}), createRelay(fmt.Sprint("r", i)))
 	}
 	c.holds(c.Nodes, "r0", "r1", "r2")
-	require.Same(t, c.Nodes[0], c.post(1))
+	c.takes(c.Nodes...)
 }
 
 // TestClusterOfRealHostsAsksForTLSAndThePassword starts the files that init writes for real hosts.
@@ -316,7 +340,7 @@ func presentsItsFile(ctx context.Context, n *trio.Node) error {
 // TestNodeWhoseNameDoesNotResolve restarts a node under a name without an address. Go's resolver refuses a
 // rooted name below onion by itself (RFC 7686), so no query leaves the machine.
 func TestNodeWhoseNameDoesNotResolve(t *testing.T) {
-	c := startCluster(t, steady)
+	c := startCluster(t, trio.Config{Settings: map[string]string{"raft-tick": "1s", "node-unavailability-interval": "3s"}})
 	leader := c.settle()
 	lost := c.Running(leader)[0]
 	_, port, err := net.SplitHostPort(lost.Endpoint)
@@ -334,7 +358,7 @@ func TestNodeWhoseNameDoesNotResolve(t *testing.T) {
 		return strings.Contains(s.Peers[lost.Name], "addr="+unresolved+" ") && strings.Contains(s.Peers[lost.Name], " status=unavailable")
 	})
 	c.run(createRelay("meanwhile"))
-	require.Same(t, leader, c.post(1))
+	c.takes(c.Running(lost)...)
 	require.Equal(t, threeNodes, c.status(leader).Voters)
 	c.holds(c.Running(lost), "meanwhile")
 	c.holds([]*trio.Node{lost})

@@ -186,6 +186,26 @@ func (c *Cluster) Running(except ...*Node) []*Node {
 	return slices.DeleteFunc(slices.Clone(c.Nodes), func(n *Node) bool { return !n.Running() || slices.Contains(except, n) })
 }
 
+// Node returns the node of a name, or nil.
+func (c *Cluster) Node(name string) *Node {
+	if at := slices.IndexFunc(c.Nodes, func(n *Node) bool { return n.Name == name }); at >= 0 {
+		return c.Nodes[at]
+	}
+	return nil
+}
+
+// Only returns the statements that leave one node, or all for nil, to take new owners.
+func (c *Cluster) Only(eligible *Node) (statements []string) {
+	for _, n := range c.Nodes {
+		if eligible == nil || n == eligible {
+			statements = append(statements, "UNCORDON NODE "+n.Name+";")
+		} else {
+			statements = append(statements, "CORDON NODE "+n.Name+";")
+		}
+	}
+	return statements
+}
+
 // Sessions lists the session addresses of all nodes, as a client takes them.
 func (c *Cluster) Sessions() string { return join(c.Nodes, func(n *Node) string { return n.Session }) }
 

@@ -93,6 +93,9 @@ func (n *Node) Running() bool {
 	}
 }
 
+// PID returns the id of the latest process.
+func (n *Node) PID() int { return n.command.Process.Pid }
+
 // crashed fails if the last run ended by itself.
 func (n *Node) crashed() error {
 	if n.ended == nil || n.told || n.Running() {

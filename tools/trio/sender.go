@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"slices"
 	"time"
 )
 
@@ -21,8 +20,7 @@ const (
 // Answer is what a node said to a post.
 type Answer struct {
 	Status int
-	// Leader and RetryAfter are the headers Nervix-Leader and Retry-After.
-	Leader, RetryAfter, Body string
+	Body   string
 }
 
 // Post sends lines of JSON to this node, once.
@@ -40,24 +38,25 @@ func (n *Node) Post(ctx context.Context, path string, body []byte) (Answer, erro
 	}
 	defer response.Body.Close()
 	text, err := io.ReadAll(io.LimitReader(response.Body, longestLog))
-	return Answer{response.StatusCode, response.Header.Get("Nervix-Leader"), response.Header.Get("Retry-After"), string(text)}, err
+	return Answer{response.StatusCode, string(text)}, err
 }
 
 // Sender posts as a program outside of the cluster should. One goroutine at a time may use it.
 type Sender struct {
 	Nodes []*Node
-	// Repeated counts the tries that did not end with 200.
+	// Repeated counts the tries that failed.
 	Repeated int
 	at       int
 }
 
-// Post repeats a body until it is answered 200, and returns the node that did so. After a 503 it goes to
-// the leader that the answer names, and otherwise to the next node. Any other status is a failure.
+// Post repeats a body until it is answered 200 or 202, and returns the node that did so. Each try goes to the next
+// node. Any other status than 503 is a failure.
 func (s *Sender) Post(ctx context.Context, path string, body []byte) (*Node, error) {
 	for {
-		n := s.Nodes[s.at]
+		n := s.Nodes[s.at%len(s.Nodes)]
+		s.at++
 		answer, err := n.Post(ctx, path, body)
-		if err == nil && answer.Status == http.StatusOK {
+		if err == nil && (answer.Status == http.StatusOK || answer.Status == http.StatusAccepted) {
 			return n, nil
 		}
 		if err == nil {
@@ -67,10 +66,6 @@ func (s *Sender) Post(ctx context.Context, path string, body []byte) (*Node, err
 			}
 		}
 		s.Repeated++
-		s.at = (s.at + 1) % len(s.Nodes)
-		if named := slices.IndexFunc(s.Nodes, func(n *Node) bool { return "http://"+n.HTTP == answer.Leader }); named >= 0 {
-			s.at = named
-		}
 		select {
 		case <-ctx.Done():
 			return nil, errors.Join(ctx.Err(), err)

@@ -37,7 +37,10 @@ type Status struct {
 	Sections map[string][]string
 }
 
-var memberLine = regexp.MustCompile(`^- (\S+) \[(voter|learner)\] (\S+)`)
+var (
+	memberLine = regexp.MustCompile(`^- (\S+) \[(voter|learner)\] (\S+)`)
+	ownerLine  = regexp.MustCompile(`^- domain=(\S+) kind=(\S+) name=(\S+) owner=(\S+)`)
+)
 
 func parseStatus(lines []string) Status {
 	s := Status{Endpoints: map[string]string{}, Peers: map[string]string{}, Sections: map[string][]string{}}
@@ -66,6 +69,17 @@ func parseStatus(lines []string) Status {
 	s.Term, _ = strconv.ParseUint(values["raft.current_term"], 10, 64)
 	s.Applied, _ = strconv.ParseUint(values["raft.last_applied"], 10, 64)
 	return s
+}
+
+// Owners returns who owns the nodes of a domain, by kind and name as in "junction pass". Endpoints have no owner.
+func (s Status) Owners(domain string) map[string]string {
+	owners := map[string]string{}
+	for _, line := range s.Sections["schedule"] {
+		if found := ownerLine.FindStringSubmatch(line); found != nil && found[1] == domain && found[4] != "-" {
+			owners[found[2]+" "+found[3]] = found[4]
+		}
+	}
+	return owners
 }
 
 // Status asks the node in a session of its own.
@@ -175,6 +189,5 @@ func agree(ctx context.Context, nodes []*Node) (leader *Node, _ error) {
 	if leader == nil {
 		return nil, fmt.Errorf("none of them leads; they follow %q", first.Leader)
 	}
-	// It may have been ready as a follower.
-	return leader, leader.Ready(ctx)
+	return leader, nil
 }
