@@ -231,13 +231,21 @@ func onlyAdds(s statement.Statement) bool {
 	return false
 }
 
-// install waits until the recorded effect of the step is installed. A domain that is down only stores it, because a repair may take
-// several statements. One that is coming up begins again, and does not keep the lock from the next repair.
+// install waits until the recorded effect of the step is installed. A domain that is down on any node only stores it,
+// because a repair may take several statements.
 func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
-	s := r.service
-	if down := s.Down(r.domain); down != nil {
-		r.notes = append(r.notes, down.Error())
+	if widened, err = r.awaitInstallation(ctx); errors.Is(err, failure.CodeDomainDown) {
+		r.notes = append(r.notes, (&failure.DomainDown{Domain: r.domain}).Error())
 		return false, nil
+	}
+	return widened, err
+}
+
+// awaitInstallation lets a domain that is coming up begin again, and does not keep the lock from the next repair.
+func (r *stepRun) awaitInstallation(ctx context.Context) (widened bool, err error) {
+	s := r.service
+	if err := s.Down(r.domain); err != nil {
+		return false, err
 	}
 	startup := s.startup(r.domain)
 	if startup == nil || !startup.Restart() {

@@ -181,6 +181,19 @@ func TestDomainThatEndedTheProcessTwiceStaysDown(t *testing.T) {
 	})
 }
 
+func TestDomainThatIsDownOnAnotherNodeCanBeRepaired(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.runtime.set(func(f *fakeRuntime) { f.fail = map[string]error{"prepare bad": &failure.DomainDown{Domain: "bad"}} })
+		for _, text := range []string{widening, `STOP;`, `DROP RELAY r;`} {
+			m.must("1", "bad", text)
+		}
+		m.runtime.set(func(f *fakeRuntime) { f.fail = nil })
+		m.runtime.take()
+		m.must("1", "bad", `START;`)
+		require.Contains(t, m.runtime.take(), "activate bad")
+	})
+}
+
 func TestDomainThatHangsCanBeRepaired(t *testing.T) {
 	withMortal(t, func(t *testing.T, m *mortal) {
 		commit := m.begin(`STOP; BEGIN; START; COMMIT;`, "prepare")
