@@ -12,6 +12,10 @@ import (
 	"nervix/runtime/forward"
 )
 
+// silenceShare is the part of the unavailability interval for which probes must fail before a node is silent. Reads,
+// notices and viewers pass a silent node over, and one late probe of a busy node must not cause that.
+const silenceShare = 5
+
 // Attendance tells which members of the cluster are lost. It is safe for concurrent use.
 //
 // Package cluster calls a process unavailable that it does not know yet. That must not cost a node what it owns, so
@@ -56,7 +60,7 @@ func (a *Attendance) members() (list []member) {
 		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name]}
 		// A new process answers probes before gossip counts it as live.
 		m.available = name == a.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < a.interval
-		m.Silent = !m.available || p.Health.Outcome == cluster.Failed
+		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= a.interval/silenceShare
 		m.Lost = a.lost(name, m.available, p.Health, now)
 		list = append(list, m)
 	}

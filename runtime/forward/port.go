@@ -37,7 +37,7 @@ func ChannelOf(c message.Channel, peer string) Channel {
 type Node struct {
 	Name        string
 	Incarnation uint64
-	// Silent tells that its last probe failed. Lost tells that the cluster goes on without it.
+	// Silent tells that its probes keep failing. Lost tells that the cluster goes on without it.
 	Silent, Lost bool
 }
 
