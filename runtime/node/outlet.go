@@ -46,8 +46,7 @@ func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, hurried 
 	o := &Outlet{Task: newCarrier(env, c), Sender: port.NewSender(c, env.Shape(c.Relay), hurried), probes: map[uint64]*asked{}}
 	consumer := &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, o.Task.notify), Attached: c.Role != message.RoleWatched}
 	if consumer.Attached {
-		lost := env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossForwarded})
-		consumer.Lost = func(rows int) { lost.Add(float64(rows)) }
+		consumer.Lost = o.countLost
 	}
 	if c.Role == message.RoleProduced {
 		o.produced, source = source, relay.New(source.Name, source.Schema, 1)
@@ -76,13 +75,20 @@ func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.A
 		return
 	}
 	if lost > 0 {
-		o.Task.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossForwarded}).Add(float64(lost))
+		o.countLost(lost)
 		o.Task.lost += lost
 	}
 	if err != nil && !o.failing && ctx.Err() == nil {
 		o.Task.env.general(o.Task.identity, report.GeneralError, err, rows)
 	}
 	o.failing = err != nil
+}
+
+// countLost makes the series at the first loss, as for every other kind of loss.
+func (o *Outlet) countLost(rows int) {
+	if rows > 0 {
+		o.Task.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossForwarded}).Add(float64(rows))
+	}
 }
 
 func (o *Outlet) stop(error) { o.Sender.Close() }
