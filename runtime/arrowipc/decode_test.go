@@ -182,6 +182,8 @@ func TestRefusals(t *testing.T) {
 		_, err := Decode(data)
 		require.ErrorIs(t, err, ErrMalformed, name)
 	}
+	_, err := Decode(tests["too deep"])
+	require.ErrorContains(t, err, "collections nest more than 60 deep")
 }
 
 // TestInvalidTextIsRefused damages the bytes of a string.

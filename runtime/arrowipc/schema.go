@@ -1,6 +1,8 @@
 package arrowipc
 
 import (
+	"strconv"
+
 	"github.com/apache/arrow-go/v18/arrow"
 )
 
@@ -44,7 +46,10 @@ func (r *schemaReader) fields(t table, slot, depth int) ([]arrow.Field, error) {
 	if err != nil {
 		return nil, err
 	}
-	if r.left -= count; r.left < 0 || depth == 0 {
+	if depth == 0 {
+		return nil, malformed("collections nest more than " + strconv.Itoa(MaximumNesting) + " deep")
+	}
+	if r.left -= count; r.left < 0 {
 		return nil, malformed("too many fields")
 	}
 	fields := make([]arrow.Field, count)
