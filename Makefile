@@ -7,7 +7,7 @@ export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test invariants simulation race generate toolchain check compat bench microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test invariants simulation scenarios-on-three race generate toolchain check compat bench microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -56,6 +56,9 @@ invariants: ## Run the data plane with the checks of its invariants compiled in
 
 simulation: ## Run 300 seeded clusters with cuts, stalls, resets and restarts, on two cores
 	./tools/check/worlds 1 300
+
+scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 1' runs those that a change touches and a tenth
+	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/scenario -nodes 3 $(SCENARIOFLAGS)
 
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 go test -race ./controlplane/... ./runtime/... ./cmd/...

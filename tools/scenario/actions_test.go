@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net/http"
 	"os/exec"
 	"path/filepath"
@@ -26,7 +27,7 @@ type action func(ts *testscript.TestScript, neg bool, args []string) error
 // commonActions are the commands of every scenario; package documentation describes them.
 var commonActions = map[string]action{
 	"server": server, "cli": cli, "http": request, "certificate": issueCertificate,
-	"subscribe": subscribe, "unsubscribe": unsubscribe, "await": await, "outputs": outputs,
+	"subscribe": subscribe, "unsubscribe": unsubscribe, "await": await, "outputs": outputs, "stay": stay,
 }
 
 // commands turns actions into commands whose errors fail the script.
@@ -34,9 +35,11 @@ func commands(actions map[string]action) map[string]func(*testscript.TestScript,
 	made := map[string]func(*testscript.TestScript, bool, []string){}
 	for name, do := range actions {
 		made[name] = func(ts *testscript.TestScript, neg bool, args []string) {
-			if err := do(ts, neg, args); err != nil {
+			s := stageOf(ts)
+			if err := do(ts, neg, s.direct(ts, args)); err != nil {
 				ts.Fatalf("%s: %v", name, err)
 			}
+			s.conclude(ts, name, args)
 		}
 	}
 	return made
@@ -44,7 +47,11 @@ func commands(actions map[string]action) map[string]func(*testscript.TestScript,
 
 // stage is what one script has running.
 type stage struct {
-	servers map[string]*process
+	servers map[string]*group
+	// first is the server of clients that name none.
+	first *group
+	// dice draw the node that takes a request.
+	dice *rand.Rand
 	// subscriptions are the background clients by their output file.
 	subscriptions map[string]*exec.Cmd
 	// outputs are the files of all subscriptions and recordings, ended ones too.
@@ -64,7 +71,7 @@ func (s *stage) end(log func(...any), show bool) {
 		_ = command.Process.Kill()
 		_ = command.Wait()
 	}
-	for _, p := range s.servers {
+	for _, p := range s.processes() {
 		if p.running() {
 			if err := p.kill(); err != nil {
 				log(err)
@@ -74,6 +81,14 @@ func (s *stage) end(log func(...any), show bool) {
 			log(fmt.Sprintf("log of server %s:\n%s", p.name, p.written()))
 		}
 	}
+}
+
+// processes lists the nodes of all servers.
+func (s *stage) processes() (all []*process) {
+	for _, g := range s.servers {
+		all = append(all, g.nodes...)
+	}
+	return all
 }
 
 // options takes leading -name value pairs off the arguments. Repeated ones become lines.
@@ -114,34 +129,36 @@ func server(ts *testscript.TestScript, neg bool, args []string) error {
 	if (verb == "start" || verb == "launch") && s.servers[name] == nil {
 		return begin(ts, verb, name, rest)
 	}
-	p := s.servers[name]
+	g := s.servers[name]
 	switch {
-	case p == nil:
+	case g == nil:
 		return fmt.Errorf("there is no server %s", name)
 	case neg && verb != "log":
 		return errors.New("cannot be negated")
 	}
 	switch verb {
 	case "restart":
-		return p.start()
+		return g.start()
 	case "stop":
-		return p.stop()
+		return g.each((*process).stop)
 	case "kill":
-		return p.kill()
+		return g.each((*process).kill)
 	case "signal":
 		signal, ok := map[string]syscall.Signal{"TERM": syscall.SIGTERM, "INT": syscall.SIGINT}[strings.Join(rest, " ")]
 		if !ok {
 			return errors.New("the signals are TERM and INT")
 		}
-		return p.signal(signal)
+		return g.each(func(p *process) error { return p.signal(signal) })
 	case "wait":
-		code, err := p.wait()
-		if err == nil && strconv.Itoa(code) != strings.Join(rest, " ") {
-			err = fmt.Errorf("server %s ended with %d", name, code)
-		}
-		return err
+		return g.each(func(p *process) error {
+			code, err := p.wait()
+			if err == nil && strconv.Itoa(code) != strings.Join(rest, " ") {
+				err = fmt.Errorf("server %s ended with %d", p.name, code)
+			}
+			return err
+		})
 	case "log":
-		return negated(neg, matches(map[string]string{"match": strings.Join(rest, " ")}, p.written()))
+		return negated(neg, matches(map[string]string{"match": strings.Join(rest, " ")}, g.written()))
 	}
 	return fmt.Errorf("server %s is unknown", verb)
 }
@@ -150,19 +167,19 @@ func server(ts *testscript.TestScript, neg bool, args []string) error {
 func begin(ts *testscript.TestScript, verb, name string, flags []string) error {
 	s := stageOf(ts)
 	environment := []string{"HOME=" + ts.Getenv("HOME"), "TMPDIR=" + ts.Getenv("TMPDIR")}
-	p, err := newProcess(name, ts.Getenv("WORK"), flags, environment)
+	g, err := s.newGroup(name, ts.Getenv("WORK"), *clusterSize, flags, environment)
 	if err != nil {
 		return err
 	}
-	p.variables(ts.Setenv)
-	if len(s.servers) == 0 {
-		ts.Setenv("NERVIX_ADDRESS", p.session)
+	g.nodes[0].variables(ts.Setenv)
+	if s.first == nil {
+		s.first = g
 	}
-	s.servers[name] = p
+	s.servers[name] = g
 	if verb == "launch" {
-		return p.launch()
+		return g.each((*process).launch)
 	}
-	return p.start()
+	return g.start()
 }
 
 // negated turns a failure into a success and the other way round.
@@ -181,11 +198,12 @@ func addressed(ts *testscript.TestScript, args []string) ([]string, error) {
 	if len(args) == 0 || !strings.HasPrefix(args[0], "@") {
 		return args, nil
 	}
-	p := stageOf(ts).servers[args[0][1:]]
-	if p == nil {
+	s := stageOf(ts)
+	g := s.servers[args[0][1:]]
+	if g == nil {
 		return nil, fmt.Errorf("there is no server %s", args[0][1:])
 	}
-	return append([]string{"--address", p.session}, args[1:]...), nil
+	return append([]string{"--address", s.draw(ts, g).session}, args[1:]...), nil
 }
 
 func cli(ts *testscript.TestScript, neg bool, args []string) error {
@@ -207,7 +225,7 @@ func cli(ts *testscript.TestScript, neg bool, args []string) error {
 	if (code != 0) != neg {
 		return fmt.Errorf("exit code %d", code)
 	}
-	return matches(given, ts.ReadFile("stdout")+ts.ReadFile("stderr"))
+	return matches(given, stageOf(ts).asOne(ts.ReadFile("stdout")+ts.ReadFile("stderr")))
 }
 
 func request(ts *testscript.TestScript, neg bool, args []string) error {
@@ -225,7 +243,7 @@ func request(ts *testscript.TestScript, neg bool, args []string) error {
 	if len(args) == 4 {
 		body = ts.ReadFile(args[3])
 	}
-	status, answer, err := send(given, args[1], args[2], body)
+	status, answer, err := stageOf(ts).send(given, args[1], args[2], body)
 	switch {
 	case args[0] == "REFUSED" && err == nil:
 		return fmt.Errorf("status %d", status)

@@ -21,7 +21,9 @@ func TestDisks(t *testing.T) {
 
 // fillDisk stands in for a full disk, which only a privileged test could mount.
 func fillDisk(ts *testscript.TestScript, _ bool, args []string) error {
-	return unix.Prlimit(stageOf(ts).servers[args[0]].command.Process.Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: 4 << 10, Max: 4 << 10}, nil)
+	return stageOf(ts).servers[args[0]].each(func(p *process) error {
+		return unix.Prlimit(p.command.Process.Pid, unix.RLIMIT_FSIZE, &unix.Rlimit{Cur: 4 << 10, Max: 4 << 10}, nil)
+	})
 }
 
 func damage(ts *testscript.TestScript, _ bool, args []string) error {

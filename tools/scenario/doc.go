@@ -53,4 +53,24 @@
 //
 // A server NAME exports $NAME_GRPC, $NAME_HTTP, $NAME_HTTPS and $NAME_OBS (upper-case) as host:port and
 // $NAME_STORE; the first one is also the address that cli and subscribe use without @NAME.
+//
+// # On three nodes
+//
+// With -nodes 3 every server of a script is a cluster, and the expected output stays the same. make scenarios-on-three
+// runs all scripts so. -sample runs those that differ from main, or on main from the previous commit, and a tenth of
+// the others. -draws repeats the random choices of the run that printed it.
+//
+//   - The verbs of server act on all nodes, and server log reads all logs. The variables name the first node.
+//   - A random node takes each client, subscription and request. A line with eventually keeps its node.
+//   - Posts to different nodes have no order. So posts go to another node only after an answer 200, a restart, or an
+//     await after which the former node holds no record.
+//   - /metrics is the sum of all nodes; nodes_metrics_test.go lists the families that do not add up.
+//   - All nodes are called node-1 in what cli, await and outputs see.
+//
+// The condition [cluster] marks what is by its nature about one process. It must never hide a fault of the product.
+//
+//	[cluster] skip 'REASON'      leave the script out
+//	[cluster] stop 'REASON'      leave the rest out
+//	[cluster] stay 'REASON'      send all further posts to one node
+//	[!cluster] COMMAND           leave a line out, below a comment "# One process: REASON"
 package scenario

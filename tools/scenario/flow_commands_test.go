@@ -178,7 +178,7 @@ func repost(ts *testscript.TestScript, neg bool, args []string) error {
 	if err != nil || status != http.StatusAccepted {
 		return errors.Join(err, fmt.Errorf("status %d", status))
 	}
-	return matches(map[string]string{"match": args[1]}, ts.ReadFile(args[0]))
+	return matches(map[string]string{"match": args[1]}, stageOf(ts).asOne(ts.ReadFile(args[0])))
 }
 
 // fill puts the addresses of a script into a file.

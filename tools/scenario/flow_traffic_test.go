@@ -46,7 +46,7 @@ func post(ts *testscript.TestScript, neg bool, args []string) error {
 // still is how long a number must not change to count as settled.
 const still = 300 * time.Millisecond
 
-func settled(_ *testscript.TestScript, neg bool, args []string) error {
+func settled(ts *testscript.TestScript, neg bool, args []string) error {
 	if neg || len(args) != 2 {
 		return errors.New("usage: settled URL REGEXP")
 	}
@@ -54,14 +54,12 @@ func settled(_ *testscript.TestScript, neg bool, args []string) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
-	defer cancel()
 	var seen [2]string
 	for i := range seen {
 		if i > 0 {
 			<-time.After(still)
 		}
-		_, page, err := fetch(ctx, args[0])
+		_, page, err := stageOf(ts).send(nil, http.MethodGet, args[0], "")
 		if err != nil {
 			return err
 		}

@@ -37,6 +37,10 @@ func run(m *testing.M) int {
 			return 1
 		}
 	}
+	if err := beginDraws(); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 	if binaries = *given; binaries != "" || testing.Short() {
 		return m.Run()
 	}
@@ -71,16 +75,24 @@ func scenarios(t *testing.T, directory string, further map[string]action) {
 	}
 	actions["eventually"] = eventually(actions)
 	testscript.Run(t, testscript.Params{
-		Dir: filepath.Join("testdata", directory), RequireUniqueNames: true, UpdateScripts: *update,
-		Cmds: commands(actions), Setup: setUp,
+		Files: scripts(t, directory), RequireUniqueNames: true, UpdateScripts: *update,
+		Cmds: commands(actions), Setup: setUp, Condition: condition,
 	})
+}
+
+// condition knows [cluster], which holds when servers are clusters.
+func condition(name string) (bool, error) {
+	if name != "cluster" {
+		return false, fmt.Errorf("the condition %s is unknown", name)
+	}
+	return *clusterSize > 1, nil
 }
 
 // setUp gives every script its own stage and ends what the script leaves behind.
 func setUp(env *testscript.Env) error {
 	s := &stage{
-		servers: map[string]*process{}, subscriptions: map[string]*exec.Cmd{}, outputs: map[string]completion{},
-		authorities: map[string]*certificatetest.Authority{},
+		servers: map[string]*group{}, subscriptions: map[string]*exec.Cmd{}, outputs: map[string]completion{},
+		authorities: map[string]*certificatetest.Authority{}, dice: diceOf(filepath.Base(env.WorkDir)),
 	}
 	env.Values[stageKey{}] = s
 	env.Setenv("NERVIX_COLOR", "never")

@@ -50,7 +50,7 @@ func outputs(ts *testscript.TestScript, neg bool, args []string) error {
 			certain := slices.DeleteFunc(lines(mask.ReplaceAllString(text, "…")), optional.MatchString)
 			return arranged(certain, is("sorted"), is("distinct"))
 		}
-		text, twin := arrange(ts.ReadFile(file)), strings.TrimSuffix(file, filepath.Ext(file))+".want"
+		text, twin := arrange(s.asOne(ts.ReadFile(file))), strings.TrimSuffix(file, filepath.Ext(file))+".want"
 		if want, err := os.ReadFile(ts.MkAbs(twin)); err == nil && arrange(string(want)) == text {
 			fmt.Fprintf(ts.Stdout(), "== %s equals %s\n", file, twin)
 			continue
@@ -64,8 +64,8 @@ func outputs(ts *testscript.TestScript, neg bool, args []string) error {
 func (s *stage) complete() error {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
-	for _, p := range s.servers {
-		if err := p.stopDomains(ctx); err != nil {
+	for _, g := range s.servers {
+		if err := g.nodes[s.dice.IntN(len(g.nodes))].stopDomains(ctx); err != nil {
 			return err
 		}
 	}

@@ -22,17 +22,17 @@ func subscribe(ts *testscript.TestScript, neg bool, args []string) error {
 	s := stageOf(ts)
 	address := ts.Getenv("NERVIX_ADDRESS")
 	if len(args) > 0 && strings.HasPrefix(args[0], "@") {
-		p := s.servers[args[0][1:]]
-		if p == nil {
+		g := s.servers[args[0][1:]]
+		if g == nil {
 			return fmt.Errorf("there is no server %s", args[0][1:])
 		}
-		address, args = p.session, args[1:]
+		address, args = s.draw(ts, g).session, args[1:]
 	}
 	if neg || len(args) < 2 {
 		return errors.New("usage: subscribe [@NAME] FILE RELAY [ARG…]")
 	}
 	var of *process
-	for _, p := range s.servers {
+	for _, p := range s.processes() {
 		if p.session == address {
 			of = p
 		}
@@ -88,20 +88,10 @@ func unsubscribe(ts *testscript.TestScript, neg bool, args []string) error {
 	return nil
 }
 
-var subscriptionsGauge = regexp.MustCompile(`(?m)^nervix_session_subscriptions\{[^}]*\} (\d+)$`)
-
 // open counts the open subscriptions of a server.
 func (p *process) open(ctx context.Context) (int, error) {
-	_, page, err := fetch(ctx, "http://"+p.observability+"/metrics")
-	total := 0
-	for _, sample := range subscriptionsGauge.FindAllStringSubmatch(page, -1) {
-		n, err := strconv.Atoi(sample[1])
-		if err != nil {
-			return 0, err
-		}
-		total += n
-	}
-	return total, err
+	page, err := p.metrics(ctx)
+	return int(total(page, "nervix_session_subscriptions")), err
 }
 
 // subscribed starts something and waits until it has opened one more subscription.
@@ -147,7 +137,7 @@ func await(ts *testscript.TestScript, neg bool, args []string) error {
 	}
 	deadline := time.Now().Add(awaitPatience)
 	for {
-		text, got := ts.ReadFile(args[0]), 0
+		text, got := stageOf(ts).asOne(ts.ReadFile(args[0])), 0
 		for line := range strings.Lines(text) {
 			if pattern.MatchString(strings.TrimSuffix(line, "\n")) {
 				got++
