@@ -93,7 +93,7 @@ func TestNewLeaderTakesOverDomainsAndFrozenSteps(t *testing.T) {
 		require.NoError(t, err, call)
 		require.Equal(t, "transaction committed: 3 commands", result.Lines[0])
 		lines := lifecycle.ScheduleLines(n.service.View().Domains())
-		require.Contains(t, lines, "- domain=d kind=relay name=late owner=n2 replicas=-")
+		require.Contains(t, lines, "- domain=d kind=relay name=late owner=n2 replicas=- former=n1")
 		for _, line := range lines {
 			require.Contains(t, line, "owner=n2")
 		}
