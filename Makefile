@@ -52,10 +52,11 @@ test: ## Run the whole test suite; vet is a gate of its own
 	cd tools/vulnerability && go test -vet=off ./gate
 
 invariants: ## Run the data plane with the checks of its invariants compiled in
-	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay flush node execution connector/...) ./tools/search ./tools/commandsearch
+	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay forward flush node execution connector/...) ./tools/search ./tools/commandsearch
 
-simulation: ## Run 300 seeded clusters with cuts, stalls, resets and restarts, on two cores
-	./tools/check/worlds 1 300
+simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and restarts, on two cores
+	./tools/check/worlds ./tools/simulation TestCommandsSurviveFaults 1 300
+	./tools/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 
 scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 1' runs those that a change touches and a tenth
 	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/scenario -nodes 3 $(SCENARIOFLAGS)

@@ -2,20 +2,13 @@ package main
 
 import (
 	"context"
-	"time"
-
-	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/fleet"
 	"nervix/controlplane/frontend"
-	"nervix/generated/revision"
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 )
-
-// leastPatience is the shortest time that domains run on without a leader. An election must not stop them.
-const leastPatience = 10 * time.Second
 
 // openPort lets the relays of a node of several reach the others.
 func (n *node) openPort() (err error) {
@@ -34,7 +27,7 @@ func (n *node) openPort() (err error) {
 func (n *node) newFleet() *fleet.Fleet {
 	return fleet.New(fleet.Config{
 		Self: n.settings.NodeID, Hub: n.hub, Attendance: n.attendance, Application: n.application, Logger: n.log,
-		Reset: n.endDomains, Current: n.setCurrent, Patience: max(n.config.member.Unavailability, leastPatience),
+		Current: n.setCurrent,
 		Applied: func(ctx context.Context, index uint64) error {
 			_, err := n.consensus.WaitApplied(ctx, index)
 			return err
@@ -53,18 +46,4 @@ func (n *node) join() error {
 		return err
 	}
 	return n.fleet.Serve(n.commands)
-}
-
-// endDomains stops the sources of this node, drains what they have admitted, and begins with an empty host.
-func (n *node) endDomains(ctx context.Context) {
-	// The drain goes on during a stop, whose deadline is longer.
-	n.drain(context.WithoutCancel(ctx))
-	n.application.Use(n.newHost())
-	for _, d := range n.state.View().Domains() {
-		// A domain shows its certificates and series even while it is stopped, and nothing keeps them up to date now.
-		if install, err := n.config.host.Endpoints.Prepare(&revision.ExecutionRevision{Domain: d.Record.Name}); err == nil {
-			install()
-		}
-		n.metrics.Forget(prometheus.Labels{"domain": d.Record.Name})
-	}
 }

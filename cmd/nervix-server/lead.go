@@ -94,18 +94,17 @@ func (n *node) serveTerm(ctx context.Context, term uint64) error {
 	}
 	// A domain that failed is in the log and does not hold up the others.
 	if _ = n.commands.AwaitDomains(ctx); ctx.Err() == nil {
-		n.setCurrent(true)
+		n.setCurrent()
 	}
 	<-ctx.Done()
 	return nil
 }
 
-// setCurrent tells whether every domain is up on this node, or has failed.
-func (n *node) setCurrent(current bool) {
-	n.intake.Starting.Store(!current)
-	if n.health.ready.Store(current); current {
-		n.usable.reach()
-	}
+// setCurrent tells that every domain is up on this node, or has failed.
+func (n *node) setCurrent() {
+	n.intake.Starting.Store(false)
+	n.health.ready.Store(true)
+	n.usable.reach()
 }
 
 // led reports whether this node is a member that knows of a leader, or has begun to lead alone.

@@ -25,7 +25,6 @@ CREATE INGESTOR rows FROM ENDPOINT rows MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10
 START;
 COMMIT;`
 
-// The cluster may renew or drop the certificate, and a node that no leader calls would never hear of it.
 func TestNothingOfADomainOutlivesItsEnd(t *testing.T) {
 	n := start(t, local(t))
 	c, err := client.Dial(t.Context(), client.Config{Address: address(n.listeners.session), User: n.settings.SuperuserName, Domain: "d"})
@@ -59,14 +58,10 @@ func TestNothingOfADomainOutlivesItsEnd(t *testing.T) {
 		}
 		return all
 	}
-	for range 2 {
-		require.Subset(t, shown(), []string{"certificate", `nervix_domain_running{domain="d"} 1`})
-		n.commands.Resign()
-		n.endDomains(t.Context())
-		require.Empty(t, shown())
-		require.NoError(t, n.beginTenure(t.Context()))
-		require.NoError(t, n.commands.AwaitDomains(t.Context()))
-	}
+	require.Subset(t, shown(), []string{"certificate", `nervix_domain_running{domain="d"} 1`})
+	must(c.Execute(t.Context(), "STOP;"))
+	must(c.Execute(t.Context(), "DROP DOMAIN d;"))
+	require.Empty(t, shown())
 }
 
 // Its commands then fail with the reason, and are not sent to a leader that cannot exist.

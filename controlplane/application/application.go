@@ -22,11 +22,11 @@ import (
 // Application applies the domains of the committed state to the runtime of this node.
 type Application struct {
 	view    func() *state.View
+	host    *execution.Host
 	metrics *metric.Families
 	log     *slog.Logger
 
 	mu      sync.Mutex
-	host    *execution.Host
 	domains map[string]*applied
 }
 
@@ -37,9 +37,10 @@ type applied struct {
 	born     *uint64
 	schedule *record.DomainSchedule
 	revision *revision.ExecutionRevision
-	// tried tells that an installation has ended, and failure how. The lock of the application guards both.
-	tried   bool
-	failure error
+	// tried tells that an installation has ended, failure how, and existed that it was no removal. The lock of the
+	// application guards them.
+	tried, existed bool
+	failure        error
 }
 
 // New makes an application that reads committed state through view.
@@ -48,17 +49,19 @@ func New(view func() *state.View, host *execution.Host, metrics *metric.Families
 }
 
 // Host returns the runtime of this node.
-func (a *Application) Host() *execution.Host {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.host
-}
+func (a *Application) Host() *execution.Host { return a.host }
 
-// Use replaces a host that was closed by an empty one. No installation or pause may be in progress.
-func (a *Application) Use(host *execution.Host) {
+// Dropped lists the domains that are gone from the committed state, and that Prepare has not tried to remove.
+func (a *Application) Dropped() (names []string) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.host, a.domains = host, map[string]*applied{}
+	view := a.view()
+	for name, d := range a.domains {
+		if _, dropped := view.Domain(name); dropped != nil && d.existed {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // Forget removes the saved state of nodes of a domain that is not installed.
@@ -67,7 +70,7 @@ func (a *Application) Forget(domain string, nodes []model.Key) error {
 	for i, key := range nodes {
 		identities[i] = planner.Identity(key)
 	}
-	return a.Host().Forget(domain, identities)
+	return a.host.Forget(domain, identities)
 }
 
 func (a *Application) domain(name string) *applied {
@@ -98,19 +101,19 @@ func (a *Application) PrepareFrom(ctx context.Context, view *state.View, name st
 	if view == nil || d.revision != nil && view.Revision < d.revision.ClusterRevision {
 		view = a.view()
 	}
-	defer func() { a.note(d, err) }()
 	committed, dropped := view.Domain(name)
+	defer func() { a.note(d, dropped == nil, err) }()
 	if dropped != nil {
 		return false, a.remove(ctx, name, d)
 	}
 	if err := a.claim(ctx, d, committed.Record); err != nil {
 		return false, err
 	}
-	desired, delta, err := plan(d, committed, view.Revision, a.Host().Node())
+	desired, delta, err := plan(d, committed, view.Revision, a.host.Node())
 	if err != nil {
 		return false, err
 	}
-	outcome, err := a.Host().Prepare(ctx, desired, delta, view.Forced(committed)...)
+	outcome, err := a.host.Prepare(ctx, desired, delta, view.Forced(committed)...)
 	if outcome.Rebuilt {
 		a.log.Warn("a change was widened to a rebuild of the domain", "domain", name, "cause", outcome.Cause)
 	}
@@ -126,10 +129,10 @@ func (a *Application) PrepareFrom(ctx context.Context, view *state.View, name st
 	return outcome.Rebuilt, nil
 }
 
-func (a *Application) note(d *applied, failure error) {
+func (a *Application) note(d *applied, existed bool, failure error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	d.tried, d.failure = true, failure
+	d.tried, d.existed, d.failure = true, existed, failure
 }
 
 // Installation reports whether an installation of a domain has ended on this node, and how the last one did.
@@ -144,7 +147,7 @@ func (a *Application) Installation(name string) (tried bool, failure error) {
 
 // remove ends all that this node holds under the name of a dropped domain.
 func (a *Application) remove(ctx context.Context, name string, d *applied) error {
-	err := a.Host().Remove(ctx, name)
+	err := a.host.Remove(ctx, name)
 	if err == nil {
 		d.born, d.schedule, d.revision = nil, nil, nil
 	}
@@ -161,7 +164,7 @@ func (a *Application) claim(ctx context.Context, d *applied, domain *record.Doma
 			return err
 		}
 	}
-	err := a.Host().Claim(domain.Name, domain.Born, domain.Revision)
+	err := a.host.Claim(domain.Name, domain.Born, domain.Revision)
 	if err == nil {
 		d.born = &domain.Born
 	}
@@ -224,5 +227,5 @@ func (a *Application) observe(name string, applied *revision.ExecutionRevision) 
 
 // Activate lets the sources of a prepared domain deliver and waits for their startup boundary.
 func (a *Application) Activate(ctx context.Context, name string) error {
-	return a.Host().Activate(ctx, name)
+	return a.host.Activate(ctx, name)
 }

@@ -13,15 +13,15 @@ import (
 // The lease ends at the deadline of the drain (CP-412). A change that is installed after it drains once more.
 func (a *Application) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
 	scope := change.Pause(domain)
-	return a.Host().Engage(ctx, id, scope, a.Host().DrainLimit(scope))
+	return a.host.Engage(ctx, id, scope, a.host.DrainLimit(scope))
 }
 
 // Status returns what the participants know of a pause.
 func (a *Application) Status(_ context.Context, id pause.Identity) (pause.Status, error) {
-	return a.Host().Status(id), nil
+	return a.host.Status(id), nil
 }
 
 // Release ends a pause. It takes effect even if the context has ended.
 func (a *Application) Release(ctx context.Context, id pause.Identity) error {
-	return a.Host().Release(ctx, id)
+	return a.host.Release(ctx, id)
 }

@@ -199,18 +199,28 @@ func TestNextLeaderEndsThePauseOfTheFormer(t *testing.T) {
 	})
 }
 
-func TestNodeThatNoLeaderCallsEndsItsDomains(t *testing.T) {
+func TestDomainsRunWithoutALeader(t *testing.T) {
 	simulate(t, 1, func(w *world) {
 		startChain(w, acknowledged)
-		elapse(time.Second)
-		heal := w.isolate("c")
-		elapse(time.Minute)
-		_, admitted := w.offer("c", "in", row("x", 1))
-		require.False(w, admitted || w.nodes["c"].current.Load())
-		heal()
-		elapse(10 * time.Second)
-		require.True(w, w.confirmed("c", "in", row("x", 2)))
+		w.resign()
+		elapse(5 * time.Minute)
+		require.True(w, w.confirmed("c", "in", row("x", 1)))
 	})
+}
+
+func TestLostNodeCatchesUpWithWhatItMissed(t *testing.T) {
+	for missed, runs := range map[string]bool{"STOP; START;": true, "STOP;": false, "STOP; DROP DOMAIN d;": false, "STOP; DROP DOMAIN d; CREATE DOMAIN d;": false} {
+		simulate(t, 1, func(w *world) {
+			startChain(w, acknowledged)
+			heal := w.isolate("c")
+			w.must(missed)
+			elapse(5 * time.Minute)
+			heal()
+			elapse(time.Minute)
+			_, listens := w.nodes["c"].sources.Load("in")
+			require.Equal(w, []bool{runs, runs}, []bool{listens, w.confirmed("c", "in", row("x", 1))}, missed)
+		})
+	}
 }
 
 func TestColocationDoesNotTakeANodeFromItsState(t *testing.T) {

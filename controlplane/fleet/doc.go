@@ -10,8 +10,8 @@
 //
 // The leader calls the roll four times a second (lead.go). A node answers with its run, a number that is new after each
 // start. The leader installs every domain on a run that it has not seen, and has the schedules repaired that count on a
-// lost node. A node that no leader has called for long ends its domains and begins a new run, because others have
-// taken them over by then. A change of the leader alone stops nothing.
+// lost node. Neither a change of the leader nor a lost connection stops what a node runs (IC-393). A node that was lost
+// gives up what others have taken over when the leader reaches it again.
 //
 // # Orders
 //

@@ -225,7 +225,7 @@ func statusOf(status pause.Status) *message.Compliance {
 // hear notes that a leader counts on this node, or refuses a former one. The caller holds the lock.
 func (f *Fleet) hear(term uint64) error {
 	switch {
-	case f.life.Err() != nil || f.run == 0:
+	case f.life.Err() != nil:
 		return &failure.RemoteNotReady{Subject: "the runtime"}
 	case term < f.term:
 		return &failure.RemoteRejected{Subject: "a former leader"}
@@ -236,7 +236,6 @@ func (f *Fleet) hear(term uint64) error {
 		}
 		f.working.Go(func() { _ = f.config.Application.Host().Depose(f.life, term) })
 	}
-	f.called = time.Now()
 	return nil
 }
 
@@ -248,40 +247,19 @@ func (f *Fleet) attend(_ context.Context, _ interconnect.Peer, roll *message.Rol
 		return nil, err
 	}
 	if roll.Current == f.run {
-		f.config.Current(true)
+		f.config.Current()
 	}
 	return &message.Attendance{Run: f.run, Arrivals: f.arrivals.Load()}, nil
 }
 
-// guard ends the domains of this node when no leader counts on it any more.
-func (f *Fleet) guard() {
+// watch does what no order brings: a node that was lost may have missed the DROP of a domain.
+func (f *Fleet) watch() {
 	for sleep(f.life, rollInterval) {
 		f.config.Attendance.members() // it notices who is missed also while this node follows
-		if !f.dismiss() {
-			continue
+		for _, domain := range f.config.Application.Dropped() {
+			if _, err := f.config.Application.Prepare(f.life, domain); err != nil && f.life.Err() == nil {
+				f.config.Logger.Error("a dropped domain could not be removed", "domain", domain, "error", err)
+			}
 		}
-		f.config.Logger.Warn("no leader has called this node; its domains stop until one does", "for", f.config.Patience)
-		f.working.Wait()
-		f.config.Reset(f.life)
-		f.mu.Lock()
-		f.run = newRun()
-		f.mu.Unlock()
 	}
-}
-
-// dismiss ends the run if it is overdue, and reports whether it did.
-func (f *Fleet) dismiss() bool {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	if f.called.IsZero() || time.Since(f.called) < f.config.Patience {
-		return false
-	}
-	f.run, f.called = 0, time.Time{}
-	f.config.Current(false)
-	for _, d := range f.duties {
-		d.leave()
-		d.cancel()
-	}
-	clear(f.duties)
-	return true
 }

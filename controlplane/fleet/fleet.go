@@ -35,13 +35,9 @@ type Config struct {
 	Application *application.Application
 	// Applied returns once this node has applied a log index.
 	Applied func(ctx context.Context, index uint64) error
-	// Reset ends all domains of this node and gives the application a new host.
-	Reset func(ctx context.Context)
-	// Current is told whether the leader has installed every domain here.
-	Current func(bool)
-	// Patience is how long the domains run on without a call of a leader.
-	Patience time.Duration
-	Logger   *slog.Logger
+	// Current is called when the leader has installed every domain here.
+	Current func()
+	Logger  *slog.Logger
 }
 
 // Fleet is one node's part in the runtime of a cluster. It is safe for concurrent use.
@@ -58,29 +54,26 @@ type Fleet struct {
 	roster roster
 
 	// The side of every node.
+	run      uint64 // never 0
 	arrivals atomic.Uint64
 	mu       sync.Mutex
-	run      uint64 // 0 while the domains end
 	term     uint64 // the latest one that was heard of
-	called   time.Time
 	duties   map[slot]*duty
-	working  sync.WaitGroup // of the duties of the run
+	working  sync.WaitGroup // of the duties
 }
 
 // New returns a fleet that obeys nobody before Serve.
 func New(config Config) *Fleet {
-	f := &Fleet{config: config, notify: make(chan struct{}, 1), run: newRun(), duties: map[slot]*duty{}}
+	f := &Fleet{config: config, notify: make(chan struct{}, 1), run: rand.Uint64() | 1, duties: map[slot]*duty{}}
 	f.life, f.end = context.WithCancel(context.Background())
 	f.roster.reset()
 	return f
 }
 
-func newRun() uint64 { return rand.Uint64() | 1 }
-
 // Serve begins to obey the leader, until Close.
 func (f *Fleet) Serve(commands Commands) error {
 	f.commands = commands
-	f.tasks.Go(f.guard)
+	f.tasks.Go(f.watch)
 	return errors.Join(
 		interconnect.HandleCall(f.config.Hub, operation.RollCall, f.attend),
 		interconnect.HandleCall(f.config.Hub, operation.DomainOrder, f.obey),

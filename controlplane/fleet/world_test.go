@@ -163,20 +163,14 @@ func (n *node) assemble() {
 	require.NoError(n, err)
 	peers, err := execution.NewPeers(n.port)
 	require.NoError(n, err)
-	host := func() *execution.Host {
-		return execution.NewHost(execution.Config{
-			Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: 30 * time.Second,
-			Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
-		})
-	}
-	n.app = application.New(n.machine.View, host(), metrics, quiet)
+	host := execution.NewHost(execution.Config{
+		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: 30 * time.Second,
+		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
+	})
+	n.app = application.New(n.machine.View, host, metrics, quiet)
 	n.fleet = fleet.New(fleet.Config{
-		Self: n.name, Hub: n.hub, Attendance: attendance, Application: n.app, Current: n.current.Store, Patience: 3 * unavailability, Logger: quiet,
+		Self: n.name, Hub: n.hub, Attendance: attendance, Application: n.app, Current: func() { n.current.Store(true) }, Logger: quiet,
 		Applied: func(context.Context, uint64) error { return nil },
-		Reset: func(ctx context.Context) {
-			n.app.Host().Close(ctx)
-			n.app.Use(host())
-		},
 	})
 	n.commands = command.New(command.Config{
 		Node: n.name, Log: n.world, State: n.machine, Runtime: n.fleet, Spread: true, Members: attendance.Members, Metrics: metrics, Logger: quiet,
