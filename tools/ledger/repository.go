@@ -35,6 +35,8 @@ var simulators = map[string][]string{
 	"runtime/interconnect":     {"simulate", "simulateOn", "eitherWay"},
 	"controlplane/replication": {"pair"},
 	"controlplane/gossip":      {"newWorld"},
+	"controlplane/fleet":       {"simulate", "eachSeed"},
+	"runtime/forward":          {"simulate", "calm"},
 }
 
 // Scan reads the source files of a repository.

@@ -25,7 +25,7 @@
 // command may be lost or repeated, and commands and reads must be linearizable. A seed takes 0.6 s of one core.
 // CI runs 300 of them, and make fuzz 10,000:
 //
-//	tools/check/worlds 1 300
+//	tools/check/worlds ./tools/simulation TestCommandsSurviveFaults 1 300
 //
 // A failing seed prints the command that runs it again, several times because of the order of goroutines.
 //
