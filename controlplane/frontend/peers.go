@@ -1,6 +1,7 @@
 package frontend
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -77,7 +78,8 @@ func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject 
 		answer.Waits = local.Snapshot().Waits()
 		answer.Nodes, err = local.Snapshot().Readings()
 	}
-	if _, fault := s.Application.Installation(subject.Domain); fault != nil {
+	_, fault := s.Application.Installation(subject.Domain)
+	if fault = cmp.Or(s.Commands.Down(subject.Domain), fault); fault != nil {
 		answer.Absent = state.Failure(state.Faults(fault)).Error()
 	}
 	return answer, err
