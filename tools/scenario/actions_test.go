@@ -262,7 +262,7 @@ func request(ts *testscript.TestScript, neg bool, args []string) error {
 }
 
 func send(given map[string]string, method, url, body string) (int, string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), stretched(endPatience))
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(body))
 	if err != nil {
@@ -305,7 +305,7 @@ func eventually(actions map[string]action) action {
 		if len(args) == 0 || actions[args[0]] == nil {
 			return errors.New("usage: eventually [TIMEOUT] [!] COMMAND…")
 		}
-		deadline := time.Now().Add(patience)
+		deadline := time.Now().Add(stretched(patience))
 		for pause := glance; ; pause = min(2*pause, 50*time.Millisecond) {
 			err := actions[args[0]](ts, neg, args[1:])
 			if err == nil || time.Now().After(deadline) {

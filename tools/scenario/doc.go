@@ -71,6 +71,6 @@
 //
 //	[cluster] skip 'REASON'      leave the script out
 //	[cluster] stop 'REASON'      leave the rest out
-//	[cluster] stay 'REASON'      send all further posts to one node
+//	[cluster] stay 'REASON'      send all further posts to the first node
 //	[!cluster] COMMAND           leave a line out, below a comment "# One process: REASON"
 package scenario

@@ -92,7 +92,7 @@ func condition(name string) (bool, error) {
 func setUp(env *testscript.Env) error {
 	s := &stage{
 		servers: map[string]*group{}, subscriptions: map[string]*exec.Cmd{}, outputs: map[string]completion{},
-		authorities: map[string]*certificatetest.Authority{}, dice: diceOf(filepath.Base(env.WorkDir)),
+		authorities: map[string]*certificatetest.Authority{}, dice: diceOf(*drawSeed, filepath.Base(env.WorkDir)),
 	}
 	env.Values[stageKey{}] = s
 	env.Setenv("NERVIX_COLOR", "never")

@@ -20,7 +20,7 @@ type posts struct {
 	open bool
 	// awaited tells that the script has waited for rows since then.
 	awaited bool
-	// staying keeps the node for the rest of the script.
+	// staying gives the rest of the posts to the first node.
 	staying bool
 }
 
@@ -40,7 +40,10 @@ func (s *stage) taker(ts *testscript.TestScript, g *group) *process {
 	if p.open && p.awaited && !p.node.holdsRecords() {
 		p.open = false
 	}
-	if p.node == nil || !p.open && !p.staying {
+	switch {
+	case p.staying:
+		p.node = g.nodes[0]
+	case p.node == nil || !p.open:
 		p.node = drawn
 	}
 	ts.Logf("[posted to: %s]", p.node.name)
@@ -55,7 +58,7 @@ func (p *process) holdsRecords() bool {
 	return err != nil || total(page, "nervix_ack_pending")+total(page, "nervix_intake_in_flight")+total(page, `nervix_memory_reserved_bytes{holding="intake"}`) > 0
 }
 
-// stay sends all further posts to one node. Its argument is the reason.
+// stay sends all further posts to the first node. Its argument is the reason.
 func stay(ts *testscript.TestScript, neg bool, args []string) error {
 	if neg || len(args) != 1 {
 		return errors.New("usage: stay REASON")

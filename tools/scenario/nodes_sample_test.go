@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -40,10 +41,10 @@ func beginDraws() error {
 }
 
 // diceOf returns the random numbers of a name. They do not depend on what else runs.
-func diceOf(name string) *rand.Rand {
+func diceOf(seed uint64, name string) *rand.Rand {
 	hash := fnv.New64a()
 	hash.Write([]byte(name))
-	return rand.New(rand.NewPCG(*drawSeed, hash.Sum64()))
+	return rand.New(rand.NewPCG(seed, hash.Sum64()))
 }
 
 // scripts lists the files of a directory below testdata that are to run.
@@ -52,14 +53,14 @@ func scripts(t *testing.T, directory string) []string {
 	require.NoError(t, err)
 	require.NotEmpty(t, all)
 	if *sampled {
-		all = sample(all, touched("."), diceOf(directory))
+		all = sample(all, touched("."), *drawSeed)
 		t.Log("the sample is", all)
 	}
 	return all
 }
 
 // sample returns the files that are touched and a tenth of the others, rounded up.
-func sample(all, touched []string, dice *rand.Rand) (chosen []string) {
+func sample(all, touched []string, seed uint64) (chosen []string) {
 	var others []string
 	for _, file := range all {
 		if slices.Contains(touched, file) {
@@ -68,7 +69,8 @@ func sample(all, touched []string, dice *rand.Rand) (chosen []string) {
 			others = append(others, file)
 		}
 	}
-	dice.Shuffle(len(others), func(i, j int) { others[i], others[j] = others[j], others[i] })
+	// Each file draws its own lot, so that a new or touched one does not change the whole sample.
+	slices.SortFunc(others, func(a, b string) int { return cmp.Compare(diceOf(seed, a).Uint64(), diceOf(seed, b).Uint64()) })
 	return append(chosen, others[:(len(others)+9)/10]...)
 }
 
@@ -100,7 +102,7 @@ func touched(directory string) []string {
 func TestSampleHasWhatIsTouchedAndATenth(t *testing.T) {
 	all := strings.Split("abcdefghijklmnopqrstuvw", "")
 	draw := func(seed uint64) []string {
-		return sample(all, []string{"w", "gone", "c"}, rand.New(rand.NewPCG(seed, 0)))
+		return sample(all, []string{"w", "gone", "c"}, seed)
 	}
 	require.Len(t, slices.Compact(slices.Sorted(slices.Values(draw(1)))), 2+3)
 	require.Subset(t, draw(1), []string{"c", "w"})

@@ -18,6 +18,9 @@ import (
 // calm keeps a busy machine from causing an election or a failover. No script is about them.
 var calm = []string{"--raft-tick", "400ms", "--node-unavailability-interval", "1m"}
 
+// stretched is the bound of a wait for the present number of nodes, which share the cores of one machine.
+func stretched(bound time.Duration) time.Duration { return bound * time.Duration(*clusterSize) }
+
 // group is what a script calls a server: one process, or the nodes of a cluster.
 // The variables of the script name the first node.
 type group struct {
@@ -121,7 +124,7 @@ func (g *group) start() error {
 	if err := g.each((*process).start); err != nil || g.membership == nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), readyPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), stretched(readyPatience))
 	defer cancel()
 	return g.each(func(p *process) error {
 		for {

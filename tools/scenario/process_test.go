@@ -101,14 +101,14 @@ func (p *process) start() error {
 	if err := p.launch(); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), readyPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), stretched(readyPatience))
 	defer cancel()
 	for {
 		select {
 		case <-p.ended:
 			return fmt.Errorf("server %s ended with %d at its start", p.name, p.code)
 		case <-ctx.Done():
-			return fmt.Errorf("server %s was not ready within %s", p.name, readyPatience)
+			return fmt.Errorf("server %s was not ready within %s", p.name, stretched(readyPatience))
 		case <-time.After(glance):
 		}
 		if status, _, err := fetch(ctx, "http://"+p.observability+"/readyz"); err == nil && status == http.StatusOK {
@@ -160,8 +160,8 @@ func (p *process) wait() (int, error) {
 	select {
 	case <-p.ended:
 		return p.code, nil
-	case <-time.After(endPatience):
-		return 0, fmt.Errorf("server %s did not end within %s", p.name, endPatience)
+	case <-time.After(stretched(endPatience)):
+		return 0, fmt.Errorf("server %s did not end within %s", p.name, stretched(endPatience))
 	}
 }
 

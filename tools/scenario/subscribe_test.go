@@ -96,7 +96,7 @@ func (p *process) open(ctx context.Context) (int, error) {
 
 // subscribed starts something and waits until it has opened one more subscription.
 func (p *process) subscribed(begin func() error) error {
-	ctx, cancel := context.WithTimeout(context.Background(), awaitPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), stretched(awaitPatience))
 	defer cancel()
 	before, err := p.open(ctx)
 	if err != nil {
@@ -111,7 +111,7 @@ func (p *process) subscribed(begin func() error) error {
 		case err == nil && now > before:
 			return nil
 		case ctx.Err() != nil:
-			return fmt.Errorf("no subscription was opened within %s", awaitPatience)
+			return fmt.Errorf("no subscription was opened within %s", stretched(awaitPatience))
 		}
 		<-time.After(glance)
 	}
@@ -135,7 +135,7 @@ func await(ts *testscript.TestScript, neg bool, args []string) error {
 	if err != nil {
 		return err
 	}
-	deadline := time.Now().Add(awaitPatience)
+	deadline := time.Now().Add(stretched(awaitPatience))
 	for {
 		text, got := stageOf(ts).asOne(ts.ReadFile(args[0])), 0
 		for line := range strings.Lines(text) {
@@ -147,7 +147,7 @@ func await(ts *testscript.TestScript, neg bool, args []string) error {
 		case got >= want:
 			return nil
 		case time.Now().After(deadline):
-			return fmt.Errorf("%d of %d lines match %q within %s:\n%s", got, want, args[1], awaitPatience, text)
+			return fmt.Errorf("%d of %d lines match %q within %s:\n%s", got, want, args[1], stretched(awaitPatience), text)
 		}
 		<-time.After(glance)
 	}
