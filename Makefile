@@ -58,7 +58,7 @@ simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and 
 	./tools/check/worlds ./tools/simulation TestCommandsSurviveFaults 1 300
 	./tools/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 
-scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 1' runs those that a change touches and a tenth
+scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
 	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/scenario -nodes 3 $(SCENARIOFLAGS)
 
 race: ## Run the packages with goroutines of their own under the race detector

@@ -134,6 +134,10 @@ func (s *stage) asOne(text string) string {
 			text = strings.ReplaceAll(text, p.session, g.nodes[0].session)
 		}
 	}
+	// Some outputs have tens of megabytes, and the regular expression is slow.
+	if !strings.Contains(text, "node-") {
+		return text
+	}
 	// A single server does not list itself as a listener.
 	return strings.ReplaceAll(nodeNames.ReplaceAllString(text, "node-1"), " listeners=node-1", "")
 }
