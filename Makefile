@@ -7,7 +7,7 @@ export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test invariants simulation scenarios-on-three race generate toolchain check compat bench microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test invariants simulation scenarios-on-three race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -16,9 +16,9 @@ demo: build ## Send 20,000 flights through a running server and check every tota
 	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
 	$(BIN)/nervix-demo -bin $(BIN)
 
-cluster-demo: build ## Send the flights through three nodes, kill the leader in the middle, and check that none is lost
+cluster-demo: build ## Send the flights through three nodes, kill one in the middle, and check every total; DEMOFLAGS='-kill windows'
 	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
-	$(BIN)/nervix-demo -bin $(BIN) -cluster
+	$(BIN)/nervix-demo -bin $(BIN) -cluster $(DEMOFLAGS)
 
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
 PREFIX ?= /usr/local
@@ -47,7 +47,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 
 test: ## Run the whole test suite; vet is a gate of its own
 	go test -vet=off -timeout 20m ./...
-	cd tools/bench && go test -vet=off . ./engine ./peers
+	cd tools/bench && go test -vet=off . ./crossing ./engine ./peers
 	cd tools/pack && go test -vet=off .
 	cd tools/vulnerability && go test -vet=off ./gate
 
@@ -85,6 +85,10 @@ bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 r
 	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
 	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
 	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
+
+bench-cluster: build ## Compare the CPU time of records that cross three processes with one; BENCHFLAGS='-profiles bin/profiles'
+	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./crossing
+	$(BIN)/crossing -bin $(BIN) $(BENCHFLAGS)
 
 BENCHTIME ?= 0.2s
 microbench: ## Benchmarks with allocations: every kernel, codec and node; HTTP in, subscription out; an idle hop

@@ -1,6 +1,6 @@
 // Package bench measures the product as a whole: what one core decodes, filters, maps and encodes,
 // what a node moves from an HTTP socket to a subscription, and what one idle hop adds. Command peers
-// compares the product with other stream processors.
+// compares the product with other stream processors, and command crossing three nodes with one.
 //
 // BenchmarkSonic compares the JSON codec with sonic.
 //

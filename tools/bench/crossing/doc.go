@@ -1,0 +1,15 @@
+// Command crossing reports the CPU time of a record that crosses nodes, beside that of the same work in one process.
+//
+//	make bench-cluster
+//	crossing -bin DIR [-records N] [-runs N] [-only REGEXP] [-profiles DIR]
+//
+// Records of about 190 bytes are posted to the first node. A junction writes one field in capitals, and an emitter posts
+// the results to this program. With three nodes the junction is on the second and the emitter on the third, so every
+// record crosses twice. Each result is compared with its record, and must arrive exactly once.
+//
+// The figure is the CPU time of all servers together, user and system, from the first post to the last result. One node
+// and three take turns, and each figure is the median of the runs. It needs the /proc of Linux.
+//
+// With -profiles each row runs once more on servers that are built with profiler.go.txt. The command then prints where
+// three nodes spend more time than one. This needs Go, and a working directory in the repository.
+package main
