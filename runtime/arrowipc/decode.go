@@ -27,7 +27,16 @@ const (
 // Decode reads the schema and the one record batch of a stream. Metadata of schema and fields is
 // not kept. The record's memory is ordinary and independent of data; releasing it is allowed,
 // never needed. Every error is ErrMalformed.
-func Decode(data []byte) (arrow.RecordBatch, error) {
+func Decode(data []byte) (arrow.RecordBatch, error) { return decode(data, false) }
+
+// Adopt is Decode for a caller that gives data up, so that the record can keep its columns there. The data must
+// begin at a multiple of eight bytes in its allocation.
+func Adopt(data []byte) (arrow.RecordBatch, error) { return decode(data, true) }
+
+// alignment is that of the widest value, and the room that a record has behind its last buffer.
+const alignment = 8
+
+func decode(data []byte, adopt bool) (arrow.RecordBatch, error) {
 	header, body, rest, err := message(data, headerSchema)
 	if err != nil {
 		return nil, err
@@ -40,12 +49,15 @@ func Decode(data []byte) (arrow.RecordBatch, error) {
 	if err != nil {
 		return nil, err
 	}
-	header, body, _, err = message(rest, headerRecordBatch)
+	header, body, rest, err = message(rest, headerRecordBatch)
 	if err != nil {
 		return nil, err
 	}
-	// The copy is aligned, whatever place the stream had in its frame.
-	return record(header, append(make([]byte, 0, len(body)+8), body...), schema)
+	if start := len(data) - len(rest) - len(body); !adopt || start%alignment != 0 || len(rest) < alignment {
+		// The copy is aligned, whatever place the stream had in its frame.
+		body = append(make([]byte, 0, len(body)+alignment), body...)
+	}
+	return record(header, body, schema)
 }
 
 // message reads one encapsulated message: a marker, the size of the metadata, the metadata and

@@ -85,11 +85,24 @@ func random(t *rapid.T) arrow.RecordBatch {
 func TestRecordsSurvive(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want := random(t)
-		got, err := Decode(write(t, want))
+		got, err := rapid.SampledFrom([]func([]byte) (arrow.RecordBatch, error){Decode, Adopt}).Draw(t, "reader")(write(t, want))
 		require.NoError(t, err)
 		require.True(t, want.Schema().Equal(got.Schema()), "%s and %s", want.Schema(), got.Schema())
 		require.True(t, array.RecordEqual(want, got), "%v and %v", want, got)
 	})
+}
+
+func TestOnlyAnAdoptedRecordKeepsTheStream(t *testing.T) {
+	want := sample(t)
+	data := write(t, want)
+	copied, err := Decode(data)
+	require.NoError(t, err)
+	adopted, err := Adopt(data)
+	require.NoError(t, err)
+	require.True(t, array.RecordEqual(want, adopted))
+	clear(data)
+	require.True(t, array.RecordEqual(want, copied))
+	require.False(t, array.RecordEqual(want, adopted))
 }
 
 // A statement of 250,000 words and marks declares fewer than 100,000 columns, elements of collections included.

@@ -170,13 +170,13 @@ var (
 	errShares  = errors.New("its acknowledgements do not fit its rows")
 )
 
-// decode returns the batch of a body without its shares, and the columns that tell of those.
+// decode returns the batch of a body without its shares, and the columns that tell of those. They keep the body.
 func (s Shape) decode(body []byte) (*batch.Batch, *table, error) {
 	if len(body) < lengthBytes || binary.LittleEndian.Uint64(body) > uint64(len(body)-lengthBytes) {
 		return nil, nil, errLength
 	}
 	end := lengthBytes + int(binary.LittleEndian.Uint64(body))
-	record, err := arrowipc.Decode(body[lengthBytes:end])
+	record, err := arrowipc.Adopt(body[lengthBytes:end])
 	if err != nil {
 		return nil, nil, err
 	}

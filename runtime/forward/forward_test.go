@@ -257,7 +257,7 @@ func FuzzDecodeBody(f *testing.F) {
 	require.NoError(f, shape.encode(&body, columns, rows))
 	f.Add(body.Bytes())
 	f.Fuzz(func(t *testing.T, body []byte) {
-		got, rest, err := Shape{Schema: rowSchema, Branches: branches()}.decode(body)
+		got, rest, err := Shape{Schema: rowSchema, Branches: branches()}.decode(bytes.Clone(body))
 		if err == nil {
 			_, err = rest.shares(got, nil, []*ack.Log{{}, {}})
 		}
