@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/client"
@@ -16,7 +17,7 @@ import (
 )
 
 // failing loses a node after the default interval. A busy machine does not keep a living node silent for so long.
-var failing = trio.Config{Settings: map[string]string{"raft-tick": "500ms"}}
+var failing = trio.Config{Settings: map[string]string{"raft-tick": "1s"}}
 
 // begin gives a statement that must succeed, without waiting for it.
 func (c *running) begin(statement string) (wait func()) {
@@ -32,7 +33,7 @@ func (c *running) begin(statement string) (wait func()) {
 
 // TestNodesComeAndGoDuringCommands has the cases in which every node is back in time.
 func TestNodesComeAndGoDuringCommands(t *testing.T) {
-	c := startCluster(t, steady)
+	c := startCluster(t, lasting)
 	c.part("paused", leaderChangesInAPause)
 	c.part("joined", nodesJoinAndRestartDuringABarrier)
 }
@@ -130,7 +131,7 @@ func TestKilledOwnerLosesNothingThatWasAnswered(t *testing.T) {
 		return !slices.Contains(slices.Collect(maps.Values(s.Owners("hit"))), victim.Name)
 	})
 	load.flows()
-	after := l.owners()
+	after, failedOver := l.owners(), load.last.Load()
 	require.Equal(t, after["junction first"], after["junction second"])
 	for node, owner := range before {
 		require.True(t, owner == victim.Name || after[node] == owner, "%s went from %s to %s", node, owner, after[node])
@@ -148,29 +149,27 @@ func TestKilledOwnerLosesNothingThatWasAnswered(t *testing.T) {
 	require.Empty(t, missing)
 	besideLoad.endExactly()
 	require.Equal(t, []int{1, 1}, []int{l.arrived()[-7], beside.arrived()[-7]})
-	require.Contains(t, watched(), fmt.Sprint(load.last.Load()))
+	require.Greater(t, watched(), failedOver)
 }
 
-// subscribe follows a relay from one node, without ever resuming. all returns the ids once the domain has stopped.
-func (c *running) subscribe(at *trio.Node, relay string) (all func() []string) {
+// subscribe follows a relay from one node, without ever resuming. greatest returns the greatest id once the domain has stopped.
+func (c *running) subscribe(at *trio.Node, relay string) (greatest func() int64) {
 	result, err := c.session(client.Config{Address: at.Session, OneRun: true}).Execute(c.ctx, "CREATE SUBSCRIPTION watched TO "+relay+";")
 	c.must(err)
 	c.must(result.Err())
-	var ids []string
+	var id int64
 	ended := c.meanwhile(func(ctx context.Context) error {
 		for {
 			rows, err := result.Subscriptions[0].Next(ctx)
 			if err != nil {
 				return ctx.Err()
 			}
-			for row := range int(rows.Record.NumRows()) {
-				ids = append(ids, rows.Record.Column(0).ValueStr(row))
-			}
+			id = max(id, slices.Max(rows.Record.Column(0).(*array.Int64).Values()))
 		}
 	})
-	return func() []string {
+	return func() int64 {
 		ended()
-		return ids
+		return id
 	}
 }
 

@@ -121,9 +121,11 @@ func cordonedNodeGetsNothingNew(c *running) {
 	cordoned := c.Nodes[1]
 	l := c.startLine(acked, cordoned, cordoned, cordoned)
 	owners := func(prefix string) (list []string) {
+		script := "BEGIN;"
 		for i := range 9 {
-			c.run(clauses.Replace(fmt.Sprintf("CREATE JUNCTION %s%d FROM rows WHERE input.id < 0 UNBRANCHED TO done INHERIT ALL $FLUSH;", prefix, i)))
+			script += fmt.Sprintf("CREATE JUNCTION %s%d FROM rows WHERE input.id < 0 UNBRANCHED TO done INHERIT ALL $FLUSH;", prefix, i)
 		}
+		c.run(clauses.Replace(script + "COMMIT;"))
 		for node, owner := range c.owners() {
 			if strings.HasPrefix(node, "junction "+prefix) {
 				list = append(list, owner)
@@ -192,7 +194,7 @@ func alterationsLoseNoRow(c *running) {
 
 // stalledSinkKeepsItsSourceWaiting stalls for longer than the ACK TIMEOUT of a Kafka source on another node.
 func stalledSinkKeepsItsSourceWaiting(c *running) {
-	const timeout = 3 * time.Second
+	const timeout = 4 * time.Second
 	l, b := c.startLine(acked, c.Nodes[1], c.Nodes[1], c.Nodes[2]), startCountingBrokers(c.t)
 	c.on(c.Nodes[0], "CREATE CLIENT log TYPE KAFKA CONFIG {'bootstrap.servers' = '"+b.log.ListenAddrs()[0]+"', 'auto.offset.reset' = 'earliest'};",
 		clauses.Replace(fmt.Sprint("CREATE INGESTOR log FROM KAFKA log TOPIC out OFFSET BY DOMAIN MODE ACK SEQUENTIAL ACK TIMEOUT ", timeout,

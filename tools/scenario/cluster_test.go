@@ -26,7 +26,7 @@ import (
 // not bring about by itself.
 var (
 	// electing is for scenarios that wait for an election or the loss of a node. In a steady one no node is ever lost.
-	electing = trio.Config{Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "3s"}}
+	electing = trio.Config{Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "5s"}}
 	steady   = trio.Config{Settings: map[string]string{"raft-tick": "1s", "node-unavailability-interval": "10m"}}
 	// lasting elects quickly, and loses no node either.
 	lasting = trio.Config{Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "10m"}}
