@@ -206,7 +206,6 @@ func TestFrozenOwnerReturnsAfterItsFailover(t *testing.T) {
 // TestRecordsThatCrossNodesCountOnce restarts each node in turn while Kafka records cross all of them into windows.
 func TestRecordsThatCrossNodesCountOnce(t *testing.T) {
 	c := startCluster(t, lasting).in(t, "counted")
-	c.allow(3 * patience)
 	b := startCountingBrokers(t)
 	c.run("CREATE DOMAIN counted;", strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0],
 		"$ORDERS", "DOMAIN", "$PAYMENTS", "DOMAIN", "COMMIT;", `CREATE PLACEMENT into_keys FROM orders TO once SUGGEST SEPARATION;

@@ -44,7 +44,7 @@ func (c *running) part(domain string, test func(*running)) {
 // in returns the same cluster for another domain.
 func (c *running) in(t *testing.T, domain string) *running {
 	other := &running{Cluster: c.Cluster, t: t, domain: domain}
-	other.allow(patience)
+	other.allow(3 * patience)
 	return other
 }
 

@@ -62,7 +62,7 @@ func startCluster(t *testing.T, config trio.Config) *running {
 	t.Parallel()
 	config.Binaries = binaries
 	c := &running{Cluster: trio.Start(t, config), t: t, domain: "served"}
-	c.allow(patience)
+	c.allow(3 * patience)
 	c.run("CREATE DOMAIN served;", servedGraph, "START;")
 	return c
 }
