@@ -35,7 +35,7 @@ type Subject struct {
 // Spread reports whether the description of a Model needs Elsewhere.
 func (s *Subject) Spread(key model.Key) bool {
 	node := scheduled(s.Domain.Schedule, key)
-	return node != nil && (node.EveryNode || key.Kind == model.KindRelay || key.Kind == model.KindHashMap)
+	return key.Kind == model.KindHashMap || node != nil && (node.EveryNode || key.Kind == model.KindRelay)
 }
 
 // Inspect returns the state of a node here, with what it has done elsewhere; false when it is not installed here.

@@ -9,10 +9,16 @@ import (
 	"nervix/runtime/summary"
 )
 
-// Readings returns what the nodes of the graph have done here, for another cluster node to add up.
+// Readings returns what the nodes and hash maps of the graph have done here, for another cluster node to add up.
 func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
+	identities := map[revision.Identity]bool{}
 	for i := range s.Revision.Nodes {
-		identity := s.Revision.Nodes[i].Identity
+		identities[s.Revision.Nodes[i].Identity] = true
+	}
+	for name := range s.Lookups {
+		identities[revision.Identity{Kind: revision.NodeKindLookup, Name: name}] = true
+	}
+	for identity := range identities {
 		local, _ := s.Inspect(identity)
 		reading := message.NodeReading{
 			Kind: uint8(identity.Kind), Name: identity.Name, MessageErrors: local.MessageErrors, GeneralErrors: local.GeneralErrors,
