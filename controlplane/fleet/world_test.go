@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/application"
@@ -31,11 +32,15 @@ import (
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
+	"nervix/runtime/nodestate"
 	"nervix/runtime/report"
 	"nervix/tools/simulation"
 )
 
-const unavailability = 10 * time.Second
+const (
+	unavailability = 10 * time.Second
+	drainTimeout   = 30 * time.Second
+)
 
 var names = []string{"a", "b", "c"}
 
@@ -56,12 +61,17 @@ type world struct {
 	mu    sync.Mutex
 	nodes map[string]*node
 	runs  uint64
+	disks map[string]*vfs.MemFS
+	// processes are all that were started.
+	processes []*node
 	// silent has the nodes that the others do not reach, and since when.
 	silent  map[string]time.Time
 	emitted []string
 	events  []string
 	// stalled is closed when sinks take records again; nil while they do.
 	stalled chan struct{}
+	// delay is what each publication takes, and logDelay each report.
+	delay, logDelay atomic.Int64
 }
 
 // node is one process.
@@ -70,6 +80,8 @@ type node struct {
 	name        string
 	incarnation uint64
 	hub         *interconnect.Hub
+	store       *nodestate.Store // nil once it is closed
+	metrics     *metric.Families
 	port        *forward.Port
 	app         *application.Application
 	fleet       *fleet.Fleet
@@ -83,6 +95,7 @@ func simulate(t *testing.T, seed uint64, test func(*world)) {
 		w := &world{
 			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
 			log: make(chan struct{}, 1), nodes: map[string]*node{}, silent: map[string]time.Time{}, resign: func() {},
+			disks: map[string]*vfs.MemFS{},
 		}
 		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
 		var err error
@@ -97,6 +110,7 @@ func simulate(t *testing.T, seed uint64, test func(*world)) {
 			time.Sleep(time.Minute)
 		}()
 		for _, name := range names {
+			w.disks[name] = vfs.NewCrashableMem()
 			w.start(name)
 		}
 		w.elect("a")
@@ -144,12 +158,12 @@ func (w *world) start(name string) *node {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	for other, peer := range w.nodes {
-		if other != name {
+		if other != name && peer.store != nil {
 			require.NoError(w, n.hub.Join(interconnect.Target{Node: other, Endpoint: other + ":1", Incarnation: peer.incarnation}))
 			require.NoError(w, peer.hub.Join(interconnect.Target{Node: name, Endpoint: name + ":1", Incarnation: n.incarnation}))
 		}
 	}
-	w.nodes[name] = n
+	w.nodes[name], w.processes = n, append(w.processes, n)
 	delete(w.silent, name)
 	return n
 }
@@ -159,12 +173,15 @@ func (n *node) assemble() {
 	metrics, _ := metric.New(nil)
 	attendance := fleet.NewAttendance(n.name, unavailability, membership, n.peers)
 	var err error
+	n.metrics = metrics
+	n.store, err = nodestate.Open(n.disks[n.name], "nodes", nil)
+	require.NoError(n, err)
 	n.port, err = forward.New(forward.Config{Self: n.name, Hub: n.hub, Nodes: attendance.Others, Metrics: metrics})
 	require.NoError(n, err)
 	peers, err := execution.NewPeers(n.port)
 	require.NoError(n, err)
 	host := execution.NewHost(execution.Config{
-		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: 30 * time.Second,
+		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store,
 		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
 	})
 	n.app = application.New(n.machine.View, host, metrics, quiet)
@@ -250,7 +267,31 @@ func (w *world) kill(name string) {
 	w.mu.Lock()
 	w.silent[name] = time.Now()
 	w.mu.Unlock()
+	w.disks[name] = w.disks[name].CrashClone(vfs.CrashCloneCfg{})
 	w.nodes[name].end()
+}
+
+// terminate ends a follower as SIGTERM does.
+func (w *world) terminate(name string) {
+	n := w.nodes[name]
+	limit, cancel := context.WithTimeout(w.Context(), drainTimeout)
+	defer cancel()
+	n.fleet.Close()
+	n.app.Host().Close(limit)
+	n.end()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.silent[name] = time.Now()
+}
+
+// lost sums nervix_rows_lost_total over all processes.
+func (w *world) lost() (rows int) {
+	for _, n := range w.processes {
+		for _, loss := range []string{metric.LossStopped, metric.LossEvicted, metric.LossForwarded} {
+			rows += int(testutil.ToFloat64(n.metrics.RowsLostTotal.With(metric.LossLabels{Loss: loss})))
+		}
+	}
+	return rows
 }
 
 func (n *node) end() {
@@ -261,6 +302,10 @@ func (n *node) end() {
 	n.fleet.Close()
 	n.app.Host().Close(now)
 	n.hub.Close()
+	if n.store != nil {
+		require.NoError(n, n.store.Close())
+		n.store = nil
+	}
 }
 
 // try runs statements on the leader, and returns the lines of the last one.
@@ -312,6 +357,7 @@ func (*node) Replace(string, *revision.ExecutionRevision)         {}
 
 // Report implements report.Reporter.
 func (n *node) Report(event report.Event) {
+	time.Sleep(time.Duration(n.logDelay.Load()))
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.events = append(n.events, n.name+": "+event.Text())
@@ -384,6 +430,7 @@ func (s sink) Publish(ctx context.Context, messages []connector.Message, outcome
 	s.mu.Lock()
 	stalled := s.stalled
 	s.mu.Unlock()
+	time.Sleep(time.Duration(s.delay.Load()))
 	if stalled != nil {
 		select {
 		case <-stalled:
