@@ -90,7 +90,8 @@ func (v *views) of(s *Snapshot, name string) *relay.Relay {
 		r = &remote{relay: relay.New(name, local.Schema, local.Capacity()), shape: viewedShape(s, name)}
 		v.remotes[local] = r
 	}
-	if v.s == s {
+	// An installation that changes nothing makes another snapshot of the same environment.
+	if v.s != nil && v.s.env == s.env {
 		v.connect(r)
 	}
 	return r.relay
