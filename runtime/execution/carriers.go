@@ -82,6 +82,9 @@ func (d *Domain) run(tasks []*node.Task) {
 	}
 	if s.layout != nil && s.Revision.Mode == revision.BuildModeRunning {
 		d.route(s)
+		for _, inlet := range s.carriers.inlets {
+			inlet.Receiver.Listen() // an offer that finds the revision without its receiver is refused
+		}
 		d.views.follow(s)
 		d.config.Peers.port.Install(s.Revision.Domain, message.Stamp{Source: s.Revision.SourceDigest, Revision: s.Revision.ClusterRevision})
 		d.copyStates(s)

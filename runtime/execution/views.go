@@ -118,6 +118,7 @@ func (v *views) connect(r *remote) {
 	r.disconnect()
 	r.inlet = node.NewInlet(v.s.env, v.port, c, r.relay, r.shape)
 	startTasks([]*node.Task{r.inlet.Task})
+	r.inlet.Receiver.Listen()
 }
 
 func (r *remote) disconnect() {

@@ -122,7 +122,8 @@ func (p *Port) Node(name string) Node {
 	return Node{Name: name, Silent: true, Lost: true}
 }
 
-// Install tells which revision of a domain runs. Its consumers are attached, and none of its new senders has begun.
+// Install tells which revision of a domain runs. Its consumers are attached, its receivers listen, and none of
+// its new senders has begun.
 func (p *Port) Install(domain string, stamp message.Stamp) {
 	p.change(func() { p.stamps[domain] = stamp })
 }

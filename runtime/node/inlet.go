@@ -21,7 +21,7 @@ import (
 type Inlet struct {
 	noHooks
 	Task *Task
-	// Receiver admits the batches into the inbox.
+	// Receiver admits the batches into the inbox. It may listen before the task starts.
 	Receiver *forward.Receiver
 
 	port  *forward.Port
@@ -63,8 +63,6 @@ func (i *Inlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Ar
 		i.Task.lose(acks.Unawaited(rows), err)
 	}
 }
-
-func (i *Inlet) start() { i.Receiver.Listen() }
 
 func (i *Inlet) stop(error) {
 	i.Receiver.Close()
