@@ -1,6 +1,7 @@
 package fleet_test
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -21,5 +22,23 @@ func TestRowWaitsWhileItsNewOwnerInstalls(t *testing.T) {
 		w.post("a", "in", row("x", 2))
 		elapse(time.Minute)
 		require.Equal(w, []any{[]string{row("x", 2)}, 1}, []any{w.take(), w.lost()}, "%q", w.reported())
+	})
+}
+
+// The source has given the first row up, and delivers it again.
+func TestAbandonedRowCountsInNoStateOfAnotherNode(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1", "r2") + ingestor("in", acknowledged, "json", "r1", slowly))
+		w.on("c", sums("r1", "WIDTH 2 MESSAGES STEP 2 MESSAGES", "r2")+emitter("r2"))
+		w.must("START;")
+		for _, node := range []string{"c", "b"} {
+			attempt, _ := w.offer(node, "in", row("x", 1))
+			elapse(time.Second)
+			attempt.Abandon(context.DeadlineExceeded)
+			require.True(w, w.confirmed(node, "in", row("x", 1)))
+			require.True(w, w.confirmed(node, "in", row("x", 2)))
+			elapse(time.Second)
+			require.Equal(w, []string{row("x", 3)}, w.take(), node)
+		}
 	})
 }

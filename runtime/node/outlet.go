@@ -68,9 +68,19 @@ func (o *Outlet) Inbox() relay.Publisher { return o.Task.inputs[0].consumer.Inbo
 // Serve tells what the nodes behind the outlet need. It counts from the next Link on.
 func (o *Outlet) Serve(needs Needs) { o.Task.needs = needs }
 
+// serves reports whether a node behind the outlet has a need.
+func (o *Outlet) serves(need Needs) bool { return Needs(o.Task.asked.Load())&need != 0 }
+
 func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
+	// The other node would learn too late that a row is abandoned. A copy of a state gets all that its owner has.
+	retained := o.serves(needsPositions)
+	if retained && o.Task.inputs[0].relay.State() == nil {
+		if b = o.Task.withoutAbandoned(b); b.Rows == 0 {
+			return
+		}
+	}
 	rows := b.Rows
-	lost, err := o.Sender.Send(ctx, b, Needs(o.Task.asked.Load())&needsPositions != 0)
+	lost, err := o.Sender.Send(ctx, b, retained)
 	if o.Task.viewing {
 		return
 	}
