@@ -20,7 +20,7 @@
 //
 // Nodes meet within a duty: each waits until all have come as far, and learns whether any was busy. The first meeting
 // makes sure that all are there and see the same state of the domain. The others pace a drain; see execution.Company.
-// A domain has one order with meetings at a time. A node whose leader has changed finishes alone.
+// A domain has one order with meetings at a time. A node whose leader has changed finishes without meetings.
 //
 // Main types: Fleet, Config.
 package fleet

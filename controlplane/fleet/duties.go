@@ -54,6 +54,16 @@ func (d *duty) Meet(ctx context.Context, busy bool) bool {
 	return busy
 }
 
+// Parted implements execution.Company.
+func (d *duty) Parted() bool {
+	select {
+	case <-d.alone:
+		return true
+	default:
+		return false
+	}
+}
+
 func (d *duty) meet(ctx context.Context, busy bool) (anyBusy, met bool) {
 	if ctx.Err() != nil {
 		return false, false

@@ -55,6 +55,8 @@ type world struct {
 	index   uint64
 	term    uint64
 
+	references atomic.Uint64
+
 	leader *node
 	resign func()
 
@@ -315,6 +317,7 @@ func (w *world) try(text string) (lines []string, _ error) {
 	for _, s := range registrytest.Statements(w, text) {
 		result, err := leader.commands.Execute(w.Context(), command.Request{
 			Caller: command.Caller{Session: "s", User: "admin", Credentials: admin.Revision}, Domain: "d", Item: command.Item{Statement: s, Source: text},
+			Reference: w.reference(),
 		})
 		if err != nil {
 			return nil, err
@@ -322,6 +325,12 @@ func (w *world) try(text string) (lines []string, _ error) {
 		lines = result.Lines
 	}
 	return lines, nil
+}
+
+// reference returns a new one of the time of this bubble. Package uuid would go on from the latest time of any bubble.
+func (w *world) reference() string {
+	now := time.Now().UnixMilli()
+	return fmt.Sprintf("%08x-%04x-7000-8000-%012x", now>>16, now&0xffff, w.references.Add(1))
 }
 
 func (w *world) must(text string) []string {

@@ -16,6 +16,8 @@ import (
 type Company interface {
 	// Meet waits for the others, and reports whether any of all is busy. It returns busy when the context ends.
 	Meet(ctx context.Context, busy bool) bool
+	// Parted reports whether no meeting takes place any more. The others may still be at work.
+	Parted() bool
 }
 
 type companyKey struct{}
@@ -26,6 +28,11 @@ func InCompany(ctx context.Context, company Company) context.Context {
 }
 
 func accompanied(ctx context.Context) bool { return ctx.Value(companyKey{}) != nil }
+
+func parted(ctx context.Context) bool {
+	company, has := ctx.Value(companyKey{}).(Company)
+	return has && company.Parted()
+}
 
 // together is Company.Meet, also for a node that is alone.
 func together(ctx context.Context, busy bool) bool {
@@ -40,16 +47,21 @@ const roundPause = time.Millisecond
 
 // emptyTogether is empty for the graph of all nodes. It ends with a round in which every node is idle and has moved
 // nothing since the round before. A batch between two nodes keeps its outlet busy until it counts at the inlet.
+//
+// A node whose company has parted looks at the others itself. It would otherwise end before their rows have come.
 func (d *Domain) emptyTogether(ctx context.Context) {
 	for last, first := uint64(0), true; ctx.Err() == nil; first = false {
 		now, busy := d.flushOnce(ctx)
 		if !together(ctx, first || busy || now != last) {
-			return
+			break
 		}
 		if now == last && busy {
 			connector.Pause(ctx, roundPause)
 		}
 		last = now
+	}
+	if parted(ctx) {
+		d.leave(ctx)
 	}
 }
 
