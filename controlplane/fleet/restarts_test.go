@@ -27,3 +27,48 @@ func TestDrainOutlivesItsLeader(t *testing.T) {
 		}
 	})
 }
+
+// postAll is a load that no source delivers again.
+func (w *world) postAll() (end func() []string) {
+	return w.load(func(node, record string) bool {
+		_, admitted := w.offer(node, "in", record)
+		return admitted
+	})
+}
+
+// startDetour runs a chain that passes b twice, through relays that hold one batch.
+func startDetour(w *world) {
+	w.must(declarations + relays("r1", "r2", "r3", "r4") + ingestor("in", unacknowledged, "json", "r1", immediate))
+	w.on("b", junction("one", "r1", "r2", immediate))
+	w.on("c", junction("two", "r2", "r3", immediate))
+	w.on("b", junction("three", "r3", "r4", immediate))
+	w.on("a", emitter("r4"))
+	for _, name := range []string{"r1", "r2", "r3", "r4"} {
+		w.must("ALTER RELAY " + name + " SET CAPACITY 1;")
+	}
+	w.must("START;")
+}
+
+// The sink is slower than the posts, so that a batch waits at every inlet when the signal comes.
+func TestNodeThatStopsInOrderLosesNothing(t *testing.T) {
+	for _, victim := range []string{"b", "c"} {
+		t.Run(victim, func(t *testing.T) {
+			simulate(t, *firstSeed, func(w *world) {
+				startDetour(w)
+				w.delay.Store(int64(600 * time.Millisecond))
+				end := w.postAll()
+				elapse(3 * time.Second)
+				w.terminate(victim)
+				elapse(time.Second)
+				w.start(victim)
+				elapse(2 * time.Second)
+				w.delay.Store(0)
+				sent := end()
+				w.must("STOP;")
+				got := w.take()
+				require.Equal(w, []int{len(sent), 0}, []int{len(got), w.lost()}, "%q", w.reported())
+				require.ElementsMatch(w, sent, got)
+			})
+		})
+	}
+}

@@ -2,6 +2,8 @@ package execution
 
 import (
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"nervix/generated/message"
@@ -98,6 +100,31 @@ func (d *Domain) leave(ctx context.Context) {
 			return
 		}
 		last = now
+	}
+}
+
+// depart ends the channels of a node that stops while the others go on. What they send afterwards waits for its return.
+//
+// The inlets finish in the order of the flow. Rows may leave this node and come back, and those that it has admitted
+// need the room that they make. The context has a deadline.
+func (d *Domain) depart(ctx context.Context) {
+	deadline, _ := ctx.Deadline()
+	limit, cancel := context.WithTimeout(ctx, time.Until(deadline)/2) // behind a slow sink, leave would use up all
+	defer cancel()
+	d.leave(limit)
+	s := d.snapshot.Load()
+	_ = flush(ctx, s.tasks(func(f flow) bool { return len(f.from) == 0 }))
+	for _, name := range s.inFlowOrder(slices.Collect(maps.Keys(s.Relays))) {
+		for _, role := range []message.Role{message.RoleProduced, message.RoleRouted} {
+			of := func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
+			for c, inlet := range s.carriers.inlets {
+				if of(c) {
+					inlet.Receiver.Finish(ctx)
+				}
+			}
+			_ = flush(ctx, s.carriers.tasks(of))
+		}
+		_ = flush(ctx, s.consumersOf(name))
 	}
 }
 

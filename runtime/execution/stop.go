@@ -72,7 +72,7 @@ func (d *Domain) drainForGood(ctx context.Context) {
 	if !clustered {
 		ctx = InCompany(ctx, nil)
 	} else if !accompanied(ctx) {
-		d.leave(ctx)
+		d.depart(ctx)
 		d.config.Peers.port.Withdraw(s.Revision.Domain)
 		d.shutInlets(ctx)
 	}

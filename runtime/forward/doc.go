@@ -15,7 +15,7 @@
 // batch of its channel, so no body travels or is admitted twice.
 //
 // A Receiver that has ended takes that memory with it. A batch whose body it may have had is indeterminate: its rows
-// fail, and nothing repeats it but its source.
+// fail, and nothing repeats it but its source. A node that stops in order therefore finishes its receivers first.
 //
 // # Revisions
 //

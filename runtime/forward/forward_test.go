@@ -142,6 +142,27 @@ func TestRestartedReceiverGetsOnlyWhatItsPredecessorCannotHaveHad(t *testing.T) 
 	})
 }
 
+func TestFinishedReceiverLeavesNoBatchInDoubt(t *testing.T) {
+	calm(t, func(w *world, a, b *process) {
+		e, s := b.receiver("r", plain), a.sender("r")
+		require.NoError(w, send(w.Context(), s, rowsOf(1)).wait())
+		received := send(w.Context(), s, rowsOf(2))
+		elapse(time.Second)
+		time.AfterFunc(5*time.Second, func() { e.Take() })
+		e.Finish(w.Context())
+		require.NoError(w, received.wait())
+		require.Equal(w, []int64{2}, idsOf(e.Take()))
+
+		later := send(w.Context(), s, rowsOf(3))
+		elapse(time.Second)
+		require.Nil(w, e.Take())
+		w.stop("b")
+		e = w.start("b").receiver("r", plain)
+		require.NoError(w, later.wait())
+		require.Equal(w, []int64{3}, idsOf(e.Take()))
+	})
+}
+
 func TestProgressComesFromTheNodeThatHoldsTheRows(t *testing.T) {
 	calm(t, func(w *world, a, b *process) {
 		tracker, e := &ack.Tracker{}, b.receiver("r", plain)

@@ -193,7 +193,11 @@ func (p *Port) take(ctx context.Context, from interconnect.Peer, offer *message.
 		verdict.Standing = message.StandingStranger
 		return verdict, nil
 	}
-	return verdict, r.take(waiting, from, offer, body, verdict)
+	err := r.take(waiting, from, offer, body, verdict)
+	if verdict.Standing == message.StandingAbsent {
+		<-waiting.Done() // the sender asks again at once
+	}
+	return verdict, err
 }
 
 // cancel answers the withdrawal of an offer.

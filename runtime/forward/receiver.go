@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math/rand/v2"
 	"sync/atomic"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/machine"
@@ -33,10 +34,12 @@ type Receiver struct {
 	// id is random, so that no sender takes a receiver of a later process for the one that it knows.
 	id uint64
 
-	// turn holds a value while an offer is handled, and guards last and logs.
+	// turn holds a value while an offer is handled, and guards last, logs and finishing.
 	turn chan struct{}
 	last arrival
 	logs map[uint64]*ack.Log
+	// finishing tells that no further body is taken.
+	finishing bool
 
 	// door is closed while batches are not admitted.
 	door relay.Gate
@@ -55,6 +58,8 @@ type arrival struct {
 	rows  *batch.Batch
 	root  *ack.Root
 	fault error
+	// answered is when its sender was last told how it stands.
+	answered time.Time
 }
 
 func (a *arrival) move(event machine.ArrivalEvent) bool {
@@ -97,6 +102,20 @@ func (r *Receiver) Shut(ctx context.Context) error { return r.door.Close(ctx) }
 // Open admits batches again.
 func (r *Receiver) Open() { r.door.Open() }
 
+// Finish takes no further body, and waits until the batch that it has is admitted or not offered any more. Its sender
+// could not tell the next process whether that batch was admitted. Later batches stay with the sender.
+func (r *Receiver) Finish(ctx context.Context) {
+	for waits := true; waits; waits = waits && pause(ctx, retryPause/10) {
+		select {
+		case r.turn <- struct{}{}:
+		case <-ctx.Done():
+			return
+		}
+		r.finishing, waits = true, r.last.state == machine.ArrivalStateReceived && time.Since(r.last.answered) < 2*patience
+		<-r.turn
+	}
+}
+
 // Close ends the receiver. The outcomes of admitted rows are still reported.
 func (r *Receiver) Close() {
 	r.port.change(func() {
@@ -129,6 +148,10 @@ func (r *Receiver) take(ctx context.Context, from interconnect.Peer, offer *mess
 		return nil
 	}
 	if r.last.state == machine.ArrivalStateUnknown {
+		if r.finishing {
+			verdict.Standing = message.StandingAbsent
+			return nil
+		}
 		if err := r.receive(offer, body); err != nil {
 			return err
 		}
@@ -236,7 +259,7 @@ func (r *Receiver) cancel(ctx context.Context, from interconnect.Peer, offer *me
 }
 
 func (a *arrival) tell(verdict *message.Verdict) {
-	switch {
+	switch a.answered = time.Now(); {
 	case a.state == machine.ArrivalStateAdmitted:
 		verdict.Standing = message.StandingAdmitted
 	case a.state.Terminal():
