@@ -126,7 +126,7 @@ func (n *node) stop(closeIntake func(), health *http.Server) error {
 		defer cancel()
 		n.commands.Resign()
 		n.cluster.HandOver(limit)
-		n.fleet.Close()
+		n.fleet.Leave()
 	}
 	n.drain(ctx)
 	n.sessions.Stop(ctx)

@@ -235,7 +235,7 @@ func statusOf(status pause.Status) *message.Compliance {
 // hear notes that a leader counts on this node, or refuses a former one. The caller holds the lock.
 func (f *Fleet) hear(term uint64) error {
 	switch {
-	case f.life.Err() != nil:
+	case f.left || f.life.Err() != nil:
 		return &failure.RemoteNotReady{Subject: "the runtime"}
 	case term < f.term:
 		return &failure.RemoteRejected{Subject: "a former leader"}

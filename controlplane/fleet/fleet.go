@@ -58,6 +58,7 @@ type Fleet struct {
 	arrivals atomic.Uint64
 	mu       sync.Mutex
 	term     uint64 // the latest one that was heard of
+	left     bool
 	duties   map[slot]*duty
 	working  sync.WaitGroup // of the duties
 }
@@ -78,6 +79,17 @@ func (f *Fleet) Serve(commands Commands) error {
 		interconnect.HandleCall(f.config.Hub, operation.RollCall, f.attend),
 		interconnect.HandleCall(f.config.Hub, operation.DomainOrder, f.obey),
 	)
+}
+
+// Leave refuses further orders, and lets the duties finish without meetings. It comes before the host closes: a drain
+// that was cut short would lose rows, and one that waited at a meeting would keep the host from its own.
+func (f *Fleet) Leave() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.left = true
+	for _, d := range f.duties {
+		d.leave()
+	}
 }
 
 // Close ends all duties and waits for them. It may be called again.

@@ -72,3 +72,35 @@ func TestNodeThatStopsInOrderLosesNothing(t *testing.T) {
 		})
 	}
 }
+
+// backUp fills the chain behind a stalled sink.
+func backUp(w *world) (sent []string, resume func()) {
+	startChain(w, unacknowledged)
+	resume = w.stall()
+	for v := range 5 {
+		sent = append(sent, row("x", v))
+		w.post("a", "in", sent[v])
+		elapse(time.Second)
+	}
+	w.delay.Store(int64(700 * time.Millisecond))
+	return sent, resume
+}
+
+func TestSignalDuringADrainLosesNothing(t *testing.T) {
+	for _, change := range []string{"STOP;", replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")} {
+		t.Run(change, func(t *testing.T) {
+			simulate(t, 1, func(w *world) {
+				sent, resume := backUp(w)
+				var asking sync.WaitGroup
+				asking.Go(func() { w.must(change) })
+				elapse(time.Second)
+				time.AfterFunc(time.Second, resume)
+				w.terminate("c")
+				w.start("c")
+				asking.Wait()
+				elapse(time.Minute)
+				require.Equal(w, sent, w.take(), "%q", w.reported())
+			})
+		})
+	}
+}

@@ -278,7 +278,7 @@ func (w *world) terminate(name string) {
 	n := w.nodes[name]
 	limit, cancel := context.WithTimeout(w.Context(), drainTimeout)
 	defer cancel()
-	n.fleet.Close()
+	n.fleet.Leave()
 	n.app.Host().Close(limit)
 	n.end()
 	w.mu.Lock()
