@@ -201,7 +201,7 @@ func (n *node) assemble(password string) {
 	c.commands.Attempts, c.commands.Forget = n.attempts, n.application.Forget
 	if n.cluster != nil {
 		n.fleet = n.newFleet()
-		c.commands.Runtime, c.commands.Spread, c.commands.Silent = n.fleet, true, n.attendance.Silent
+		c.commands.Runtime, c.commands.Spread, c.commands.Silent, c.commands.Gather = n.fleet, true, n.attendance.Silent, n.fleet.Gather
 	}
 	n.commands = command.New(c.commands)
 	c.sessions.Metrics, c.sessions.Budget = n.metrics, n.budget

@@ -65,6 +65,8 @@ type Config struct {
 	Spread bool
 	// Silent reports whether Runtime waits for a member that does not answer and is not lost yet. Default: never.
 	Silent func() bool
+	// Gather returns once the members that have restarted run a domain again. It fails only with the context. It may be nil.
+	Gather func(ctx context.Context, domain string) error
 	// Settings are the limits that the cluster goes by once this node leads.
 	Settings record.Settings
 	// DeriveQuiesce is the setting of the same name.

@@ -22,6 +22,11 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	if level == model.LevelDynamic || d == nil || state.Outdated(r.step, d) {
 		return nil
 	}
+	if s.config.Gather != nil {
+		if err := s.config.Gather(ctx, r.domain); err != nil {
+			return err
+		}
+	}
 	if s.startup(r.domain) != nil && !r.stops() {
 		return nil // A pause would wait for the startup. The installation drains what runs already.
 	}

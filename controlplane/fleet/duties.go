@@ -118,6 +118,9 @@ func (f *Fleet) comply(ctx context.Context, leader string, order *message.Order)
 	id := pause.Identity{Node: leader, Run: order.Term, Number: order.Pause.Number}
 	switch host := f.config.Application.Host(); order.Duty {
 	case message.DutyStatus:
+		if tried, _ := f.config.Application.Installation(order.Domain); order.Domain != "" && !tried {
+			return &message.Compliance{Stage: message.StageStale}, nil, nil
+		}
 		return statusOf(host.Status(id)), nil, nil
 	case message.DutyRelease:
 		if host.Release(ctx, id) != nil {

@@ -122,6 +122,24 @@ func faultOf(results []result) error {
 	return new(failure.NodeFailed{Node: failed[0].node}).WithCause(failed[0].fault)
 }
 
+// Gather is command.Config.Gather. The others hold rows for a node that restarts, and a drain gives those up unless
+// the domain runs there. The roll call brings the whole installation afterwards, and reports a failure.
+func (f *Fleet) Gather(ctx context.Context, domain string) error {
+	results, err := f.give(ctx, message.Order{Duty: message.DutyStatus, Domain: domain})
+	if !stale(results) || !slices.ContainsFunc(results, func(r result) bool { return r.Stage == message.StageDone }) {
+		return err
+	}
+	done, err := f.roster.enter(ctx, domain)
+	if err != nil {
+		return err
+	}
+	defer done()
+	for stale(results) {
+		results, err = f.give(ctx, message.Order{Duty: message.DutyPrepare, Domain: domain})
+	}
+	return err
+}
+
 // Engage implements command.Runtime.
 func (f *Fleet) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
 	done, err := f.roster.enter(ctx, domain)

@@ -104,3 +104,22 @@ func TestSignalDuringADrainLosesNothing(t *testing.T) {
 		})
 	}
 }
+
+func TestChangeDuringARestartLosesNothing(t *testing.T) {
+	for name, change := range map[string]string{"stop": "STOP;", "swap": changes(0)[1], "rebuild": changes(0)[5]} {
+		t.Run(name, func(t *testing.T) {
+			simulate(t, 1, func(w *world) {
+				startChain(w, unacknowledged)
+				w.terminate("c")
+				w.post("a", "in", row("x", 1))
+				var asking sync.WaitGroup
+				asking.Go(func() { w.must(change) })
+				elapse(3 * time.Second)
+				w.start("c")
+				asking.Wait()
+				elapse(time.Minute)
+				require.Equal(w, []string{row("x", 1)}, w.take(), "%q", w.reported())
+			})
+		})
+	}
+}

@@ -193,7 +193,7 @@ func (n *node) assemble() {
 	})
 	n.commands = command.New(command.Config{
 		Node: n.name, Log: n.world, State: n.machine, Runtime: n.fleet, Spread: true, Members: attendance.Members, Metrics: metrics, Logger: quiet,
-		Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin",
+		Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin", Gather: n.fleet.Gather,
 	})
 	require.NoError(n, n.fleet.Serve(n.commands))
 }

@@ -63,7 +63,9 @@ func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume fun
 	if d.paused != nil {
 		d.paused.end()
 	}
-	defer d.hurry()()
+	if len(relays) > 0 {
+		defer d.hurry()()
+	}
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
