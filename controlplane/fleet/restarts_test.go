@@ -123,3 +123,22 @@ func TestChangeDuringARestartLosesNothing(t *testing.T) {
 		})
 	}
 }
+
+func TestBranchOutlivesTheRestartOfTheNodeThatIngestsIt(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startState(w)
+		w.on("c", relays("r3")+junction("keep", "r1", "r3", immediate))
+		w.must("STOP; START;") // r1 and r3 go to c
+		require.True(w, w.confirmed("a", "config", row("x", 100)))
+		elapse(50 * time.Second)
+		require.True(w, w.confirmed("c", "in", row("x", 1)))
+		elapse(6 * time.Second)
+		w.terminate("c")
+		elapse(8 * time.Second)
+		w.start("c")
+		elapse(5 * time.Second)
+		w.on("b", reader)
+		require.True(w, w.confirmed("c", "in", row("x", 2)))
+		require.Equal(w, []string{row("x", 102)}, w.take())
+	})
+}

@@ -50,34 +50,44 @@ func (d *Domain) expire(ctx context.Context, s *Snapshot, registry *branch.Regis
 		return registry.Expire(now)
 	}
 	keys, more := registry.Idle(now, questionBytes)
-	gone := registry.ExpireIdle(now, keys, d.ingestions(ctx, s, registry.Name(), keys))
-	if more {
+	times, complete := d.ingestions(ctx, s, registry.Name(), keys)
+	at := now
+	if !complete {
+		// A node that restarts may have had rows until these branches became idle here, and none since.
+		at = clock.Sub(now, registry.TTL())
+	}
+	gone := registry.ExpireIdle(at, keys, times)
+	if more && (complete || len(gone) > 0) {
 		return gone, 1
 	}
 	return gone, max(time.Duration(registry.NextIdle(now)), time.Duration(registry.TTL()/expiryShare), 1)
 }
 
-// ingestions returns when the other nodes have last ingested branches. One that does not answer has no say.
-func (d *Domain) ingestions(ctx context.Context, s *Snapshot, name string, keys []string) []int64 {
+// ingestions returns when the other nodes have last ingested branches, and whether all have answered that are not lost.
+func (d *Domain) ingestions(ctx context.Context, s *Snapshot, name string, keys []string) (times []int64, complete bool) {
 	if len(keys) == 0 {
-		return nil
+		return nil, true
 	}
 	port, question := d.config.Peers.port, &message.BranchQuestion{Domain: s.Revision.Domain, Branch: name}
 	for _, key := range keys {
 		question.Keys = append(question.Keys, message.Chunk{Bytes: []byte(key)})
 	}
-	times := slices.Repeat([]int64{branch.Unknown}, len(keys))
+	times, complete = slices.Repeat([]int64{branch.Unknown}, len(keys)), true
 	for _, other := range s.layout.others() {
-		if port.Node(other).Silent {
+		if known := port.Node(other); known.Silent {
+			complete = complete && known.Lost
 			continue
 		}
-		if answer, err := interconnect.Call(ctx, port.Hub(), other, operation.BranchIngestions, question); err == nil && len(answer.Times) == len(keys) {
-			for i, at := range answer.Times {
-				times[i] = max(times[i], at)
-			}
+		answer, err := interconnect.Call(ctx, port.Hub(), other, operation.BranchIngestions, question)
+		if err != nil || len(answer.Times) != len(keys) {
+			complete = false
+			continue
+		}
+		for i, at := range answer.Times {
+			times[i] = max(times[i], at)
 		}
 	}
-	return times
+	return times, complete
 }
 
 // evicted tells every node to forget branches.
