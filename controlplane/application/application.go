@@ -109,7 +109,7 @@ func (a *Application) PrepareFrom(ctx context.Context, view *state.View, name st
 	if err := a.claim(ctx, d, committed.Record); err != nil {
 		return false, err
 	}
-	desired, delta, err := plan(d, committed, view.Revision, a.host.Node())
+	desired, delta, err := plan(d, committed, view.Revision, a.host.Node() != "")
 	if err != nil {
 		return false, err
 	}
@@ -181,7 +181,7 @@ func (a *Application) warnOfBounds(schedule *record.DomainSchedule) {
 }
 
 // plan derives the desired revision and the instructions that lead to it.
-func plan(d *applied, committed *state.Domain, clusterRevision uint64, self string) (*revision.ExecutionRevision, *revision.ExecutionDelta, error) {
+func plan(d *applied, committed *state.Domain, clusterRevision uint64, clustered bool) (*revision.ExecutionRevision, *revision.ExecutionDelta, error) {
 	var predecessor []byte
 	if d.revision != nil {
 		predecessor = d.revision.SourceDigest
@@ -202,18 +202,10 @@ func plan(d *applied, committed *state.Domain, clusterRevision uint64, self stri
 		return nil, nil, err
 	}
 	running := d.revision.Mode == revision.BuildModeRunning
-	moved, replaced := scheduler.Moved(d.schedule, committed.Schedule), false
-	moved = slices.DeleteFunc(moved, func(key model.Key) bool {
-		failedOver := self != "" && scheduler.FailedOver(d.schedule, committed.Schedule, key)
-		replaced = replaced || failedOver && scheduler.Find(d.schedule, key).Primary == self
-		return failedOver
+	moved := slices.DeleteFunc(scheduler.Moved(d.schedule, committed.Schedule), func(key model.Key) bool {
+		return clustered && scheduler.FailedOver(d.schedule, committed.Schedule, key)
 	})
-	change := quiesce.Classify(base, candidate, running, moved...)
-	if replaced {
-		// The cluster took this node for lost. No other node pauses for the tasks that it must give up.
-		change.Net = model.LevelDomainPause
-	}
-	return desired, planner.Delta(d.revision, desired, change), nil
+	return desired, planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, moved...)), nil
 }
 
 func (a *Application) observe(name string, applied *revision.ExecutionRevision) {

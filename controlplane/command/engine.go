@@ -203,7 +203,7 @@ func (s *Service) installNow(ctx context.Context, domain string) (result lifecyc
 	}
 	if err != nil {
 		result.Err = new(failure.ActivationFailed{Domain: domain}).WithCause(err)
-	} else if s.Failure(domain) != nil {
+	} else if former := s.Failure(domain); former != nil && !errors.Is(former, context.Canceled) {
 		s.config.Logger.Info("a domain that had failed is installed", "domain", domain)
 	}
 	return result

@@ -64,7 +64,7 @@ func (s *Service) reassign(ctx context.Context, domain string) (changed bool, _ 
 func (s *Service) tellFailovers(d *state.Domain, next *record.DomainSchedule) {
 	for _, key := range scheduler.Moved(d.Schedule, next) {
 		s.config.Metrics.FailoversTotal.With(metric.DomainLabels{Domain: d.Record.Name}).Inc()
-		s.config.Logger.Warn("a node of a graph has lost its owner and gets another", "domain", d.Record.Name, "kind", key.Kind.Text(), "name", key.Name,
+		s.config.Logger.Warn("a part of a graph has lost its owner and gets another", "domain", d.Record.Name, "kind", key.Kind.Text(), "name", key.Name,
 			"from", scheduler.Find(d.Schedule, key).Primary, "to", scheduler.Find(next, key).Primary)
 	}
 }

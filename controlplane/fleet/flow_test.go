@@ -148,7 +148,11 @@ func TestReaderOnAnotherNodeHasTheWholeState(t *testing.T) {
 		elapse(unavailability + 2*time.Second)
 		require.Equal(w, "c", w.scheduled("latest").Primary, "the copy is there")
 		require.True(w, w.confirmed("a", "in", row("x", 4)))
-		require.Equal(w, []string{row("x", 204)}, w.take())
+		w.kill("c")
+		w.start("c")
+		elapse(time.Second)
+		require.True(w, w.confirmed("a", "in", row("x", 5)))
+		require.Equal(w, []string{row("x", 204), row("x", 205)}, w.take())
 	})
 }
 

@@ -42,3 +42,40 @@ func TestAbandonedRowCountsInNoStateOfAnotherNode(t *testing.T) {
 		}
 	})
 }
+
+// The row that b has saved was replaced while b was away.
+func TestFormerOwnerBringsNoOldRowsBack(t *testing.T) {
+	for name, lose := range map[string]func(*world) (back func()){
+		"killed": func(w *world) func() {
+			w.kill("b")
+			return func() { w.start("b") }
+		},
+		"cut off": func(w *world) func() { return w.isolate("b") },
+	} {
+		for how, between := range map[string]time.Duration{"later": 30 * time.Second, "at once": 0} {
+			t.Run(name+" "+how, func(t *testing.T) {
+				simulate(t, 1, func(w *world) {
+					startState(w)
+					w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;") + "CORDON NODE a;")
+					back := lose(w)
+					elapse(unavailability + 2*time.Second)
+					require.Equal(w, "c", w.scheduled("latest").Primary)
+					require.True(w, w.confirmed("a", "config", row("x", 200)))
+					if between > 0 {
+						back()
+						back = func() {}
+					}
+					elapse(between)
+					w.kill("c")
+					elapse(unavailability + 2*time.Second)
+					back()
+					elapse(30 * time.Second)
+					require.Equal(w, "b", w.scheduled("latest").Primary)
+					w.must(reader)
+					require.True(w, w.confirmed("a", "in", row("x", 1)))
+					require.Empty(w, w.take())
+				})
+			})
+		}
+	}
+}

@@ -47,7 +47,7 @@ func (s *Server) Serve() error {
 	)
 }
 
-// survey asks the other nodes what they know of a domain, or without one what waits in all. One that does not answer is left out.
+// survey asks the other nodes what they know of a domain, or without one for their troubles. One that does not answer is left out.
 func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
 	if s.Peers == nil {
 		return nil
@@ -68,7 +68,7 @@ func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
 
 func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject *message.Subject) (answer *message.Readings, err error) {
 	if subject.Domain == "" {
-		return &message.Readings{Waits: s.waits()}, nil
+		return s.troubles(), nil
 	}
 	answer = &message.Readings{}
 	for _, v := range s.slowViewers(subject.Domain) {
@@ -85,14 +85,16 @@ func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject 
 	return answer, err
 }
 
-// waits returns what waits on this node, of all domains.
-func (s *Server) waits() (list []message.Wait) {
+// troubles returns what waits or fails on this node, of all domains.
+func (s *Server) troubles() *message.Readings {
+	all := &message.Readings{}
 	for _, d := range s.Commands.View().Domains() {
 		if local := s.Application.Host().Domain(d.Record.Name); local != nil {
-			list = append(list, local.Snapshot().Waits()...)
+			all.Waits = append(all.Waits, local.Snapshot().Waits()...)
+			all.Troubles = append(all.Troubles, s.Application.Host().Troubles(d.Record.Name)...)
 		}
 	}
-	return list
+	return all
 }
 
 // atOwner answers a read about a node of the graph on the cluster node that owns it.

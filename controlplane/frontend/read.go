@@ -107,9 +107,8 @@ func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
 	i.server.refresh(i.ctx) // It may fail: the status is needed most when there is no leader.
 	cluster := i.server.Cluster()
-	cluster.Waits = i.server.waits()
-	for _, reading := range i.server.survey(i.ctx, "") {
-		cluster.Waits = append(cluster.Waits, reading.Waits...)
+	for _, reading := range append(i.server.survey(i.ctx, ""), inspect.Reading{Readings: i.server.troubles()}) {
+		cluster.Waits, cluster.Troubles = append(cluster.Waits, reading.Waits...), append(cluster.Troubles, reading.Troubles...)
 	}
 	return linesOf(inspect.Status(cluster, i.server.Commands.View(), i.mayRead), nil)
 }

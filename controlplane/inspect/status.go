@@ -36,6 +36,8 @@ type Cluster struct {
 	Failed []string
 	// Waits are the batches that wait between the nodes.
 	Waits []message.Wait
+	// Troubles are those of the domains on all nodes.
+	Troubles []message.Trouble
 }
 
 // Status writes SHOW CLUSTER STATUS. It shows the schedules that the viewer may read.
@@ -71,7 +73,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
 		[]string{"[domains]"}, lifecycle.DomainLines(view),
 		[]string{"[schedule]"}, lifecycle.ScheduleLines(readable),
-		[]string{"[warnings]"}, orLine(append(c.warnings(), waits...), "- none"))
+		[]string{"[warnings]"}, orLine(slices.Concat(c.warnings(), troubleLines(c.Troubles, mayRead), waits), "- none"))
 }
 
 // peerLine describes one other node. "connected" says that its last probe was healthy (IC-551).

@@ -3,6 +3,7 @@ package inspect
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"nervix/generated/message"
@@ -46,4 +47,15 @@ func (d *description) waits(relay string) {
 	for i, line := range waitLines(waits, func(c message.Channel) bool { return c.Relay == relay }, func(message.Channel) string { return "" }) {
 		d.line(fmt.Sprintf("waiting %d", i), line)
 	}
+}
+
+// troubleLines lists the troubles of the readable domains, in order. The text of another system stays on its line.
+func troubleLines(list []message.Trouble, mayRead func(domain string) bool) (lines []string) {
+	for _, t := range list {
+		if mayRead(t.Domain) {
+			lines = append(lines, "- "+strings.Join(strings.Fields(t.Text), " "))
+		}
+	}
+	slices.Sort(lines)
+	return lines
 }

@@ -201,7 +201,9 @@ func (p *plan) nodes() ([]revision.Node, error) {
 			return nil, failed(p.schedule.Domain, sectionOf(key.Kind), violation.Owner(key), err)
 		}
 		p.nameAsWritten(key, &node)
-		node.Placement = revision.Placement{Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former}
+		node.Placement = revision.Placement{
+			Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former, Failovers: entry.Failovers,
+		}
 		nodes = append(nodes, node)
 	}
 	return nodes, nil

@@ -578,6 +578,15 @@ func (v *Viewer) Clone() *Viewer {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Trouble) Clone() *Trouble {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Readings) Clone() *Readings {
 	if v == nil {
 		return nil
@@ -594,6 +603,10 @@ func (v *Readings) Clone() *Readings {
 	c.Viewers = slices.Clone(v.Viewers)
 	for i := range c.Viewers {
 		c.Viewers[i] = *v.Viewers[i].Clone()
+	}
+	c.Troubles = slices.Clone(v.Troubles)
+	for i := range c.Troubles {
+		c.Troubles[i] = *v.Troubles[i].Clone()
 	}
 	return &c
 }

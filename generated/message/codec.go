@@ -1015,6 +1015,25 @@ func (v *Viewer) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Trouble) Encode() ([]byte, error) {
+	return canonical.Encode("Trouble", messagewire.NewRootTrouble, v.ToWire)
+}
+
+// DecodeTrouble reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeTrouble(data []byte) (*Trouble, error) {
+	v := new(Trouble)
+	if err := canonical.Decode("Trouble", data, messagewire.ReadRootTrouble, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Trouble) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Readings) Encode() ([]byte, error) {
 	return canonical.Encode("Readings", messagewire.NewRootReadings, v.ToWire)
 }

@@ -487,6 +487,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Viewer).Equal,
 		})
 	})
+	t.Run("Trouble", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Trouble]{
+			Clone:  (*message.Trouble).Clone,
+			Decode: message.DecodeTrouble,
+			Draw:   messagetest.Trouble(),
+			Encode: (*message.Trouble).Encode,
+			Equal:  (*message.Trouble).Equal,
+		})
+	})
 	t.Run("Readings", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Readings]{
 			Clone:  (*message.Readings).Clone,

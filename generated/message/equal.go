@@ -576,6 +576,15 @@ func (a *Viewer) Equal(b *Viewer) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Trouble) Equal(b *Trouble) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Text == b.Text
+}
+
+// Equal compares all fields deeply.
 func (a *Readings) Equal(b *Readings) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -589,7 +598,10 @@ func (a *Readings) Equal(b *Readings) bool {
 		slices.EqualFunc(a.Viewers, b.Viewers, func(x, y Viewer) bool {
 			return x.Equal(&y)
 		}) &&
-		a.Absent == b.Absent
+		a.Absent == b.Absent &&
+		slices.EqualFunc(a.Troubles, b.Troubles, func(x, y Trouble) bool {
+			return x.Equal(&y)
+		})
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "318282ddbad313bd3d898b028d43592f54696bf1a355ad6e2e3d59308de634b0"
+const Fingerprint = "8c224b96f823bfa3445950f2bfcb9a619381ff2742820033d81393fe9de2a95a"

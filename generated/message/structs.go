@@ -524,7 +524,7 @@ type Wait struct {
 	To string
 	// Duration: Nanoseconds so far.
 	Duration int64
-	// Reason: What it waits for.
+	// Reason: Why it waits.
 	Reason string
 	// Branch: The concrete branch that is full, with sensitive values masked; empty for none.
 	Branch string
@@ -544,6 +544,14 @@ type Viewer struct {
 	Lost uint64
 }
 
+// Trouble: Something on a cluster node that a person on call should know.
+type Trouble struct {
+	// Domain: Its readers may see the text.
+	Domain string
+	// Text: The line that people read.
+	Text string
+}
+
 // Readings: What a domain has done on a cluster node.
 type Readings struct {
 	// Nodes: The nodes with anything to tell.
@@ -554,6 +562,8 @@ type Readings struct {
 	Viewers []Viewer
 	// Absent: Why the domain is not up there; empty when it is.
 	Absent string
+	// Troubles: Failing connections, long pauses and stranded rows; only when no domain was named.
+	Troubles []Trouble
 }
 
 // Notice: A runtime event for sessions.

@@ -768,11 +768,24 @@ func (v *Viewer) FromWire(w messagewire.Viewer, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Trouble) ToWire(w messagewire.Trouble, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Text("text", v.Text, w.SetText)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Trouble) FromWire(w messagewire.Trouble, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Text = d.Text("text", w.Text)
+}
+
+// ToWire fills the wire form of the record.
 func (v *Readings) ToWire(w messagewire.Readings, e *canonical.Encoder) {
 	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*NodeReading).ToWire)
 	canonical.PutStructs(e, "waits", v.Waits, w.NewWaits, (*Wait).ToWire)
 	canonical.PutStructs(e, "viewers", v.Viewers, w.NewViewers, (*Viewer).ToWire)
 	e.Text("absent", v.Absent, w.SetAbsent)
+	canonical.PutStructs(e, "troubles", v.Troubles, w.NewTroubles, (*Trouble).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -781,6 +794,7 @@ func (v *Readings) FromWire(w messagewire.Readings, d *canonical.Decoder) {
 	v.Waits = canonical.Structs(d, "waits", w.Waits, (*Wait).FromWire)
 	v.Viewers = canonical.Structs(d, "viewers", w.Viewers, (*Viewer).FromWire)
 	v.Absent = d.Text("absent", w.Absent)
+	v.Troubles = canonical.Structs(d, "troubles", w.Troubles, (*Trouble).FromWire)
 }
 
 // ToWire fills the wire form of the record.

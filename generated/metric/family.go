@@ -35,6 +35,9 @@ type Families struct {
 	ForwardWaitSeconds ChannelWatched
 	// ForwardAwaitedBatches: batches whose rows other cluster nodes have yet to settle.
 	ForwardAwaitedBatches Watched
+	// StrandedRows: retained rows on this cluster node's disk whose node of the graph has another
+	// owner now.
+	StrandedRows DomainGauge
 	// FailoversTotal: nodes of a graph that this cluster node, as the leader, gave to another owner.
 	FailoversTotal DomainCounter
 	// Sessions: open sessions.
@@ -208,6 +211,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ForwardedBytesTotal:                  ChannelCounter{r.counters("nervix_forwarded_bytes_total", "Bytes of their encoded batches.", "domain", "relay", "node")},
 		ForwardWaitSeconds:                   ChannelWatched{r.watched("nervix_forward_wait_seconds", "How long the batch on its way has waited for its admission; 0 without one.", "domain", "relay", "node")},
 		ForwardAwaitedBatches:                Watched{r.watched("nervix_forward_awaited_batches", "Batches whose rows other cluster nodes have yet to settle.")},
+		StrandedRows:                         DomainGauge{r.gauges("nervix_stranded_rows", "Retained rows on this cluster node's disk whose node of the graph has another owner now.", "domain")},
 		FailoversTotal:                       DomainCounter{r.counters("nervix_failovers_total", "Nodes of a graph that this cluster node, as the leader, gave to another owner.", "domain")},
 		Sessions:                             Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:                 ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},

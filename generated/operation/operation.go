@@ -13,7 +13,7 @@ import (
 )
 
 // Fingerprint covers all operations, capacities and records. A peer with another one is refused.
-const Fingerprint = "82782299063b8c376f45a45dc53d7f71287b4943b920af184869b0c3245852e5"
+const Fingerprint = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
 
 // Bounds and timers of the transport.
 const (

@@ -1195,6 +1195,9 @@ func (v *Placement) WireSize() canonical.Size {
 	if len(v.Former) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 4))
 	}
+	if v.Failovers != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
 	return size
 }
 

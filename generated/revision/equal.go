@@ -625,7 +625,8 @@ func (a *Placement) Equal(b *Placement) bool {
 		slices.Equal(a.Replicas, b.Replicas) &&
 		a.EveryNode == b.EveryNode &&
 		slices.Equal(a.Listeners, b.Listeners) &&
-		slices.Equal(a.Former, b.Former)
+		slices.Equal(a.Former, b.Former) &&
+		a.Failovers == b.Failovers
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "dc7aca4f942de9229a63e6682c6dcd209de6360854b0a6e35d81cfeb153375b2"
+const Fingerprint = "8d165375234e730977c20e2465a4421c81f2d50f0096573f31091af6d25dc4e6"

@@ -576,6 +576,8 @@ type Placement struct {
 	Listeners []string
 	// Former: Earlier owners. They keep what they have saved.
 	Former []string
+	// Failovers: How often it has lost its owner.
+	Failovers uint64
 }
 
 // BranchContract: The exact branch of a node's rows.

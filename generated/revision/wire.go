@@ -882,6 +882,9 @@ func (v *Placement) ToWire(w revisionwire.Placement, e *canonical.Encoder) {
 	w.SetEveryNode(v.EveryNode)
 	canonical.PutTexts(e, "listeners", v.Listeners, w.NewListeners)
 	canonical.PutTexts(e, "former", v.Former, w.NewFormer)
+	if v.Failovers != 0 {
+		w.SetFailovers(v.Failovers)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -891,6 +894,7 @@ func (v *Placement) FromWire(w revisionwire.Placement, d *canonical.Decoder) {
 	v.EveryNode = w.EveryNode()
 	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
 	v.Former = canonical.Texts(d, "former", w.Former)
+	v.Failovers = w.Failovers()
 }
 
 // ToWire fills the wire form of the record.

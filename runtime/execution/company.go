@@ -84,18 +84,20 @@ func (d *Domain) flushOnce(ctx context.Context) (count uint64, busy bool) {
 func (d *Domain) leave(ctx context.Context) {
 	s, port := d.snapshot.Load(), d.config.Peers.port
 	var last uint64
+	others := s.layout.others()
 	for rounds := 2*len(s.layout.edges()) + 4; rounds > 0 && ctx.Err() == nil; rounds-- {
 		now, busy := d.flushOnce(ctx)
-		for _, other := range s.layout.others() {
+		// A node that has stopped too is not asked again. The others may still hold rows for this one.
+		others = slices.DeleteFunc(others, func(other string) bool {
 			if port.Node(other).Silent {
-				continue
+				return true
 			}
 			moved, err := interconnect.Call(ctx, port.Hub(), other, operation.DomainFlush, &message.Subject{Domain: s.Revision.Domain})
-			if err != nil {
-				return
+			if err == nil {
+				now += moved.Count
 			}
-			now += moved.Count
-		}
+			return err != nil
+		})
 		if now == last && !busy {
 			return
 		}

@@ -75,6 +75,8 @@ type Snapshot struct {
 	summaries *summaries
 	// resting counts the rows in the state of nodes that do not run.
 	resting map[revision.Identity]int
+	// stranded is failovers.stranded.
+	stranded map[revision.Identity]int
 
 	env      *node.Environment
 	layout   *layout
@@ -128,7 +130,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 	}
 	d.kept.passRetained(d.nodes)
 	d.kept.prune(desired)
-	d.kept.strand(d.layout)
+	d.kept.followOwners(env, d.layout)
 	d.publishSnapshot(env)
 	return d, nil
 }
@@ -245,7 +247,7 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
 	s.carriers, s.mirrors = d.carry(env, s.layout, previous.carriers), s.mirror(previous.mirrors)
 	node.Link(slices.Concat(s.Tasks, s.carriers.all()))
-	s.resting = d.kept.restingRows()
+	s.resting, s.stranded = d.kept.restingRows(), d.kept.failovers.stranded
 	d.watch(d.snapshot.Swap(s), s)
 }
 

@@ -235,6 +235,9 @@ func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRe
 		// The delta was planned against another predecessor: only the complete revision counts.
 		return h.rebuild(ctx, s, desired)
 	}
+	if current.outcast(desired) {
+		return h.rebuild(ctx, s, desired) // no other node pauses for the tasks that it must give up
+	}
 	switch change := delta.Change.(type) {
 	case *revision.Unchanged:
 		if current == nil {
@@ -274,7 +277,13 @@ func (h *Host) narrow(ctx context.Context, s *slot, desired *revision.ExecutionR
 
 // rebuild ends the current execution and builds the desired revision in full.
 func (h *Host) rebuild(ctx context.Context, s *slot, desired *revision.ExecutionRevision) (Outcome, error) {
+	outcast := s.current.outcast(desired)
 	outcome := h.end(ctx, s, desired.Mode != revision.BuildModeRunning)
+	if outcast {
+		for name := range s.kept.relays {
+			s.kept.forgetRelay(name) // it has missed rows, and may have some that no owner has
+		}
+	}
 	d, err := build(ctx, &h.config, desired, s.kept, s.subscriptions)
 	if err != nil {
 		forgetDomain(&h.config, desired.Domain)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
@@ -13,7 +12,6 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
-	"nervix/runtime/report"
 )
 
 // keptState is the node state that outlives an execution of its domain: a stop or an exchange keeps
@@ -29,7 +27,8 @@ type keptState struct {
 	retained  map[revision.Identity]keptRows
 	backlogs  map[revision.Identity]keptBacklog
 	offsets   map[revision.Identity]*keptOffsets // in memory; empty where there is a store
-	clock     *clock.Paced                       // of the current START; nil unless the domain is paced
+	failovers failovers
+	clock     *clock.Paced // of the current START; nil unless the domain is paced
 }
 
 type keptBranch struct {
@@ -42,13 +41,15 @@ type keptNode struct {
 	account *budget.Account
 }
 
-// keptRelay is the materialized state of a relay, of one start of the domain.
+// keptRelay is the materialized state of a relay, of one run.
 type keptRelay struct {
 	schema   revision.Schema
 	registry *branch.Registry // nil when unbranched
-	start    uint64
-	state    *relay.State
-	saved    *relay.Saved
+	run      uint64           // see runOf
+	// inherited tells that a whole copy has lived through the last failover.
+	inherited bool
+	state     *relay.State
+	saved     *relay.Saved
 }
 
 func newKeptState(saved saved) *keptState {
@@ -85,9 +86,15 @@ func (k *keptState) materialized(desired *revision.ExecutionRevision, plan *revi
 	}
 	schema := &desired.Schemas[plan.Schema]
 	kept, exists := k.relays[plan.Name]
-	if exists && kept.registry == registry && kept.schema.Equal(schema) &&
-		(desired.Mode == revision.BuildModePassive || kept.start == desired.StartVersion) {
-		return kept.state
+	if exists && kept.registry == registry && kept.schema.Equal(schema) {
+		switch run := runOf(desired, plan.Name); {
+		case desired.Mode == revision.BuildModePassive || kept.run == run:
+			return kept.state
+		case kept.run+failoverUnit == run:
+			kept.run, kept.inherited = run, !kept.state.Lacks()
+			k.relays[plan.Name] = kept
+			return kept.state
+		}
 	}
 	k.forgetRelay(plan.Name)
 	made := k.saved.relay(desired, plan, registry)
@@ -199,22 +206,6 @@ func (k *keptState) prune(desired *revision.ExecutionRevision) {
 	}
 }
 
-// strand lets go of the state of nodes that run elsewhere now. It stays on the disk, for the case that they return.
-func (k *keptState) strand(l *layout) {
-	for identity, kept := range k.nodes {
-		if l.runs(identity) {
-			continue
-		}
-		if rows := kept.state.Size().Rows; rows > 0 {
-			k.saved.config.Reporter.Report(report.Event{
-				Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: rows,
-				Message: fmt.Sprintf("it has another owner now; %d retained row(s) stay on the disk of node '%s'", rows, l.self),
-			})
-		}
-		k.forget(identity)
-	}
-}
-
 // purge empties the state of a node because of a change.
 func (k *keptState) purge(identity revision.Identity) {
 	if kept, exists := k.nodes[identity]; exists {
@@ -233,9 +224,7 @@ func (k *keptState) discarded(identity revision.Identity, size node.Size) {
 	}
 	k.saved.config.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(size.Rows))
 	k.saved.config.Metrics.RetainedRowsDiscardedTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(size.Rows))
-	k.saved.config.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: k.saved.domain, Node: identity, Rows: size.Rows, Message: message,
-	})
+	k.warn(identity, size.Rows, message)
 }
 
 // forget lets go of the state of a node.

@@ -75,6 +75,21 @@ func (l *layout) keepsSaved(planned *revision.Node) bool {
 	return l.runs(planned.Identity) || slices.Contains(planned.Placement.Former, l.self)
 }
 
+// outcast reports whether the cluster has taken this node for lost since the present revision, and given away a part
+// that it runs. That part may have come back meanwhile. The domain may be nil.
+func (d *Domain) outcast(desired *revision.ExecutionRevision) bool {
+	if d == nil || d.layout == nil {
+		return false
+	}
+	failovers := map[revision.Identity]uint64{}
+	for i := range desired.Nodes {
+		failovers[desired.Nodes[i].Identity] = desired.Nodes[i].Placement.Failovers
+	}
+	return slices.ContainsFunc(d.revision.Nodes, func(n revision.Node) bool {
+		return n.Placement.Primary == d.layout.self && failovers[n.Identity] > n.Placement.Failovers
+	})
+}
+
 // edge is one channel between two cluster nodes.
 type edge struct {
 	relay    string

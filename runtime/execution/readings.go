@@ -1,11 +1,13 @@
 package execution
 
 import (
+	"fmt"
 	"time"
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/message"
 	"nervix/generated/revision"
+	"nervix/runtime/report"
 	"nervix/runtime/summary"
 )
 
@@ -58,7 +60,7 @@ func (i *Inspection) Add(identity revision.Identity, host string, readings []mes
 	}
 }
 
-// longWait is the time from which a batch between two cluster nodes is worth telling of.
+// longWait is the time from which a pause, or a batch between two cluster nodes, is worth telling of.
 const longWait = time.Second
 
 // Waits returns the batches that this node has long been sending, and the branches that keep those of others out.
@@ -72,6 +74,35 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 	for c := range s.carriers.inlets {
 		if full := s.Relays[c.Relay].Full(); full != nil {
 			list = append(list, message.Wait{Channel: c.Message(), From: c.Peer, To: s.Host, Branch: full.Shown()})
+		}
+	}
+	return list
+}
+
+// Troubles returns what holds a domain up on this cluster node, and the rows that are stranded here.
+func (h *Host) Troubles(domain string) (list []message.Trouble) {
+	d := h.Domain(domain)
+	if d == nil {
+		return nil
+	}
+	s := d.Snapshot()
+	add := func(subject, what string) {
+		list = append(list, message.Trouble{Domain: domain, Text: fmt.Sprintf("%s in domain '%s' on node '%s' %s", subject, domain, s.Host, what)})
+	}
+	for identity, found := range s.byID {
+		if found.readiness == nil {
+			continue
+		}
+		if r := found.readiness(); r != nil && r.Err != nil {
+			add(report.Name(identity), "tries again: "+r.Err.Error())
+		}
+	}
+	if lasted := h.pauses.Draining(domain); lasted >= longWait {
+		add("a change", "has waited "+lasted.Round(time.Second).String()+" for rows to leave")
+	}
+	for identity, rows := range s.stranded {
+		if rows > 0 {
+			add(report.Name(identity), fmt.Sprintf("has left %d retained row(s) on the disk; it has another owner now", rows))
 		}
 	}
 	return list

@@ -126,14 +126,14 @@ func (s saved) newRegistry(plan *revision.Branch, schema *revision.Schema) *bran
 	return made
 }
 
-// relay returns the saved rows of a relay, if they are of this start of the domain.
+// relay returns the saved rows of a relay, if they are of its present run.
 func (s saved) relay(desired *revision.ExecutionRevision, plan *revision.Relay, registry *branch.Registry) keptRelay {
 	schema := &desired.Schemas[plan.Schema]
 	made := func() keptRelay {
 		empty := relay.NewState()
 		empty.Account = s.account(revision.NodeKindRelay.String(), plan.Name)
 		return keptRelay{
-			schema: *schema, registry: registry, start: desired.StartVersion, state: empty,
+			schema: *schema, registry: registry, run: runOf(desired, plan.Name), state: empty,
 			saved: relay.NewSaved(empty, columnar.ArrowSchema(schema)),
 		}
 	}
@@ -206,10 +206,10 @@ func meaningOf(m *revision.StateMeaning) nodestate.Meaning {
 	return nodestate.Meaning{Text: m.Text, Released: m.Released}
 }
 
-// relayMeaning binds the rows of a relay to the start of their domain.
+// relayMeaning binds the rows of a relay to their run.
 func relayMeaning(desired *revision.ExecutionRevision, plan *revision.Relay) nodestate.Meaning {
 	meaning := meaningOf(plan.State)
-	meaning.Run = new(desired.StartVersion)
+	meaning.Run = new(runOf(desired, plan.Name))
 	return meaning
 }
 
@@ -293,9 +293,6 @@ func (d *Domain) wanted(s *Snapshot) map[nodestate.Place]wanted {
 		planned := &s.Revision.Nodes[i]
 		if !s.layout.keepsSaved(planned) {
 			continue
-		}
-		if _, kept := places[d.kept.saved.place(kindRelay, planned.Identity.Name)]; !kept && planned.Identity.Kind == revision.NodeKindRelay && !s.layout.runs(planned.Identity) {
-			places[d.kept.saved.place(kindRelay, planned.Identity.Name)] = wanted{}
 		}
 		if ownsOffsets(planned.Plan) {
 			places[nodePlace(s.Revision.Domain, planned.Identity)] = wanted{}

@@ -85,7 +85,7 @@ func (d *Domain) onlyListenersDiffer(planned *revision.Node) bool {
 func (d *Domain) complete(env *node.Environment) {
 	d.revision = env.Revision
 	d.kept.prune(env.Revision)
-	d.kept.strand(d.layout)
+	d.kept.followOwners(env, d.layout)
 	d.publishSnapshot(env)
 	d.subscriptions.follow(d)
 	d.keepSaved(d.snapshot.Load())

@@ -65,7 +65,7 @@ func TestFullQueueHoldsTheSenderBack(t *testing.T) {
 		second := send(w.Context(), s, rowsOf(2))
 		elapse(10 * time.Minute)
 		waited, reason := s.Waiting()
-		require.Equal(w, []any{10 * time.Minute, "room in the relay"}, []any{waited, reason})
+		require.Equal(w, []any{10 * time.Minute, "there is no room in the relay"}, []any{waited, reason})
 		require.Zero(w, b.hub.Stats().Memory[operation.Quotas[operation.QuotaRelay].Budget]>>10, "a batch that waits holds nothing of the transport")
 		require.Equal(w, []int64{1}, idsOf(e.Take()))
 		require.NoError(w, second.wait())

@@ -185,7 +185,7 @@ func (p *Port) take(ctx context.Context, from interconnect.Peer, offer *message.
 	r, standing := p.find(waiting, c, offer.Stamp)
 	if r == nil {
 		if verdict.Standing = standing; standing == message.StandingRefused {
-			verdict.Fault = faultOf(p.refusal(c, "its revision has no such channel"))
+			verdict.Fault = faultOf(p.refusal(c, "the graph has changed, and it takes no rows of that relay from this node any more"))
 		}
 		return verdict, nil
 	}

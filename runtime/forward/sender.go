@@ -46,11 +46,11 @@ type Sender struct {
 	unwatch     func()
 }
 
-// What a batch waits for.
+// Why a batch waits.
 var (
-	waitsForRoom   = "room in the relay"
-	waitsForNode   = "an answer"
-	waitsForDomain = "the domain to run there"
+	waitsForRoom   = "there is no room in the relay"
+	waitsForNode   = "the receiver does not answer the sender"
+	waitsForDomain = "the domain does not run there"
 )
 
 // errAbsent is the trouble of a sender whose peer answers, but does not run the domain.
@@ -77,7 +77,7 @@ func (s *Sender) Close() { s.unwatch() }
 // Channel returns the channel of the sender.
 func (s *Sender) Channel() Channel { return s.channel }
 
-// Waiting returns how long the batch on its way has waited, and for what; 0 without one.
+// Waiting returns how long the batch on its way has waited, and why; 0 without one.
 func (s *Sender) Waiting() (time.Duration, string) {
 	since := s.since.Load()
 	if since == nil {

@@ -64,7 +64,7 @@ func serveConn(ctx context.Context, conn *tls.Conn, handler http.Handler, logger
 	server := &http.Server{
 		Handler: handler, Protocols: onlyHTTP2(), HTTP2: settings(operation.ConnectionWindow),
 		MaxHeaderBytes: operation.MaxHeaderBytes - headerSlack,
-		ErrorLog:       slog.NewLogLogger(logger.Handler(), slog.LevelWarn),
+		ErrorLog:       slog.NewLogLogger(logger.Handler(), slog.LevelDebug), // its lines name no peer; the probes tell of one that is gone
 		BaseContext:    func(net.Listener) context.Context { return ctx },
 		ConnState: func(_ net.Conn, state http.ConnState) {
 			if state == http.StateClosed {

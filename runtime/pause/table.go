@@ -33,6 +33,7 @@ type Table struct {
 // operation is one pause. One that was released before it was engaged has only a status.
 type operation struct {
 	scope   Scope
+	began   time.Time
 	status  Status
 	err     error // why it failed
 	cancel  context.CancelFunc
@@ -80,10 +81,20 @@ func (t *Table) admit(ctx context.Context, id Identity, scope Scope, lease time.
 		return nil, &failure.PauseBusy{Domain: scope.Domain}
 	}
 	leased, cancel := context.WithTimeout(context.WithoutCancel(ctx), lease)
-	op = &operation{scope: scope, status: Status{State: Draining}, cancel: cancel, decided: make(chan struct{}), resumed: make(chan struct{})}
+	op = &operation{scope: scope, began: time.Now(), status: Status{State: Draining}, cancel: cancel, decided: make(chan struct{}), resumed: make(chan struct{})}
 	t.known[id], t.latest[scope.Domain] = op, op
 	t.running.Go(func() { t.run(leased, id, op) })
 	return op, nil
+}
+
+// Draining returns how long the pause of a domain has been waiting for its work to leave; 0 if none does.
+func (t *Table) Draining(domain string) time.Duration {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if op := t.latest[domain]; op != nil && op.status.State == Draining {
+		return time.Since(op.began)
+	}
+	return 0
 }
 
 // run owns a pause from its drain to its end.

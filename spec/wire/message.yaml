@@ -363,7 +363,7 @@ structs:
       - {name: From, type: string, doc: The sending node.}
       - {name: To, type: string, doc: The receiving node.}
       - {name: Duration, type: i64, doc: Nanoseconds so far.}
-      - {name: Reason, type: string, doc: What it waits for.}
+      - {name: Reason, type: string, doc: Why it waits.}
       - {name: Branch, type: string, doc: "The concrete branch that is full, with sensitive values masked; empty for none."}
   - name: Viewer
     doc: A subscription for which its relay waits no more.
@@ -373,6 +373,11 @@ structs:
       - {name: User, type: string, doc: Its user.}
       - {name: Address, type: string, doc: That of the client.}
       - {name: Lost, type: u64, doc: Rows so far.}
+  - name: Trouble
+    doc: Something on a cluster node that a person on call should know.
+    fields:
+      - {name: Domain, type: string, doc: Its readers may see the text.}
+      - {name: Text, type: string, doc: The line that people read.}
   - name: Readings
     doc: What a domain has done on a cluster node.
     fields:
@@ -380,6 +385,7 @@ structs:
       - {name: Waits, type: "[]Wait", doc: What waits between the cluster nodes.}
       - {name: Viewers, type: "[]Viewer", doc: The slow subscriptions.}
       - {name: Absent, type: string, doc: Why the domain is not up there; empty when it is.}
+      - {name: Troubles, type: "[]Trouble", doc: "Failing connections, long pauses and stranded rows; only when no domain was named."}
   - name: Notice
     doc: A runtime event for sessions.
     fields:

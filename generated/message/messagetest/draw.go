@@ -908,6 +908,21 @@ func DrawViewer(t *rapid.T, _ int) *message.Viewer {
 	}
 }
 
+// Trouble draws values of any shape.
+func Trouble() *rapid.Generator[*message.Trouble] {
+	return rapid.Custom(func(t *rapid.T) *message.Trouble {
+		return DrawTrouble(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTrouble draws a value that nests freely for depth levels.
+func DrawTrouble(t *rapid.T, _ int) *message.Trouble {
+	return &message.Trouble{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Text:   canonicaltest.Text().Draw(t, "Text"),
+	}
+}
+
 // Readings draws values of any shape.
 func Readings() *rapid.Generator[*message.Readings] {
 	return rapid.Custom(func(t *rapid.T) *message.Readings {
@@ -928,6 +943,9 @@ func DrawReadings(t *rapid.T, depth int) *message.Readings {
 			return *DrawViewer(t, depth-1)
 		}),
 		Absent: canonicaltest.Text().Draw(t, "Absent"),
+		Troubles: canonicaltest.List(t, "Troubles", 0, max(0, min(3, depth)), func() message.Trouble {
+			return *DrawTrouble(t, depth-1)
+		}),
 	}
 }
 

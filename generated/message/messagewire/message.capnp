@@ -610,7 +610,7 @@ struct Wait {
   duration @3 :Int64;
   # Nanoseconds so far.
   reason @4 :Text;
-  # What it waits for.
+  # Why it waits.
   branch @5 :Text;
   # The concrete branch that is full, with sensitive values masked; empty for none.
 }
@@ -629,6 +629,14 @@ struct Viewer {
   # Rows so far.
 }
 
+struct Trouble {
+  # Something on a cluster node that a person on call should know.
+  domain @0 :Text;
+  # Its readers may see the text.
+  text @1 :Text;
+  # The line that people read.
+}
+
 struct Readings {
   # What a domain has done on a cluster node.
   nodes @0 :List(NodeReading);
@@ -639,6 +647,8 @@ struct Readings {
   # The slow subscriptions.
   absent @3 :Text;
   # Why the domain is not up there; empty when it is.
+  troubles @4 :List(Trouble);
+  # Failing connections, long pauses and stranded rows; only when no domain was named.
 }
 
 struct Notice {

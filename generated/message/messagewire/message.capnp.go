@@ -5325,18 +5325,105 @@ func NewViewer_List(s *capnp.Segment, sz int32) (Viewer_List, error) {
 	return capnp.StructList[Viewer](l), err
 }
 
+type Trouble capnp.Struct
+
+// Trouble_TypeID is the unique identifier for the type Trouble.
+const Trouble_TypeID = 0xe61b657ee323dd3b
+
+func NewTrouble(s *capnp.Segment) (Trouble, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Trouble(st), err
+}
+
+func NewRootTrouble(s *capnp.Segment) (Trouble, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Trouble(st), err
+}
+
+func ReadRootTrouble(msg *capnp.Message) (Trouble, error) {
+	root, err := msg.Root()
+	return Trouble(root.Struct()), err
+}
+
+func (s Trouble) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Trouble) DecodeFromPtr(p capnp.Ptr) Trouble {
+	return Trouble(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Trouble) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Trouble) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Trouble) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Trouble) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Trouble) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Trouble) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Trouble) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Trouble) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Trouble) Text() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Trouble) HasText() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Trouble) TextBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Trouble) SetText(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// Trouble_List is a list of Trouble.
+type Trouble_List = capnp.StructList[Trouble]
+
+// NewTrouble creates a new list of Trouble.
+func NewTrouble_List(s *capnp.Segment, sz int32) (Trouble_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[Trouble](l), err
+}
+
 type Readings capnp.Struct
 
 // Readings_TypeID is the unique identifier for the type Readings.
 const Readings_TypeID = 0xfe658ae0915dfab9
 
 func NewReadings(s *capnp.Segment) (Readings, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return Readings(st), err
 }
 
 func NewRootReadings(s *capnp.Segment) (Readings, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return Readings(st), err
 }
 
@@ -5454,12 +5541,36 @@ func (s Readings) SetAbsent(v string) error {
 	return capnp.Struct(s).SetText(3, v)
 }
 
+func (s Readings) Troubles() (Trouble_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Trouble_List(p.List()), err
+}
+
+func (s Readings) HasTroubles() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Readings) SetTroubles(v Trouble_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewTroubles sets the troubles field to a newly
+// allocated Trouble_List, preferring placement in s's segment.
+func (s Readings) NewTroubles(n int32) (Trouble_List, error) {
+	l, err := NewTrouble_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Trouble_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+
 // Readings_List is a list of Readings.
 type Readings_List = capnp.StructList[Readings]
 
 // NewReadings creates a new list of Readings.
 func NewReadings_List(s *capnp.Segment, sz int32) (Readings_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
 	return capnp.StructList[Readings](l), err
 }
 

@@ -865,6 +865,8 @@ struct Placement {
   # The nodes that run a listener; empty while only one is live.
   former @4 :List(Text);
   # Earlier owners. They keep what they have saved.
+  failovers @5 :UInt64;
+  # How often it has lost its owner.
 }
 
 struct BranchContract {

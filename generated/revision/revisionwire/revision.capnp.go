@@ -6682,12 +6682,12 @@ type Placement capnp.Struct
 const Placement_TypeID = 0xf89ad742f0e9ac5a
 
 func NewPlacement(s *capnp.Segment) (Placement, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
 	return Placement(st), err
 }
 
 func NewRootPlacement(s *capnp.Segment) (Placement, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
 	return Placement(st), err
 }
 
@@ -6813,13 +6813,20 @@ func (s Placement) NewFormer(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
 	return l, err
 }
+func (s Placement) Failovers() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Placement) SetFailovers(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
 
 // Placement_List is a list of Placement.
 type Placement_List = capnp.StructList[Placement]
 
 // NewPlacement creates a new list of Placement.
 func NewPlacement_List(s *capnp.Segment, sz int32) (Placement_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
 	return capnp.StructList[Placement](l), err
 }
 
