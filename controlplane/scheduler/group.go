@@ -13,9 +13,11 @@ import (
 
 // gather puts a group that REQUIRE COLOCATION forms on one cluster node.
 func (p *placement) gather(keys []model.Key) error {
-	entries := make([]*record.ScheduledNode, len(keys))
-	for i, key := range keys {
-		entries[i] = Find(p.next, key)
+	var entries []*record.ScheduledNode
+	for _, key := range keys {
+		if entry := Find(p.next, key); entry != nil { // every cluster node has a hash map
+			entries = append(entries, entry)
+		}
 	}
 	host, err := p.hostOf(entries)
 	if p.repairing {

@@ -70,7 +70,7 @@ func Outdated(s *record.DomainSchedule, members Members) bool {
 	})
 }
 
-// Load adds to each cluster node the number of nodes that it owns of a schedule. Relays and hash maps do no work.
+// Load adds to each cluster node the number of nodes that it owns of a schedule. Relays do no work.
 func Load(s *record.DomainSchedule, load map[string]int) {
 	for i := range s.Nodes {
 		if works(&s.Nodes[i]) && s.Nodes[i].Primary != "" {
@@ -79,9 +79,7 @@ func Load(s *record.DomainSchedule, load map[string]int) {
 	}
 }
 
-func works(n *record.ScheduledNode) bool {
-	return n.Key.Kind != model.KindRelay && n.Key.Kind != model.KindHashMap
-}
+func works(n *record.ScheduledNode) bool { return n.Key.Kind != model.KindRelay }
 
 // placement distributes owners.
 type placement struct {

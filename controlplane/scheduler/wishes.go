@@ -35,6 +35,9 @@ func (p *placement) wishes(entries []*record.ScheduledNode) wishes {
 		ruled := map[string]int{}
 		for other, rule := range p.rules.Decided(entry.Key) {
 			partner := Find(p.next, other)
+			if partner == nil { // a hash map
+				continue
+			}
 			if ranks[rule.Rank][partner.Primary] += pull(rule.Policy); works(partner) {
 				ruled[partner.Primary]++
 			}
