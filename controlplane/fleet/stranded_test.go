@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
@@ -128,5 +129,23 @@ func TestRowsArriveWhenAllNodesStopAtOnce(t *testing.T) {
 		w.terminate("b")
 		w.terminate("c")
 		require.Equal(w, []string{row("x", 1)}, w.take())
+	})
+}
+
+func TestOwnerWithANewDiskSaysWhatItLacks(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startWindows(w, "json", minutes)
+		elapse(2 * time.Second)
+		w.kill("c")
+		w.start("c")
+		elapse(time.Second)
+		require.Empty(w, w.reported())
+		w.kill("c")
+		w.disks["c"] = vfs.NewCrashableMem()
+		w.start("c")
+		elapse(time.Second)
+		require.Equal(w, []string{
+			"c: window processor 'sums' state loss in domain 'd': node 'c' has nothing of the domain on its disk, so it begins there without its state",
+		}, w.reported())
 	})
 }

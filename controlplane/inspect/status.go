@@ -73,7 +73,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
 		[]string{"[domains]"}, lifecycle.DomainLines(view),
 		[]string{"[schedule]"}, lifecycle.ScheduleLines(readable),
-		[]string{"[warnings]"}, orLine(slices.Concat(c.warnings(), troubleLines(c.Troubles, mayRead), waits), "- none"))
+		[]string{"[warnings]"}, orLine(slices.Concat(c.warnings(), c.cordons(view.Cordoned), troubleLines(c.Troubles, mayRead), waits), "- none"))
 }
 
 // peerLine describes one other node. "connected" says that its last probe was healthy (IC-551).
@@ -101,7 +101,7 @@ func (c *Cluster) peerLine(p cluster.Peer) string {
 // warnings returns where gossip, the probes and the membership disagree.
 func (c *Cluster) warnings() (lines []string) {
 	if c.Leader == "" {
-		lines = append(lines, "- no leader is known; domains stop here unless one is elected, and this status may be out of date")
+		lines = append(lines, "- no leader is known; nothing changes or fails over until one is, and this status may be out of date")
 	}
 	if !c.Expiring.IsZero() {
 		lines = append(lines, fmt.Sprintf("- the certificate of node '%s' ends at %s", c.Self, c.Expiring.UTC().Format(time.RFC3339)))
@@ -127,6 +127,18 @@ func (c *Cluster) warnings() (lines []string) {
 	}
 	slices.Sort(lines)
 	return slices.Compact(lines)
+}
+
+// cordons warns when no node may become an owner.
+func (c *Cluster) cordons(cordoned []string) []string {
+	eligible := func(m Member) bool {
+		available := m.Name == c.Self || slices.ContainsFunc(c.Peers, func(p cluster.Peer) bool { return p.Node == m.Name && p.Available })
+		return m.Voter && available && !slices.Contains(cordoned, m.Name)
+	}
+	if len(cordoned) == 0 || slices.ContainsFunc(c.Members, eligible) {
+		return nil
+	}
+	return []string{"- every available node is cordoned, so new parts and those of a lost node get no owner"}
 }
 
 func orLine(lines []string, instead string) []string {

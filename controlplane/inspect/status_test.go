@@ -100,7 +100,16 @@ func TestStatusWarnsWhereItsSourcesDisagree(t *testing.T) {
 	require.Subset(t, lines, []string{"live_nodes: self,stranger", "raft.current_leader: (none)", "seed_nodes: (none)"})
 	require.Equal(t, []string{
 		"[warnings]", "- member 'gone' is unavailable", "- member 'unheard' is not visible in gossip",
-		"- no leader is known; domains stop here unless one is elected, and this status may be out of date",
+		"- no leader is known; nothing changes or fails over until one is, and this status may be out of date",
 		"- node 'stranger' is visible in gossip but is no member",
 	}, lines[slices.Index(lines, "[warnings]"):])
+}
+
+func TestStatusWarnsWhenNoNodeMayBecomeAnOwner(t *testing.T) {
+	c := &Cluster{
+		Self: "self", Members: []Member{{Name: "self", Voter: true}, {Name: "gone", Voter: true}, {Name: "other", Voter: true}},
+		Peers: []cluster.Peer{probed("gone", cluster.Failed, false), probed("other", cluster.Healthy, true)},
+	}
+	require.Empty(t, c.cordons([]string{"self"}))
+	require.Len(t, c.cordons([]string{"other", "self"}), 1)
 }

@@ -29,13 +29,18 @@ func (k *keptState) followOwners(env *node.Environment, l *layout) {
 		return
 	}
 	next, total := failovers{map[revision.Identity]uint64{}, map[revision.Identity]int{}}, 0
+	blank := k.failovers.counts == nil && env.Revision.Mode == revision.BuildModeRunning && k.saved.blank()
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
 		identity := planned.Identity
 		next.counts[identity] = planned.Placement.Failovers
 		if count, known := k.failovers.counts[identity]; l.runs(identity) {
-			if known && count < planned.Placement.Failovers {
-				k.tellArrival(env.Revision, planned, l)
+			switch {
+			case !hasState(env.Revision, planned):
+			case blank:
+				k.warn(identity, 0, fmt.Sprintf("node '%s' has nothing of the domain on its disk, so it begins there without its state", l.self))
+			case known && count < planned.Placement.Failovers:
+				k.tellArrival(planned, l)
 			}
 			continue
 		}
@@ -70,18 +75,29 @@ func (k *keptState) strand(env *node.Environment, planned *revision.Node, l *lay
 	return rows
 }
 
+func hasState(desired *revision.ExecutionRevision, planned *revision.Node) bool {
+	if planned.Identity.Kind == revision.NodeKindRelay {
+		return slices.ContainsFunc(desired.Relays, func(r revision.Relay) bool { return r.Name == planned.Identity.Name && r.Materialized })
+	}
+	return node.NewRestoring(desired, planned) != nil || ownsOffsets(planned.Plan)
+}
+
+// blank reports whether the store has never seen the domain, as after the loss of a disk.
+func (s saved) blank() bool {
+	if s.config.Store == nil {
+		return false
+	}
+	places, err := s.config.Store.Places(s.domain)
+	return err == nil && len(places) == 0
+}
+
 // tellArrival reports that a node with state has failed over to this cluster node.
-func (k *keptState) tellArrival(desired *revision.ExecutionRevision, planned *revision.Node, l *layout) {
-	relay, materialized := k.relays[planned.Identity.Name]
-	materialized = materialized && planned.Identity.Kind == revision.NodeKindRelay
+func (k *keptState) tellArrival(planned *revision.Node, l *layout) {
 	begins := "without its state"
-	switch {
-	case materialized && relay.inherited:
+	switch relay := planned.Identity.Kind == revision.NodeKindRelay; {
+	case relay && k.relays[planned.Identity.Name].inherited:
 		begins = "with the copy that was there"
-	case materialized:
-	case node.NewRestoring(desired, planned) == nil && !ownsOffsets(planned.Plan):
-		return
-	case slices.Contains(planned.Placement.Former, l.self):
+	case !relay && slices.Contains(planned.Placement.Former, l.self):
 		begins = fmt.Sprintf("with what it left there earlier, which has %d retained row(s)", k.failovers.stranded[planned.Identity])
 	}
 	k.warn(planned.Identity, 0, fmt.Sprintf("it has lost its owner, and begins on node '%s' %s", l.self, begins))
