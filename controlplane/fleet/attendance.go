@@ -29,6 +29,8 @@ type Attendance struct {
 	mu sync.Mutex
 	// missed has the members that are not available, with the time since which they are missed.
 	missed map[string]time.Time
+	// outage is when this node last saw no majority of the voters.
+	outage time.Time
 }
 
 // NewAttendance returns the attendance as a node sees it. It must be asked regularly, to notice when a node is missed.
@@ -40,6 +42,9 @@ func NewAttendance(self string, interval time.Duration, membership func() consen
 type member struct {
 	forward.Node
 	voter, available bool
+	// away tells that it is lost for schedules too. After an outage people start the nodes one by one, so each has
+	// one interval again from the return of a majority.
+	away bool
 }
 
 // members lists all members by name, this node included.
@@ -64,7 +69,27 @@ func (a *Attendance) members() (list []member) {
 		m.Lost = a.lost(name, m.available, p.Health, now)
 		list = append(list, m)
 	}
+	if !majority(list) {
+		a.outage = now
+	}
+	for i := range list {
+		list[i].away = list[i].Lost && now.Sub(a.outage) >= a.interval
+	}
 	return list
+}
+
+func majority(list []member) bool {
+	lead := 0
+	for _, m := range list {
+		switch {
+		case !m.voter:
+		case m.available:
+			lead++
+		default:
+			lead--
+		}
+	}
+	return lead > 0
 }
 
 func (a *Attendance) lost(name string, available bool, health cluster.Health, now time.Time) bool {
@@ -95,7 +120,7 @@ func (a *Attendance) Others() (nodes []forward.Node) {
 
 // Silent reports whether orders wait for a node that does not answer.
 func (a *Attendance) Silent() bool {
-	return slices.ContainsFunc(a.members(), func(m member) bool { return m.voter && m.Silent && !m.Lost })
+	return slices.ContainsFunc(a.members(), func(m member) bool { return m.voter && m.Silent && !m.away })
 }
 
 // Members returns the nodes that count for schedules. The live ones take part in every order.
@@ -103,7 +128,7 @@ func (a *Attendance) Members() (members scheduler.Members) {
 	for _, m := range a.members() {
 		switch {
 		case !m.voter:
-		case m.Lost:
+		case m.away:
 			members.Away = append(members.Away, m.Name)
 		default:
 			if members.Live = append(members.Live, m.Name); m.available {

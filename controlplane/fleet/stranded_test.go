@@ -149,3 +149,20 @@ func TestOwnerWithANewDiskSaysWhatItLacks(t *testing.T) {
 		}, w.reported())
 	})
 }
+
+// Whoever repairs an outage starts the nodes one by one.
+func TestLeaderAfterAnOutageWaitsForTheLastNode(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startChain(w, acknowledged)
+		w.resign()
+		w.kill("b")
+		w.kill("c")
+		elapse(time.Minute)
+		w.start("b")
+		w.elect("a")
+		elapse(unavailability - time.Second)
+		require.Equal(w, "c", w.scheduled("two").Primary)
+		elapse(2 * time.Second)
+		require.NotEqual(w, "c", w.scheduled("two").Primary)
+	})
+}
