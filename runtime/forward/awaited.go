@@ -13,7 +13,8 @@ import (
 )
 
 const (
-	// mostAwaited bounds the batches of a process whose outcomes are open.
+	// mostAwaited bounds the batches of a process whose outcomes are open. Each sender has one more place of its own.
+	// Rows that leave a node twice would otherwise wait for the places that they hold, and so would all other domains.
 	mostAwaited = 8192
 	// Passes are counted instead of time, so that a process that was frozen fails nothing when it wakes.
 	mutePasses    = int(time.Second / cadence)
@@ -33,6 +34,8 @@ type awaited struct {
 // pending is one registered batch.
 type pending struct {
 	node string
+	// place holds a value for the batch.
+	place chan struct{}
 	// epoch is the process that admitted the batch; 0 before.
 	epoch uint64
 	// shares are zero once they are settled; open counts the others.
@@ -59,16 +62,19 @@ func (a *awaited) init() {
 }
 
 // register takes over shares before their batch is offered, because a report may overtake the verdict.
-func (p *Port) register(ctx context.Context, node string, shares []ack.Share) (uint64, error) {
-	a := &p.awaited
+func (s *Sender) register(ctx context.Context, shares []ack.Share) (uint64, error) {
+	p, a := s.port, &s.port.awaited
+	place := a.places
 	select {
 	case a.places <- struct{}{}:
+	case s.place <- struct{}{}:
+		place = s.place
 	case <-ctx.Done():
 		return 0, ack.ErrStopped
 	}
 	number := p.numbers.Add(1)
 	a.mu.Lock()
-	a.batches[number] = &pending{node: node, shares: shares, open: len(shares)}
+	a.batches[number] = &pending{node: s.channel.Peer, place: place, shares: shares, open: len(shares)}
 	a.mu.Unlock()
 	wake(a.notify)
 	return number, nil
@@ -94,7 +100,7 @@ func (a *awaited) end(number uint64, p *pending, err error, settled []settlement
 		settled = p.settle(row, err, settled)
 	}
 	delete(a.batches, number)
-	<-a.places
+	<-p.place
 	return settled
 }
 
@@ -130,11 +136,18 @@ func (a *awaited) fail(chosen func(*pending) bool) {
 	resolve(settled)
 }
 
+// count returns the number of registered batches.
+func (a *awaited) count() int {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	return len(a.batches)
+}
+
 // sweep counts the silence of admitted batches while there are any.
 func (p *Port) sweep() {
 	a := &p.awaited
 	for {
-		if len(a.places) == 0 {
+		if a.count() == 0 {
 			select {
 			case <-a.notify:
 			case <-p.life.Done():

@@ -186,6 +186,27 @@ func TestProgressComesFromTheNodeThatHoldsTheRows(t *testing.T) {
 	})
 }
 
+// The rows of the other channel may be those that all the awaited ones wait for.
+func TestChannelGoesOnWhileOthersHoldAllPlaces(t *testing.T) {
+	calm(t, func(w *world, a, b *process) {
+		for range mostAwaited {
+			a.awaited.places <- struct{}{}
+		}
+		e, s := b.receiver("r", plain), a.sender("r")
+		for id := range int64(2) {
+			rows, root := awaitedRows(nil, id)
+			ctx, cancel := context.WithTimeout(w.Context(), time.Minute)
+			require.NoError(w, send(ctx, s, rows).wait())
+			next, _ := awaitedRows(nil, -1)
+			require.ErrorIs(w, send(ctx, s, next).wait(), failure.CodeExecutionStopped, "a further batch waits")
+			cancel()
+			e.Take().Acks.Resolve(nil)
+			elapse(time.Second)
+			require.True(w, ended(root.Done()) && !root.Failed())
+		}
+	})
+}
+
 func TestRowIsAbandonedWithItsAttempt(t *testing.T) {
 	calm(t, func(w *world, a, b *process) {
 		e, given, waiting := b.receiver("r", plain), ack.NewRoot(1, nil), ack.NewRoot(1, nil)

@@ -86,7 +86,7 @@ func New(config Config) (*Port, error) {
 	); err != nil {
 		return nil, err
 	}
-	config.Metrics.ForwardAwaitedBatches.Watch(func() float64 { return float64(len(p.awaited.places)) })
+	config.Metrics.ForwardAwaitedBatches.Watch(func() float64 { return float64(p.awaited.count()) })
 	p.life, p.end = context.WithCancel(context.Background())
 	p.tasks.Go(p.sweep)
 	p.tasks.Go(p.announce)

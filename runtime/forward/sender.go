@@ -39,6 +39,8 @@ type Sender struct {
 	// trouble is why the last offer did not reach a receiver; nil if it did.
 	trouble error
 	buffer  bytes.Buffer
+	// place is for an awaited batch beyond mostAwaited.
+	place chan struct{}
 
 	since       atomic.Pointer[time.Time] // nil while no batch is on its way
 	reason      atomic.Pointer[string]
@@ -59,7 +61,7 @@ var errAbsent = errors.New("the domain does not run there")
 // NewSender returns the sender of a channel. While hurried says so, it gives a batch up instead of waiting for a node
 // that is lost or does not run the domain.
 func (p *Port) NewSender(c Channel, shape Shape, hurried func() bool) *Sender {
-	s := &Sender{port: p, channel: c, shape: shape, hurried: hurried, id: p.numbers.Add(1), unwatch: func() {}}
+	s := &Sender{port: p, channel: c, shape: shape, hurried: hurried, id: p.numbers.Add(1), place: make(chan struct{}, 1), unwatch: func() {}}
 	metrics, labels := p.config.Metrics, metric.ChannelLabels{Domain: c.Domain, Relay: c.Relay, Node: c.Peer}
 	s.rows, s.bytes = metrics.ForwardedRowsTotal.With(labels), metrics.ForwardedBytesTotal.With(labels)
 	if c.Role != message.RoleWatched {
@@ -118,7 +120,7 @@ func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) error
 	}
 	err := s.shape.encode(&s.buffer, t, b)
 	if err == nil && shares != nil {
-		offer.Registration, err = s.port.register(ctx, s.channel.Peer, shares)
+		offer.Registration, err = s.register(ctx, shares)
 	}
 	if err != nil {
 		b.Acks.Resolve(err)
