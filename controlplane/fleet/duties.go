@@ -27,6 +27,9 @@ type slot struct {
 type duty struct {
 	term, number uint64
 	cancel       context.CancelFunc
+	// pause is the one that the order names, and former that of the last such order for the domain; nil for none.
+	pause  pause.Identity
+	former *pause.Identity
 	// alone is closed when the leader has gone on without the duty.
 	alone chan struct{}
 	leave func()
@@ -155,10 +158,13 @@ func (f *Fleet) take(id pause.Identity, order *message.Order) (*duty, error) {
 	ctx, cancel := context.WithCancel(f.life)
 	d := &duty{term: order.Term, number: order.Number, cancel: cancel, alone: make(chan struct{}), changed: make(chan struct{})}
 	d.state.Run, d.leave = f.run, sync.OnceFunc(func() { close(d.alone) })
+	if d.pause = id; order.Duty == message.DutyEngage && f.duties[at] != nil && f.duties[at].pause != id {
+		d.former = new(f.duties[at].pause)
+	}
 	f.duties[at] = d
 	f.working.Go(func() {
 		defer cancel()
-		stage, widened, err := f.perform(ctx, d, id, order)
+		stage, widened, err := f.perform(ctx, d, order)
 		d.update(func() { d.state.Stage, d.state.Widened, d.err = stage, widened, err })
 	})
 	return d, nil
@@ -180,13 +186,17 @@ func (f *Fleet) supersede(order *message.Order) {
 }
 
 // perform does a duty.
-func (f *Fleet) perform(ctx context.Context, d *duty, id pause.Identity, order *message.Order) (_ message.Stage, widened bool, err error) {
+func (f *Fleet) perform(ctx context.Context, d *duty, order *message.Order) (_ message.Stage, widened bool, err error) {
 	app := f.config.Application
 	if order.Duty == message.DutyActivate {
 		err = f.commands.Attempt(ctx, order.Domain, func() error { return app.Activate(ctx, order.Domain) })
 		return stageOf(ctx), false, err
 	}
 	if f.config.Applied(ctx, order.Index) != nil || app.Host().Depose(ctx, order.Term) != nil {
+		return message.StageStale, false, nil
+	}
+	// A domain has one change at a time, so the former pause is over. A node that was lost has not heard of that.
+	if d.former != nil && app.Host().Release(ctx, *d.former) != nil {
 		return message.StageStale, false, nil
 	}
 	view := f.commands.View()
@@ -198,7 +208,7 @@ func (f *Fleet) perform(ctx context.Context, d *duty, id pause.Identity, order *
 	if order.Duty == message.DutyEngage {
 		p := &order.Pause
 		scope := pause.Scope{Domain: order.Domain, Purpose: pause.Alteration, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced}
-		err = app.Host().Engage(ctx, id, scope, app.Host().DrainLimit(scope))
+		err = app.Host().Engage(ctx, d.pause, scope, app.Host().DrainLimit(scope))
 		return stageOf(ctx), false, err
 	}
 	err = f.commands.Attempt(ctx, order.Domain, func() (err error) {

@@ -2,6 +2,7 @@ package fleet_test
 
 import (
 	"context"
+	"sync"
 	"testing"
 	"time"
 
@@ -78,4 +79,24 @@ func TestFormerOwnerBringsNoOldRowsBack(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestPauseWhoseEndANodeHasMissedBlocksNoChange(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startChain(w, unacknowledged)
+		resume := w.stall()
+		w.post("b", "in", row("x", 1))
+		var asking sync.WaitGroup
+		asking.Go(func() { w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")) })
+		elapse(time.Second)
+		heal := w.isolate("c")
+		resume()
+		asking.Wait()
+		heal()
+		elapse(10 * time.Second)
+		w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 2h;"))
+		w.post("c", "in", row("x", 2))
+		elapse(time.Second)
+		require.Equal(w, []string{row("x", 1), row("x", 2)}, w.take())
+	})
 }
