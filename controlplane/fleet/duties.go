@@ -17,6 +17,9 @@ import (
 // answerAfter is how long a node lets an order wait before it answers that it is still working.
 const answerAfter = 250 * time.Millisecond
 
+// errLeft makes the leader wait for the next process of a node.
+var errLeft error = &failure.RemoteNotReady{Subject: "the runtime"}
+
 // slot holds the latest duty of one kind for a domain.
 type slot struct {
 	domain string
@@ -121,7 +124,11 @@ func (f *Fleet) comply(ctx context.Context, leader string, order *message.Order)
 	id := pause.Identity{Node: leader, Run: order.Term, Number: order.Pause.Number}
 	switch host := f.config.Application.Host(); order.Duty {
 	case message.DutyStatus:
-		if tried, _ := f.config.Application.Installation(order.Domain); order.Domain != "" && !tried {
+		switch tried, _ := f.config.Application.Installation(order.Domain); {
+		case order.Domain == "": // the others are of Gather
+		case f.left.Load():
+			return nil, nil, errLeft
+		case !tried:
 			return &message.Compliance{Stage: message.StageStale}, nil, nil
 		}
 		return statusOf(host.Status(id)), nil, nil
@@ -153,6 +160,9 @@ func (f *Fleet) take(id pause.Identity, order *message.Order) (*duty, error) {
 			return nil, &failure.RemoteRejected{Subject: "an order that was replaced"}
 		}
 		return known, nil
+	}
+	if f.left.Load() {
+		return nil, errLeft
 	}
 	f.supersede(order)
 	ctx, cancel := context.WithCancel(f.life)
@@ -248,8 +258,8 @@ func statusOf(status pause.Status) *message.Compliance {
 // hear notes that a leader counts on this node, or refuses a former one. The caller holds the lock.
 func (f *Fleet) hear(term uint64) error {
 	switch {
-	case f.left || f.life.Err() != nil:
-		return &failure.RemoteNotReady{Subject: "the runtime"}
+	case f.life.Err() != nil:
+		return errLeft
 	case term < f.term:
 		return &failure.RemoteRejected{Subject: "a former leader"}
 	case term > f.term:

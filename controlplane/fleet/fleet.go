@@ -56,9 +56,9 @@ type Fleet struct {
 	// The side of every node.
 	run      uint64 // never 0
 	arrivals atomic.Uint64
+	left     atomic.Bool
 	mu       sync.Mutex
 	term     uint64 // the latest one that was heard of
-	left     bool
 	duties   map[slot]*duty
 	working  sync.WaitGroup // of the duties
 }
@@ -82,11 +82,12 @@ func (f *Fleet) Serve(commands Commands) error {
 }
 
 // Leave refuses further orders, and lets the duties finish without meetings. It comes before the host closes: a drain
-// that was cut short would lose rows, and one that waited at a meeting would keep the host from its own.
+// that was cut short would lose rows, and one that waited at a meeting would keep the host from its own. The leader
+// still learns how these duties end, so that the other nodes finish theirs.
 func (f *Fleet) Leave() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.left = true
+	f.left.Store(true)
 	for _, d := range f.duties {
 		d.leave()
 	}

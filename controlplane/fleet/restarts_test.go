@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
 )
 
 func TestDrainOutlivesItsLeader(t *testing.T) {
@@ -140,5 +142,40 @@ func TestBranchOutlivesTheRestartOfTheNodeThatIngestsIt(t *testing.T) {
 		w.on("b", reader)
 		require.True(w, w.confirmed("c", "in", row("x", 2)))
 		require.Equal(w, []string{row("x", 102)}, w.take())
+	})
+}
+
+func TestChangeWaitsForANodeThatIsStillDraining(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		sent, resume := backUp(w)
+		var restarting sync.WaitGroup
+		restarting.Go(func() {
+			w.terminate("c")
+			sent = append(sent, row("x", 5))
+			w.post("a", "in", sent[5])
+			time.Sleep(time.Second)
+			w.start("c")
+		})
+		elapse(time.Second)
+		time.AfterFunc(time.Second, resume)
+		w.must("STOP;")
+		restarting.Wait()
+		require.Equal(w, sent, w.take(), "%q", w.reported())
+	})
+}
+
+// Rows that c sends under the new revision wait until the others have it, so these must not wait for its next process.
+func TestOthersFinishAChangeWhileANodeStops(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		sent, resume := backUp(w)
+		var asking sync.WaitGroup
+		asking.Go(func() { w.must("STOP;") })
+		elapse(time.Second)
+		w.nodes["c"].fleet.Leave()
+		resume()
+		elapse(drainTimeout / 2)
+		require.Equal(w, revision.BuildModePassive, w.nodes["b"].app.Host().Domain("d").Snapshot().Revision.Mode)
+		asking.Wait()
+		require.Equal(w, sent, w.take())
 	})
 }
