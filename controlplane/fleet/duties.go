@@ -2,6 +2,7 @@ package fleet
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -29,6 +30,8 @@ type slot struct {
 // duty is the work of this node on one order. It implements execution.Company.
 type duty struct {
 	term, number uint64
+	domain       string
+	view         func() *state.View
 	cancel       context.CancelFunc
 	// pause is the one that the order names, and former that of the last such order for the domain; nil for none.
 	pause  pause.Identity
@@ -68,6 +71,14 @@ func (d *duty) Parted() bool {
 	default:
 		return false
 	}
+}
+
+// CountsOn implements execution.Company. It reads the latest schedule, because a failover may come during a drain.
+func (d *duty) CountsOn(node string) bool {
+	committed, dropped := d.view().Domain(d.domain)
+	return dropped == nil && committed.Running() && slices.ContainsFunc(committed.Record.Nodes, func(n record.ScheduledNode) bool {
+		return n.Primary == node || slices.Contains(n.Listeners, node)
+	})
 }
 
 func (d *duty) meet(ctx context.Context, busy bool) (anyBusy, met bool) {
@@ -166,9 +177,12 @@ func (f *Fleet) take(id pause.Identity, order *message.Order) (*duty, error) {
 	}
 	f.supersede(order)
 	ctx, cancel := context.WithCancel(f.life)
-	d := &duty{term: order.Term, number: order.Number, cancel: cancel, alone: make(chan struct{}), changed: make(chan struct{})}
+	d := &duty{
+		term: order.Term, number: order.Number, domain: order.Domain, view: f.commands.View, cancel: cancel, pause: id,
+		alone: make(chan struct{}), changed: make(chan struct{}),
+	}
 	d.state.Run, d.leave = f.run, sync.OnceFunc(func() { close(d.alone) })
-	if d.pause = id; order.Duty == message.DutyEngage && f.duties[at] != nil && f.duties[at].pause != id {
+	if order.Duty == message.DutyEngage && f.duties[at] != nil && f.duties[at].pause != id {
 		d.former = new(f.duties[at].pause)
 	}
 	f.duties[at] = d

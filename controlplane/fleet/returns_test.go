@@ -2,11 +2,14 @@ package fleet_test
 
 import (
 	"context"
+	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"nervix/generated/failure"
 )
 
 // The slow report of the lost row holds c in the middle of its installation, while a has finished its own.
@@ -98,5 +101,72 @@ func TestPauseWhoseEndANodeHasMissedBlocksNoChange(t *testing.T) {
 		w.post("c", "in", row("x", 2))
 		elapse(time.Second)
 		require.Equal(w, []string{row("x", 1), row("x", 2)}, w.take())
+	})
+}
+
+// The leader reaches both b and c, so neither is lost.
+func TestChangeGivesUpNoRowBetweenTwoNodesThatAreApart(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startChain(w, unacknowledged)
+		join := w.separate("b", "c")
+		w.post("a", "in", row("x", 1))
+		elapse(2 * unavailability)
+		_, err := w.try(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;"))
+		require.ErrorIs(w, err, failure.CodeDrainTimeout)
+		join()
+		elapse(30 * time.Second)
+		require.Equal(w, []string{row("x", 1)}, w.take())
+	})
+}
+
+func TestRowsThatEndWithAMoveAreCounted(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.on("b", declarations+latest)
+		w.must(relays("r1", "r2") + ingestor("config", acknowledged, "json", "latest", immediate) + ingestor("in", unacknowledged, "json", "r1", immediate))
+		w.on("c", strings.Replace(reader, "SKIP", "WAIT", 1)+emitter("r2"))
+		w.must("START;")
+		w.post("a", "in", row("x", 1))
+		elapse(time.Second)
+		w.must("ALTER DOMAIN SET PLACEMENT REQUIRE COLOCATION;")
+		require.True(w, w.confirmed("a", "config", row("x", 100)))
+		elapse(time.Second)
+		require.Equal(w, []any{[]string{"b"}, 0, 1}, []any{[]string{w.scheduled("reader").Primary}, len(w.take()), w.lost()}, "%q", w.reported())
+	})
+}
+
+func TestRowsOnTheirWayFromALostNodeAreCounted(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1") + ingestor("in", unacknowledged, "json", "r1", immediate))
+		w.on("a", emitter("r1"))
+		w.must("ALTER RELAY r1 SET CAPACITY 1; START;")
+		resume := w.stall()
+		var sent []string
+		for v := range 4 { // at the sink, in its queue, in the hands of the inlet, and in its queue
+			sent = append(sent, row("x", v))
+			w.post("b", "in", sent[v])
+			elapse(time.Second)
+		}
+		w.kill("b")
+		elapse(2 * unavailability)
+		resume()
+		elapse(time.Second)
+		require.Equal(w, []any{sent[:2], 2}, []any{w.take(), w.lost()})
+	})
+}
+
+func TestStopDuringALossKeepsTheResultsOfState(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1", "r2") + ingestor("in", acknowledged, "json", "r1", immediate))
+		w.on("b", sums("r1", "WIDTH 2 MESSAGES STEP 2 MESSAGES", "r2"))
+		w.on("c", emitter("r2"))
+		w.must("START;")
+		w.kill("c")
+		for v := range 5 {
+			require.True(w, w.confirmed("a", "in", row("x", 1<<v)))
+		}
+		w.must("STOP; START;")
+		require.True(w, w.confirmed("a", "in", row("x", 32)))
+		elapse(time.Minute)
+		require.Equal(w, []string{row("x", 3), row("x", 12), row("x", 48)}, w.take())
 	})
 }

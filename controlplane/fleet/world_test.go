@@ -66,7 +66,7 @@ type world struct {
 	disks map[string]*vfs.MemFS
 	// processes are all that were started.
 	processes []*node
-	// silent has the nodes that the others do not reach, and since when.
+	// silent has the nodes that the others do not reach, and the pairs that are apart, with the time since when.
 	silent  map[string]time.Time
 	emitted []string
 	events  []string
@@ -212,7 +212,7 @@ func (n *node) peers() (list []cluster.Peer) {
 	for name, other := range n.nodes {
 		p := cluster.Peer{Target: interconnect.Target{Node: name, Incarnation: other.incarnation}, Available: true}
 		p.Health = cluster.Health{Outcome: cluster.Healthy, At: now}
-		for _, end := range []string{name, n.name} {
+		for _, end := range []string{name, n.name, name + n.name} {
 			if since, silent := n.silent[end]; silent {
 				p.Health, p.Available = cluster.Health{Outcome: cluster.Failed, At: now, Since: since}, now.Sub(since) < unavailability
 			}
@@ -261,6 +261,21 @@ func (w *world) isolate(name string) (heal func()) {
 		w.mu.Lock()
 		defer w.mu.Unlock()
 		delete(w.silent, name)
+	}
+}
+
+// separate cuts the line between two nodes, until the returned function is called.
+func (w *world) separate(a, b string) (join func()) {
+	w.Cut(a, b)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.silent[a+b], w.silent[b+a] = time.Now(), time.Now()
+	return func() {
+		w.Heal(a, b)
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		delete(w.silent, a+b)
+		delete(w.silent, b+a)
 	}
 }
 

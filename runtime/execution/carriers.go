@@ -57,7 +57,7 @@ func (d *Domain) carry(env *node.Environment, l *layout, present carriers) carri
 	out, in := l.channels()
 	for c := range out {
 		if next.outlets[c] = present.outlets[c]; next.outlets[c] == nil {
-			next.outlets[c] = node.NewOutlet(env, port, c, d.isHurried)
+			next.outlets[c] = node.NewOutlet(env, port, c, func() bool { return d.isHurried(c.Peer) })
 		}
 		next.outlets[c].Serve(l.needsBehind(c.Relay))
 	}
@@ -136,13 +136,20 @@ func (d *Domain) copyStates(s *Snapshot) {
 	}
 }
 
-// isHurried reports whether a drain waits for the outlets.
-func (d *Domain) isHurried() bool { return d.hurries.Load() > 0 }
+// haste is a drain that waits for the outlets. Its company is nil on a node that is alone.
+type haste struct{ company Company }
+
+// isHurried reports whether a drain lets the outlets to a node give up. It does not while only this node has lost that one.
+func (d *Domain) isHurried(peer string) bool {
+	h := d.haste.Load()
+	return h != nil && (h.company == nil || !d.config.Peers.port.Node(peer).Lost || !h.company.CountsOn(peer))
+}
 
 // hurry keeps outlets from waiting for lost nodes until the returned function is called.
-func (d *Domain) hurry() (done func()) {
-	d.hurries.Add(1)
-	return func() { d.hurries.Add(-1) }
+func (d *Domain) hurry(ctx context.Context) (done func()) {
+	company, _ := ctx.Value(companyKey{}).(Company)
+	d.haste.Store(&haste{company})
+	return func() { d.haste.Store(nil) }
 }
 
 // all lists the tasks of the graph, its carriers and those of its subscriptions.

@@ -20,6 +20,8 @@ type Company interface {
 	Meet(ctx context.Context, busy bool) bool
 	// Parted reports whether no meeting takes place any more. The others may still be at work.
 	Parted() bool
+	// CountsOn reports whether the domain goes on running, and with a part on a node.
+	CountsOn(node string) bool
 }
 
 type companyKey struct{}

@@ -35,9 +35,9 @@ type Domain struct {
 
 	running       carriers // those that are started
 	views         views
-	hurries       atomic.Int32   // the drains that wait for outlets
-	paused        *entityPause   // the latest one; nil before the first
-	subscriptions *subscriptions // outlive the domain
+	haste         atomic.Pointer[haste] // nil while no drain runs
+	paused        *entityPause          // the latest one; nil before the first
+	subscriptions *subscriptions        // outlive the domain
 	cancel        context.CancelFunc
 	upkeep        sync.WaitGroup
 	rescan        chan struct{} // branches may have been declared

@@ -17,7 +17,7 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	for _, ingestor := range d.ingestors {
 		held = append(held, ingestor)
 	}
-	defer d.hurry()()
+	defer d.hurry(ctx)()
 	release := holdAll(held, metric.HoldDomainPause)
 	tasks := d.snapshot.Load().Tasks
 	thaw := during(tasks, (*node.Task).Freeze)
@@ -64,7 +64,7 @@ func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume fun
 		d.paused.end()
 	}
 	if len(relays) > 0 {
-		defer d.hurry()()
+		defer d.hurry(ctx)()
 	}
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)

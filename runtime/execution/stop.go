@@ -22,7 +22,7 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, 
 	drain, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	d.subscriptions.stopping.Store(true)
-	d.hurry()
+	d.hurry(ctx)
 	rebuilt := errors.Is(reason, ErrRebuilt)
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
