@@ -29,19 +29,21 @@ type Attendance struct {
 	mu sync.Mutex
 	// missed has the members that are not available, with the time since which they are missed.
 	missed map[string]time.Time
+	// answering has the members that have answered the last roll call of this node.
+	answering map[string]bool
 	// outage is when this node last saw no majority of the voters.
 	outage time.Time
 }
 
 // NewAttendance returns the attendance as a node sees it. It must be asked regularly, to notice when a node is missed.
 func NewAttendance(self string, interval time.Duration, membership func() consensus.Membership, peers func() []cluster.Peer) *Attendance {
-	return &Attendance{self: self, interval: interval, membership: membership, peers: peers, missed: map[string]time.Time{}}
+	return &Attendance{self: self, interval: interval, membership: membership, peers: peers, missed: map[string]time.Time{}, answering: map[string]bool{}}
 }
 
 // member is a node with what is known of it.
 type member struct {
 	forward.Node
-	voter, available bool
+	voter, available, answering bool
 	// away tells that it is lost for schedules too. After an outage people start the nodes one by one, so each has
 	// one interval again from the return of a majority.
 	away bool
@@ -62,7 +64,7 @@ func (a *Attendance) members() (list []member) {
 		if at := slices.IndexFunc(peers, func(p cluster.Peer) bool { return p.Node == name }); at >= 0 {
 			p = peers[at]
 		}
-		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name]}
+		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name], answering: a.answering[name]}
 		// A new process answers probes before gossip counts it as live.
 		m.available = name == a.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < a.interval
 		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= a.interval/silenceShare
@@ -108,6 +110,16 @@ func (a *Attendance) lost(name string, available bool, health cluster.Health, no
 	return now.Sub(since) >= a.interval
 }
 
+// called notes how a roll call has ended. A restarted node takes orders before the next probe has found it, and may
+// become an owner from then on.
+func (a *Attendance) called(name string, answered bool) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.answering[name] = answered; !answered {
+		delete(a.answering, name)
+	}
+}
+
 // Others lists the other members.
 func (a *Attendance) Others() (nodes []forward.Node) {
 	for _, m := range a.members() {
@@ -131,7 +143,7 @@ func (a *Attendance) Members() (members scheduler.Members) {
 		case m.away:
 			members.Away = append(members.Away, m.Name)
 		default:
-			if members.Live = append(members.Live, m.Name); m.available {
+			if members.Live = append(members.Live, m.Name); m.available || m.answering {
 				members.Eligible = append(members.Eligible, m.Name)
 			}
 		}

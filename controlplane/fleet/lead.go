@@ -156,6 +156,7 @@ func (f *Fleet) call(ctx context.Context, node string, roll *message.Roll) {
 	} else {
 		answer, err = interconnect.Call(ctx, f.config.Hub, node, operation.RollCall, roll)
 	}
+	f.config.Attendance.called(node, err == nil)
 	f.roster.mu.Lock()
 	a := f.roster.attendee(node)
 	before := a.Attendance

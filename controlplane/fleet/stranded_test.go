@@ -166,3 +166,14 @@ func TestLeaderAfterAnOutageWaitsForTheLastNode(t *testing.T) {
 		require.NotEqual(w, "c", w.scheduled("two").Primary)
 	})
 }
+
+func TestNodeThatTakesOrdersMayBecomeAnOwner(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.mu.Lock()
+		w.unprobed = "b"
+		w.mu.Unlock()
+		elapse(time.Second)
+		w.on("b", declarations+latest)
+		require.Equal(w, "b", w.scheduled("latest").Primary)
+	})
+}

@@ -67,9 +67,11 @@ type world struct {
 	// processes are all that were started.
 	processes []*node
 	// silent has the nodes that the others do not reach, and the pairs that are apart, with the time since when.
-	silent  map[string]time.Time
-	emitted []string
-	events  []string
+	silent map[string]time.Time
+	// unprobed is a node of whose process no probe has an answer yet.
+	unprobed string
+	emitted  []string
+	events   []string
 	// stalled is closed when sinks take records again; nil while they do.
 	stalled chan struct{}
 	// delay is what each publication takes, and logDelay each report.
@@ -216,6 +218,9 @@ func (n *node) peers() (list []cluster.Peer) {
 			if since, silent := n.silent[end]; silent {
 				p.Health, p.Available = cluster.Health{Outcome: cluster.Failed, At: now, Since: since}, now.Sub(since) < unavailability
 			}
+		}
+		if name == n.unprobed {
+			p.Health, p.Available = cluster.Health{}, false
 		}
 		list = append(list, p)
 	}
