@@ -18,12 +18,15 @@ import (
 func TestGraphsArePlanned(t *testing.T) {
 	t.Setenv("NATS_URL", "nats://127.0.0.1:4222")
 	t.Setenv("KAFKA_ADDR", "127.0.0.1:9092")
+	t.Setenv("MQTT_URL", "mqtt://127.0.0.1:1883")
+	t.Setenv("POSTGRES_URL", "postgres://bench@127.0.0.1:5432/bench")
+	t.Setenv("RECEIVER_URL", "http://127.0.0.1:8080")
 	for _, name := range []string{"TOPIC_IN", "TOPIC_OUT", "GROUP"} {
 		t.Setenv(name, "name")
 	}
 	graphs, err := filepath.Glob("../peers/graphs/*.nspl")
 	require.NoError(t, err)
-	require.Len(t, graphs, 5)
+	require.Len(t, graphs, 9)
 	for _, graph := range graphs {
 		planned, err := plan(graph)
 		require.NoError(t, err, graph)
