@@ -7,7 +7,7 @@ export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test invariants simulation scenarios-on-three race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test invariants simulation scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -60,6 +60,11 @@ simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and 
 
 scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
 	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/scenario -nodes 3 $(SCENARIOFLAGS)
+
+mysql: ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
+	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }
+	go test -vet=off ./runtime/connector/mysql
+	go test -vet=off -run '^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/scenario
 
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 go test -race ./controlplane/... ./runtime/... ./cmd/...

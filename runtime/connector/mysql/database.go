@@ -28,9 +28,11 @@ const (
 	packetOverhead = 16
 )
 
-// session replaces the defaults of the server that would change a value or leave it uncommitted.
+// session replaces the defaults of the server that would change a value or leave it uncommitted. MySQL would round
+// the end of a day into the next one. MariaDB cuts by itself, and skips the comment for MySQL 8.
 const session = "SET NAMES utf8mb4, autocommit = 1, time_zone = '+00:00', " +
-	"sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO'"
+	"sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO'" +
+	" /*!80001 ',TIME_TRUNCATE_FRACTIONAL' */"
 
 // connection is what the driver's connections can do.
 type connection interface {
@@ -52,6 +54,8 @@ type database struct {
 	// defined are the columns of the table when its engine was last read on this connection.
 	defined       [][]string
 	transactional bool
+	// abandoned tells that the server may still run a statement whose connection is closed.
+	abandoned bool
 }
 
 // Open checks the client and prepares a sink. It does not connect.
@@ -91,6 +95,9 @@ func (d *database) connect(ctx context.Context) error {
 		return err
 	}
 	d.conn = conn.(connection)
+	if err := d.cancelAbandoned(ctx); err != nil {
+		return err
+	}
 	if _, err := d.conn.ExecContext(ctx, session, nil); err != nil {
 		return err
 	}
@@ -162,6 +169,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	}
 	if _, err = d.conn.ExecContext(ctx, text, nil); err != nil {
 		d.defined = nil // the engine may have changed
+		d.abandoned = !isAnswer(err)
 		return d.judge(err)
 	}
 	return nil
@@ -169,7 +177,17 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 
 func (d *database) Held() int { return cap(d.statement.buffer) + cap(d.statement.value) }
 
-func (d *database) Disconnect(context.Context) {
+// Disconnect also cancels an abandoned statement, because another sink may repeat its rows.
+func (d *database) Disconnect(ctx context.Context) {
+	if d.close(); d.abandoned {
+		ctx, cancel := context.WithTimeout(ctx, cancelPatience)
+		defer cancel()
+		_ = d.connect(ctx) // the next connection tries again
+		d.close()
+	}
+}
+
+func (d *database) close() {
 	if d.conn != nil {
 		_ = d.conn.Close() // the socket is closed in any case
 	}

@@ -1,6 +1,7 @@
 package mysql
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -19,7 +20,7 @@ type subject struct{ *tabletest.Subject }
 func TestAgainstTheServer(t *testing.T) {
 	s := subject{&tabletest.Subject{
 		Database: mysqltest.Start(t), Opener: Open, Quote: quote, Stamp: "datetime(6) DEFAULT now(6)",
-		Widen: "ALTER TABLE %s MODIFY v bigint", Login: "GRANT INSERT ON %[2]s TO %[1]s IDENTIFIED BY 'secret'",
+		Widen: "ALTER TABLE %s MODIFY v bigint", Login: "CREATE USER %[1]s IDENTIFIED BY 'secret'; GRANT INSERT ON %[2]s TO %[1]s",
 		Plan: func(to tabletest.Target) revision.Sink {
 			return &revision.MySQLSink{Table: to.Table, Conflict: to.Conflict, MaxBatch: to.MaxBatch}
 		},
@@ -30,6 +31,16 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("a table without transactions gets no row twice", s.withoutTransactions)
 	t.Run("large rows", s.large)
 	t.Run("require_ssl", s.requireSSL)
+	t.Run("a password passes without TLS", s.plainLogin)
+	t.Run("a statement that timed out stores nothing later", s.abandoned)
+}
+
+// either chooses what the server under test answers.
+func either(ofMySQL, ofMariaDB string) string {
+	if mysqltest.IsMySQL() {
+		return ofMySQL
+	}
+	return ofMariaDB
 }
 
 func (s subject) types(t *testing.T) {
@@ -59,6 +70,11 @@ func (s subject) types(t *testing.T) {
 	add("timestamp NULL", instant, `"1960-01-01T00:00:00Z"`, "a value does not fit the type of its column (column 'v', error 1292)")
 	add("text", instant, `"2026-12-31T23:59:59.999999999Z"`, "2026-12-31T23:59:59.999999999Z")
 	add("date", instant, `"2026-12-31T23:59:59Z"`, "2026-12-31")
+	add("date", instant, `"2026-12-31T23:59:59.9Z"`, "2026-12-31")
+	add("datetime", instant, `"2026-12-31T23:59:59.9Z"`, "2026-12-31 23:59:59")
+	add("time", instant, `"2026-12-31T23:59:59.9Z"`, "23:59:59")
+	add("date", text, `"2026-12-31 23:59:59.9"`, "2026-12-31")
+	add("json", float, `1.5`, "1.5")
 	add("time", instant, `"2026-12-31T23:59:58Z"`, "23:59:58")
 	add("bit(8)", of(datatype.KindU8), "65", "A")
 	add("varchar(3)", text, `"private"`, "a text is too long for its column (column 'v', error 1406)")
@@ -74,8 +90,9 @@ func (s subject) types(t *testing.T) {
 	add("enum('x','1')", text, `"1 "`, "1")
 	add("set('a','b')", text, `"3"`, noMember)
 	add("set('2','1')", text, `"1,2"`, "2,1")
-	add("json", of(datatype.KindVec, datatype.KindString), `["a\"\\\n"]`, `["a\"\\\u000a"]`)
-	add("json", of(datatype.KindArray, datatype.KindF32), "[0.1,2]", "[0.1,2]")
+	// MySQL stores JSON as a tree, and MariaDB as the text.
+	add("json", of(datatype.KindVec, datatype.KindString), `["a\"\\\n"]`, either(`["a\"\\\n"]`, `["a\"\\\u000a"]`))
+	add("json", of(datatype.KindArray, datatype.KindF32), "[0.1,2]", either("[0.1, 2]", "[0.1,2]"))
 	s.Values(t, values)
 }
 
@@ -86,11 +103,11 @@ CREATE TABLE children (k bigint AUTO_INCREMENT PRIMARY KEY, v bigint NOT NULL,
 CREATE TRIGGER no_seven BEFORE INSERT ON children FOR EACH ROW IF NEW.v = 7 THEN SIGNAL SQLSTATE '45000' SET MESSAGE_TEXT = 'got 7'; END IF`)
 	require.Equal(t, []string{
 		"",
-		"its key exists (key 'PRIMARY', error 1062)",
+		"its key exists (key '" + either("children.PRIMARY", "PRIMARY") + "', error 1062)",
 		"a value is null that must not be (column 'v', error 1048)",
 		"it violates a foreign key (constraint 'parent', error 1452)",
 		"a trigger refuses it (error 1644)",
-		"it fails a check (constraint 'no_eight', error 4025)",
+		"it fails a check (constraint 'no_eight', error " + either("3819", "4025") + ")",
 		"",
 	}, s.Open(t, tabletest.Target{Table: "children", Columns: tabletest.Pair}).Reasons("[0,0,2,3,4,5,6]", "[1,1,null,2,7,8,1]"))
 	require.Equal(t, []string{"0", "6"}, s.Must(t, "SELECT k FROM children ORDER BY k"))
@@ -118,7 +135,7 @@ func (s subject) large(t *testing.T) {
 
 func (s subject) requireSSL(t *testing.T) {
 	name := s.Create(t, "k bigint, v bigint")
-	s.Must(t, "GRANT ALL ON *.* TO careful REQUIRE SSL")
+	s.Must(t, "CREATE USER careful REQUIRE SSL; GRANT ALL ON shop.* TO careful")
 	open := func(query string, settings ...revision.Setting) *tabletest.Sink {
 		// The certificate is not for this name.
 		settings = append(settings, revision.Setting{Key: "addr", Value: "mysql://careful@" + strings.Replace(s.Address, "127.0.0.1", "localhost", 1) + "/shop" + query})
@@ -132,6 +149,25 @@ func (s subject) requireSSL(t *testing.T) {
 	open("?require_ssl=true&verify_identity=false", authority).Store("[5]", "[0]")
 	open("?require_ssl=true&verify_ca=false").Store("[6]", "[0]")
 	require.Equal(t, []string{"1", "5", "6"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
+}
+
+// plainLogin has a user whose password is not in the server's cache. MySQL then wants it under its public key.
+func (s subject) plainLogin(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint")
+	s.Must(t, fmt.Sprintf(s.Login, "plain", name))
+	address := revision.Setting{Key: "addr", Value: "mysql://plain:secret@" + s.Address + "/shop?require_ssl=false"}
+	s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair, Settings: []revision.Setting{address}}).Store("[1]", "[2]")
+}
+
+// abandoned has a statement wait for a row lock. A prepared transaction holds that lock without a connection.
+func (s subject) abandoned(t *testing.T) {
+	name := s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	s.Must(t, "XA START 'lock'; INSERT INTO "+name+" VALUES (1, 0); XA END 'lock'; XA PREPARE 'lock'")
+	sink := s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair, Settings: []revision.Setting{{Key: "timeout_ms", Value: "2000"}}})
+	require.ErrorIs(t, sink.Trouble("[1]", "[1]"), failure.CodeUnconfirmed)
+	sink.Store("[2]", "[2]")
+	s.Must(t, "XA ROLLBACK 'lock'")
+	require.Equal(t, []string{"2"}, s.Must(t, "SELECT k FROM "+name+" FOR UPDATE"))
 }
 
 func TestWrongSettingsAreNamedAndNotShown(t *testing.T) {

@@ -49,20 +49,21 @@ type column struct {
 type statement struct {
 	table      string
 	head, tail string
+	mark       string // begins head
 	columns    []column
 	// buffer holds the statement and value the text of one value.
 	buffer, value []byte
 }
 
 func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
-	s := statement{table: plan.Table}
+	s := statement{table: plan.Table, mark: newMark()}
 	var names, updates []string
 	for _, field := range fields {
 		name := quote(field.Name)
 		s.columns = append(s.columns, column{name: field.Name, kind: field.Type.Kind})
 		names, updates = append(names, name), append(updates, name+" = VALUES("+name+")")
 	}
-	s.head = "INSERT INTO " + tableName(plan.Table) + " (" + strings.Join(names, ", ") + ") VALUES "
+	s.head = s.mark + "INSERT INTO " + tableName(plan.Table) + " (" + strings.Join(names, ", ") + ") VALUES "
 	switch {
 	case plan.Conflict == nil:
 	case plan.Conflict.Update:

@@ -1,2 +1,2 @@
-// Package mysqltest starts a MariaDB server for tests. Debian has no MySQL.
+// Package mysqltest starts a MariaDB server for tests, or the MySQL server that the variable MYSQLD names.
 package mysqltest
