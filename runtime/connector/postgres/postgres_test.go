@@ -26,12 +26,23 @@ func TestAgainstTheServer(t *testing.T) {
 	}}
 	tabletest.Suite(t, s.Subject)
 	t.Run("types", s.types)
+	t.Run("an unknown name before a repeated key fails alone", s.unknownName)
 	t.Run("constraints", s.constraints)
 	t.Run("keys that only the database knows as equal", s.equalKeys)
 	t.Run("repeated keys share a transaction", s.repeatedKeys)
 	t.Run("trouble of a trigger blames no row", s.triggerTrouble)
 	t.Run("large rows", s.large)
 	t.Run("sslmode", s.sslmode)
+}
+
+func (s subject) unknownName(t *testing.T) {
+	name := s.Create(t, "k bigint PRIMARY KEY, v regclass")
+	reasons := s.Open(t, tabletest.Target{
+		Table: name, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true},
+		Columns: []revision.Field{tabletest.Pair[0], tabletest.Column("v", datatype.KindString)},
+	}).Reasons("[1,1]", `["private","pg_class"]`)
+	require.Equal(t, []string{"a value does not fit the type of its column (column 'v' of type regclass, SQLSTATE 42P01)", ""}, reasons)
+	require.Equal(t, []string{"1|pg_class"}, s.Must(t, "SELECT k, v FROM "+name))
 }
 
 func (s subject) types(t *testing.T) {
@@ -78,6 +89,10 @@ func (s subject) types(t *testing.T) {
 	add("uuid", text, `"private"`, unfit("uuid"))
 	add("mood", text, `"ok"`, "ok")
 	add("tsvector", text, `"'private"`, "a value does not fit the type of its column (column 'v' of type tsvector, SQLSTATE 42601)")
+	add("regclass", text, `"pg_class"`, "pg_class")
+	for name, code := range map[string]string{"regclass": "42P01", "regtype": "42704", "regproc": "42883", "regnamespace": "3F000"} {
+		add(name, text, `"private"`, "a value does not fit the type of its column (column 'v' of type "+name+", SQLSTATE "+code+")")
+	}
 	add("jsonb", text, `"{\"a\":1}"`, `{"a": 1}`)
 	add("jsonb", of(datatype.KindVec, datatype.KindString), `["a\"\\\n"]`, `["a\"\\\n"]`)
 	add("text[]", of(datatype.KindVec, datatype.KindString), `["NULL","a\",\\}",""]`, `{"NULL","a\",\\}",""}`)

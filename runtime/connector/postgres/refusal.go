@@ -61,10 +61,25 @@ func reason(e *pgconn.PgError) string {
 // judge turns the error of an insertion into the refusal of a row, or into trouble.
 func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	e, answered := errors.AsType[*pgconn.PgError](err)
-	if !answered || reason(e) == "" {
+	if !answered {
 		return d.trouble(err)
 	}
 	facts := "SQLSTATE " + e.Code
+	if reason(e) == "" {
+		// Types such as regclass look their values up, and fail as the statement would for a name of its own.
+		// Only a row that stands alone can show which it was.
+		if lookup := strings.HasPrefix(e.Code, "42") || e.Code == "3F000"; !lookup || e.Position != 0 {
+			return d.trouble(err)
+		}
+		if alone {
+			column := d.unfit(ctx, e.Code)
+			if column == "" {
+				return d.trouble(err)
+			}
+			facts = column + facts
+		}
+		return table.Refused(d.plan.Table, reasons["22"]+" ("+facts+")")
+	}
 	switch {
 	case e.Routine == raised:
 	case e.ConstraintName != "":
