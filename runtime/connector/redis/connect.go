@@ -121,6 +121,9 @@ func (d *dialer) dial(ctx context.Context) (*connection, error) {
 func explain(request string, err error) error {
 	answer, refused := errors.AsType[redis.Error](err)
 	if !refused {
+		if strings.Contains(err.Error(), "possible server error") { // the library does not export the type
+			return errors.New("the answer is not one of Redis; check the port, and whether it wants TLS")
+		}
 		return err
 	}
 	reason := string(answer)

@@ -3,6 +3,8 @@ package redis
 import (
 	"context"
 	"errors"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"slices"
 	"strings"
@@ -112,6 +114,14 @@ func TestARefusalShowsNoPayload(t *testing.T) {
 	t.Parallel()
 	_, publish := both(t, redistest.New(t, "--rename-command", "PUBLISH", "").URL(), "c", patience)
 	require.EqualError(t, errors.Unwrap(publish("sesame")[0]), "the broker refused the publication: ERR unknown command …")
+}
+
+func TestAServerOfAnotherProtocolIsNamed(t *testing.T) {
+	t.Parallel()
+	web := httptest.NewServer(http.NotFoundHandler())
+	defer web.Close()
+	_, publish := both(t, web.Listener.Addr().String(), "c", patience)
+	require.ErrorContains(t, publish("a")[0], "the answer is not one of Redis")
 }
 
 func TestEachLimitOfSizeFailsOneRecord(t *testing.T) {
