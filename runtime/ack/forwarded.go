@@ -9,6 +9,7 @@ func Forwarded(n int, tracker *Tracker, position func(row int) Position) *Root {
 	root := NewRoot(n, nil)
 	root.forwarded, root.tracker = position, tracker
 	if tracker != nil {
+		tracker.forwarded.Store(true)
 		tracker.add(root)
 	}
 	return root

@@ -14,6 +14,8 @@ type Tracker struct {
 	Settled func(succeeded, failed int)
 
 	failures atomic.Uint64
+	// forwarded tells that another node has sent rows.
+	forwarded atomic.Bool
 
 	mu   sync.Mutex
 	open map[*Root]struct{}
@@ -29,6 +31,9 @@ func (t *Tracker) Outstanding() int {
 
 // Failures counts the awaited attempts that ended with a failure. No share becomes abandoned while it stands still.
 func (t *Tracker) Failures() uint64 { return t.failures.Load() }
+
+// HasForwarded reports whether any root was made by Forwarded. Every share is InForce until then.
+func (t *Tracker) HasForwarded() bool { return t.forwarded.Load() }
 
 // Alive reports progress for every open root, unless a holder of its shares has fallen silent.
 func (t *Tracker) Alive() {

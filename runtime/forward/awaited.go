@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"sync"
-	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
@@ -17,7 +16,7 @@ const (
 	// Rows that leave a node twice would otherwise wait for the places that they hold, and so would all other domains.
 	mostAwaited = 8192
 	// Passes are counted instead of time, so that a process that was frozen fails nothing when it wakes.
-	mutePasses    = int(time.Second / cadence)
+	mutePasses    = int(ack.Lease / cadence)
 	silencePasses = int(silenceBound / cadence)
 )
 

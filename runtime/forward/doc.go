@@ -29,6 +29,7 @@
 // that it still holds every 100 ms. The answer names the rows whose source has given up.
 //
 // After one second without a report, the ACK TIMEOUT of their sources begins to run. After fifteen the rows fail.
+// An emitter therefore holds a row back after one second without an answer. See ack.Standing.
 //
 // Main types: Port, Channel, Sender, Receiver, Shape.
 package forward

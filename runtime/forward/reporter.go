@@ -51,6 +51,7 @@ type reporter struct {
 // prepare lets a root tell its end. It comes before the admission, after which the root belongs to the graph.
 func (p *Port) prepare(from interconnect.Peer, registration uint64, root *ack.Root, r *Receiver) *holding {
 	h := &holding{from: from, registration: registration, root: root, receiver: r}
+	root.Vouch(new(time.Now()))
 	root.Notify(func() {
 		h.mu.Lock()
 		defer h.mu.Unlock()
@@ -148,6 +149,7 @@ func (p *Port) tell(r *reporter, held []*holding) bool {
 	if len(report.Outcomes)+len(report.Held) == 0 {
 		return true
 	}
+	asked := time.Now()
 	answer, err := interconnect.Call(p.life, p.config.Hub, r.to.Node, operation.RelayReport, report)
 	if err != nil {
 		return false
@@ -157,6 +159,9 @@ func (p *Port) tell(r *reporter, held []*holding) bool {
 	}
 	p.release(r, func(h *holding) bool { return h.told == h.root.Len() })
 	abandon(held, answer.Abandoned)
+	for _, h := range held {
+		h.root.Vouch(&asked)
+	}
 	return true
 }
 
@@ -228,8 +233,12 @@ func abandon(held []*holding, list []message.AbandonedRows) {
 	}
 	for _, abandoned := range list {
 		root := roots[abandoned.Registration]
+		if root != nil && len(abandoned.Rows) == 0 {
+			root.Disown()
+			continue
+		}
 		for row := 0; root != nil && row < root.Len(); row++ {
-			if len(abandoned.Rows) == 0 || bits(abandoned.Rows).has(row) {
+			if bits(abandoned.Rows).has(row) {
 				root.GiveUp(row, ack.ErrStopped)
 			}
 		}
@@ -242,9 +251,7 @@ func (p *Port) giveUp(r *reporter) {
 	held := slices.Collect(maps.Values(r.held))
 	p.mu.Unlock()
 	for _, h := range held {
-		for row := range h.root.Len() {
-			h.root.GiveUp(row, ack.ErrStopped)
-		}
+		h.root.Disown()
 	}
 	p.release(r, func(*holding) bool { return true })
 }

@@ -218,6 +218,15 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 	backoff := e.plan.Delivery.Retry.Backoff
 	open, messages := e.open, e.messages
 	for len(open) > 0 {
+		if e.task.env.Tracker.HasForwarded() && !b.Acks.InForce(time.Now()) {
+			if !awaitSenders(sending, b) {
+				e.leave(ctx, b.Split(open)[0])
+				return failed
+			}
+			if open, messages = withoutDisowned(b, open, messages); len(open) == 0 {
+				return failed
+			}
+		}
 		outcomes := e.outcomes[:len(messages)]
 		clear(outcomes)
 		e.sink.Publish(sending, messages, outcomes)
