@@ -1,6 +1,8 @@
 package fleet_test
 
 import (
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -46,5 +48,26 @@ func TestEmitterGoesOnWhenItsSenderAnswersAgain(t *testing.T) {
 		join()
 		settled, _ := attempt.Wait(w.Context(), 20*time.Second)
 		require.Equal(w, []any{true, nil, []string{row("x", 1)}}, []any{settled, attempt.Err(0), w.take()})
+	})
+}
+
+// The ingestor waits for room on the way to b, and outlives that way.
+func TestRowsInTheHandsOfASurvivorAreToldAtOnce(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1") + ingestor("in", unacknowledged, "json", "r1", slowly))
+		w.on("b", emitter("r1"))
+		w.must("ALTER RELAY r1 SET CAPACITY 1; START;")
+		w.kill("b")
+		for v := range 4 {
+			w.post("a", "in", row("x", v))
+			elapse(2100 * time.Millisecond)
+		}
+		elapse(2 * unavailability)
+		told := 0
+		for _, found := range regexp.MustCompile(`(\d+) row\(s\) that no source`).FindAllStringSubmatch(strings.Join(w.reported(), "\n"), -1) {
+			rows, _ := strconv.Atoi(found[1])
+			told += rows
+		}
+		require.Equal(w, []int{4, w.lost()}, []int{len(w.take()) + told, told}, "%q", w.reported())
 	})
 }

@@ -60,7 +60,7 @@ func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *rel
 func (i *Inlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
 	rows, acks := b.Rows, b.Acks
 	if err := i.into.FanOut(ctx, b); err != nil {
-		i.Task.lose(acks.Unawaited(rows), err)
+		i.Task.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }
 

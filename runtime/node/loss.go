@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"time"
@@ -37,14 +38,25 @@ func (t *Task) lose(rows int, err error) {
 	t.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
 }
 
+// loseUndelivered counts rows that a relay did not take. A task that outlives their consumer tells of them at once.
+func (t *Task) loseUndelivered(ctx context.Context, rows int, err error) {
+	before := t.lost
+	if t.lose(rows, err); ctx.Err() == nil {
+		t.tellLoss(t.lost-before, "ended with the node that they waited for", err)
+		t.lost = before
+	}
+}
+
 // reportLoss tells at the end of the task how many rows ended with it.
-func (t *Task) reportLoss(err error) {
-	if t.lost == 0 {
+func (t *Task) reportLoss(err error) { t.tellLoss(t.lost, "ended with the node", err) }
+
+func (t *Task) tellLoss(rows int, how string, err error) {
+	if rows == 0 {
 		return
 	}
 	t.env.Reporter.Report(report.Event{
 		Time: time.Now(), Severity: report.Warning, Kind: report.RowLoss, Domain: t.env.Revision.Domain, Node: t.identity,
-		Code: codeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again ended with the node", t.lost), Rows: t.lost,
+		Code: codeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again %s", rows, how), Rows: rows,
 	})
 }
 

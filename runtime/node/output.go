@@ -206,13 +206,13 @@ func (o *output) publish(ctx context.Context, b *batch.Batch) {
 	o.task.publish(ctx, o.target, o.sent, b)
 }
 
-// publish hands rows to a relay. An error means that the node is ending; the relay has settled the rows.
+// publish hands rows to a relay. An error means that the node or a consumer is ending; the relay has settled the rows.
 func (t *Task) publish(ctx context.Context, to *relay.Relay, sent *edge, b *batch.Batch) {
 	sent.count(b)
 	t.moves.Add(1)
 	rows, acks := b.Rows, b.Acks // the relay takes the batch over
 	if err := to.Publish(ctx, b); err != nil {
-		t.lose(acks.Unawaited(rows), err)
+		t.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }
 
