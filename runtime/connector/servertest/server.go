@@ -54,7 +54,7 @@ func Address(t T) (address, port string) {
 		if err != nil {
 			continue
 		}
-		if probe, err := net.Listen("tcp", address); err == nil && probe.Close() == nil {
+		if isFree(address) {
 			t.Cleanup(func() { _ = claim.Close() })
 			return address, port
 		}
@@ -62,6 +62,14 @@ func Address(t T) (address, port string) {
 	}
 	t.Fatalf("no free port was found")
 	return "", ""
+}
+
+// isFree tries to listen at an address. A child that was forked meanwhile would keep the socket until its exec, and
+// pass for the server or stand in its way.
+func isFree(address string) bool {
+	defer holdForks()()
+	probe, err := net.Listen("tcp", address)
+	return err == nil && probe.Close() == nil
 }
 
 // Server is a program that listens at one address. It belongs to one goroutine at a time.
