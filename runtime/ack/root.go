@@ -30,7 +30,8 @@ type Root struct {
 	positions func(record int) (*Log, int64)
 	// forwarded is set for rows that another node sent, and returns their positions. See Forwarded.
 	forwarded func(record int) Position
-	// vouched is when their sender last awaited forwarded rows, and disowned tells that it has stopped. See Standing.
+	// vouched is the last time at which the sender of forwarded rows still awaited them. disowned is set once the
+	// sender has failed them. See Standing.
 	vouched  atomic.Pointer[time.Time]
 	disowned atomic.Bool
 	// muted counts the holders of shares that have fallen silent. See Share.Mute.

@@ -31,7 +31,8 @@ func (r *Root) Disown() {
 	}
 }
 
-// Standing returns the standing of a share at a time. It leaves InDoubt once a later answer comes, however slow.
+// Standing returns the standing of a share at a time. A caller that waits passes the same time again, so that even
+// a slow answer ends the doubt.
 func (s Share) Standing(at time.Time) Standing {
 	for s.root != nil && s.root.above != nil {
 		s = s.root.above(int(s.index))

@@ -66,8 +66,8 @@ func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	}
 	facts := "SQLSTATE " + e.Code
 	if reason(e) == "" {
-		// Types such as regclass look their values up, and fail as the statement would for a name of its own.
-		// Only a row that stands alone can show which it was.
+		// An unknown name in a regclass value has the same code as an unknown name in the statement.
+		// The batch is halved until one row is left, and a cast of its values then tells the two apart.
 		if lookup := strings.HasPrefix(e.Code, "42") || e.Code == "3F000"; !lookup || e.Position != 0 {
 			return d.trouble(err)
 		}

@@ -90,6 +90,25 @@ type connection struct {
 	cut func()
 }
 
+var errNotRedis = errors.New("the answer is not one of Redis; check the port, and whether it wants TLS")
+
+// checkedSocket fails when the first byte of the server begins no RESP2 answer. The library has no exported error for that.
+type checkedSocket struct {
+	net.Conn
+	checked bool
+}
+
+func (s *checkedSocket) Read(into []byte) (int, error) {
+	n, err := s.Conn.Read(into)
+	if n > 0 && !s.checked {
+		if strings.IndexByte("+-:$*", into[0]) < 0 {
+			return 0, errNotRedis
+		}
+		s.checked = true
+	}
+	return n, err
+}
+
 // dial connects and logs in. The context ends the attempt, not the connection.
 func (d *dialer) dial(ctx context.Context) (*connection, error) {
 	plain := &net.Dialer{Timeout: d.silence}
@@ -101,7 +120,7 @@ func (d *dialer) dial(ctx context.Context) (*connection, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &connection{Conn: redis.NewConn(socket, d.silence, d.silence)}
+	c := &connection{Conn: redis.NewConn(&checkedSocket{Conn: socket}, d.silence, d.silence)}
 	if secure, is := socket.(*tls.Conn); is {
 		socket = secure.NetConn() // the farewell of TLS could wait
 	}
@@ -121,9 +140,6 @@ func (d *dialer) dial(ctx context.Context) (*connection, error) {
 func explain(request string, err error) error {
 	answer, refused := errors.AsType[redis.Error](err)
 	if !refused {
-		if strings.Contains(err.Error(), "possible server error") { // the library does not export the type
-			return errors.New("the answer is not one of Redis; check the port, and whether it wants TLS")
-		}
 		return err
 	}
 	reason := string(answer)
