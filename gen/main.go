@@ -56,14 +56,14 @@ var families = []family{
 
 func main() {
 	root := flag.String("root", ".", "the module root, which holds spec/ and generated/")
-	release := flag.Int("release", 0, "keep the present shapes as those of a release with this number")
+	release := flag.Int("release", 0, "keep the present shapes and contracts as those of a release with this number")
 	flag.Usage = func() {
 		fmt.Fprintf(os.Stderr, "usage: gen [-root DIR] [-release N] [family ...]\nfamilies: %s\n", strings.Join(names(), " "))
 		flag.PrintDefaults()
 	}
 	flag.Parse()
 	if *release > 0 {
-		if err := errors.Join(record.Keep(*root, *release), frame.Keep(*root, *release)); err != nil {
+		if err := errors.Join(record.Keep(*root, *release), frame.Keep(*root, *release), operation.Keep(*root, *release)); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}

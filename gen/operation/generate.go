@@ -2,6 +2,7 @@ package operation
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"fmt"
@@ -32,15 +33,15 @@ var code = template.Must(template.New("operation").Funcs(template.FuncMap{
 
 // Generate rewrites generated/operation below the root.
 func Generate(root string) error {
-	records, err := record.Outlines(root)
+	file, records, err := load(root)
 	if err != nil {
 		return err
 	}
-	file, err := spec.LoadFile[contract](filepath.Join(root, "spec", "wire", "interconnect", "operation.yaml"))
+	released, err := lastRelease(root)
 	if err != nil {
 		return err
 	}
-	text, err := render(file, records)
+	text, err := render(file, records, released)
 	if err != nil {
 		return err
 	}
@@ -51,23 +52,44 @@ func Generate(root string) error {
 	return output.Write(".go")
 }
 
-func render(file spec.File[contract], records map[string]record.Outline) ([]byte, error) {
+func load(root string) (spec.File[contract], map[string]record.Outline, error) {
+	records, err := record.Outlines(root)
+	if err != nil {
+		return spec.File[contract]{}, nil, err
+	}
+	file, err := spec.LoadFile[contract](filepath.Join(root, "spec", "wire", "interconnect", "operation.yaml"))
+	return file, records, err
+}
+
+// fingerprint fills in the defaults of a spec, checks it, and returns the digest of all that it declares.
+func fingerprint(file *spec.File[contract], records map[string]record.Outline) (string, error) {
 	file.Content.fillDefaults()
-	if err := check(file, records); err != nil {
-		return nil, err
+	if err := check(*file, records); err != nil {
+		return "", err
 	}
 	covered, err := json.Marshal(file.Content)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	for _, name := range append([]string{messages}, file.Content.Carries...) {
 		covered = append(covered, records[name].Fingerprint...)
 	}
+	return fmt.Sprintf("%x", blake3.Sum256(covered)), nil
+}
+
+func render(file spec.File[contract], records map[string]record.Outline, released release) ([]byte, error) {
+	build, err := fingerprint(&file, records)
+	if err != nil {
+		return nil, err
+	}
+	if err := released.check(file); err != nil {
+		return nil, err
+	}
 	var text bytes.Buffer
 	err = code.Execute(&text, struct {
 		contract
-		Header, Fingerprint string
-	}{file.Content, spec.Header, fmt.Sprintf("%x", blake3.Sum256(covered))})
+		Header, Fingerprint, Released string
+	}{file.Content, spec.Header, build, cmp.Or(released.fingerprint, build)})
 	if err != nil {
 		return nil, err
 	}

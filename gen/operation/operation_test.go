@@ -26,13 +26,18 @@ operations:
 // edited renders the small spec after one replacement in it and in the fingerprints of its records.
 func edited(t *testing.T, from, to string) (string, error) {
 	t.Helper()
+	return editedAfter(t, release{}, from, to)
+}
+
+func editedAfter(t *testing.T, released release, from, to string) (string, error) {
+	t.Helper()
 	edit := func(text string) string { return strings.Replace(text, from, to, 1) }
 	file, err := spec.Parse[contract]("o.yaml", []byte(edit(small)))
 	require.NoError(t, err)
 	text, err := render(file, map[string]record.Outline{
 		messages: {Fingerprint: edit("message shapes"), Structs: []string{"A", "B"}},
 		"log":    {Fingerprint: edit("log shapes")},
-	})
+	}, released)
 	return string(text), err
 }
 
@@ -79,5 +84,31 @@ func TestCapacitiesMustFitTogether(t *testing.T) {
 		_, err := edited(t, test.from, test.to)
 		require.Error(t, err, test.to)
 		require.Regexp(t, test.want, err.Error())
+	}
+}
+
+func TestContractOfAReleaseOnlyGrows(t *testing.T) {
+	file, err := spec.Parse[contract]("o.yaml", []byte(small))
+	require.NoError(t, err)
+	released := parseRelease("2.wire", strings.ReplaceAll(releaseText(2, "abc", file.Content), "\n", "\r\n"))
+
+	for from, to := range map[string]string{
+		"Asks.": "Inquires.", "10s": "9s", "message shapes": "grown",
+		"  - {name: fetch": "  - {name: tell, doc: Tells., form: event, quota: q, limit_kib: 1, records: [B]}\n  - {name: fetch",
+	} {
+		text, err := editedAfter(t, released, from, to)
+		require.NoError(t, err, to)
+		require.Contains(t, text, `const Contract = "abc"`)
+	}
+	for _, test := range []struct{ from, to, want string }{
+		{"name: ask", "name: beg", "operation ask request"},
+		{"[A, B]", "[B, A]", "operation ask request"},
+		{"limit_kib: 4", "limit_kib: 3", "operation ask request"},
+		{"  - {name: fetch", "#", "operation fetch download"},
+		{"framing: 1", "framing: 2", "framing 1"},
+		{"connections: 2", "connections: 1", "class c"},
+	} {
+		_, err := editedAfter(t, released, test.from, test.to)
+		require.ErrorContains(t, err, `2.wire has "`+test.want, test.to)
 	}
 }

@@ -10,6 +10,7 @@ const Fingerprint = "755de39c161ec72b559bd7e4ed46327eb3fe4f04e020a5a573b43a61fcd
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",
+	"755de39c161ec72b559bd7e4ed46327eb3fe4f04e020a5a573b43a61fcd94e88",
 }
 
 // Readable tells whether this package reads what was stored under a fingerprint: its own, or that

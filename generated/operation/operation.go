@@ -12,8 +12,12 @@ import (
 	"nervix/generated/message"
 )
 
-// Fingerprint covers all operations, capacities and records. A peer with another one is refused.
+// Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
+// can decode what was added since the last release.
 const Fingerprint = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
+
+// Contract is the fingerprint of the last release, which this build speaks too. A peer with another one is refused.
+const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
 
 // Bounds and timers of the transport.
 const (

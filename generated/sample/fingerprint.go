@@ -10,6 +10,7 @@ const Fingerprint = "8cce9fdbd8c0209934f579f538c7664b34517934b7dc07e28ef4d9f4af6
 
 var releases = [...]string{
 	"33edc83f315cb02998b09d6185a6876ced443df7f14ff764326d7d98e2a0b0ed",
+	"8cce9fdbd8c0209934f579f538c7664b34517934b7dc07e28ef4d9f4af604c65",
 }
 
 // Readable tells whether this package reads what was stored under a fingerprint: its own, or that

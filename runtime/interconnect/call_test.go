@@ -73,7 +73,7 @@ func TestEventIsConfirmedAfterItWasAccepted(t *testing.T) {
 		a, b := w.pair()
 		sent := &message.RaftMessages{Messages: []message.RaftMessage{{Encoded: []byte("vote")}}}
 		require.NoError(w, interconnect.HandleEvent(b.Hub, operation.RaftControl, func(_ context.Context, from interconnect.Peer, got *message.RaftMessages) error {
-			assert.Equal(w, interconnect.Peer{Node: "a", Endpoint: "a:1", Epoch: a.Epoch()}, from)
+			assert.Equal(w, interconnect.Peer{Node: "a", Endpoint: "a:1", Epoch: a.Epoch(), SameBuild: true}, from)
 			if !got.Equal(sent) {
 				return &failure.RemoteRejected{Subject: "member"}
 			}

@@ -82,7 +82,7 @@ func (w *world) welcomed(config *tls.Config) bool {
 		return false
 	}
 	defer conn.Close()
-	return w.post(conn, "", operation.Fingerprint, w.hello(operation.ClassManagement)) == recordFrame
+	return w.post(conn, "", operation.Contract, w.hello(operation.ClassManagement)) == recordFrame
 }
 
 // unfitTLS returns settings with which x must not pass, as a client or as a server.
@@ -139,8 +139,8 @@ func TestHelloBindsAConnectionForLife(t *testing.T) {
 		conn := w.connect()
 		call := func(q operation.Quota) int { return w.post(conn, echo(q).Name, "", w.frame(text("hi"))) }
 		require.Equal(w, refusalFrame, call(shared))
-		require.Equal(w, recordFrame, w.post(conn, "", operation.Fingerprint, w.hello(operation.ClassCommands)))
-		require.Equal(w, refusalFrame, w.post(conn, "", operation.Fingerprint, w.hello(operation.ClassManagement)))
+		require.Equal(w, recordFrame, w.post(conn, "", operation.Contract, w.hello(operation.ClassCommands)))
+		require.Equal(w, refusalFrame, w.post(conn, "", operation.Contract, w.hello(operation.ClassManagement)))
 		require.Equal(w, refusalFrame, call(shared))
 		for _, body := range damaged {
 			require.Equal(w, refusalFrame, w.post(conn, echo(operation.QuotaCommands).Name, "", body), body)
@@ -158,7 +158,7 @@ func TestConnectionWithoutAGoodHelloIsClosed(t *testing.T) {
 		w.connect()
 		require.Zero(w, w.post(w.connect(), "", "another fingerprint", w.hello(operation.ClassManagement)))
 		for _, hello := range slices.Concat(damaged, [][]byte{w.hello(5), w.frame(text("no hello")), w.frame(&message.Hello{Node: "x", Endpoint: "x"})}) {
-			require.Equal(w, refusalFrame, w.post(w.connect(), "", operation.Fingerprint, hello))
+			require.Equal(w, refusalFrame, w.post(w.connect(), "", operation.Contract, hello))
 		}
 		require.Zero(w, b.Stats().Incoming.Connections)
 		elapse(5 * time.Second)
@@ -169,7 +169,7 @@ func TestConnectionWithoutAGoodHelloIsClosed(t *testing.T) {
 func TestPeerKeepsNeitherManyNorReplacedConnections(t *testing.T) {
 	simulate(t, func(w *world) {
 		b := w.start("b")
-		greet := func() int { return w.post(w.connect(), "", operation.Fingerprint, w.hello(operation.ClassBulk)) }
+		greet := func() int { return w.post(w.connect(), "", operation.Contract, w.hello(operation.ClassBulk)) }
 		for range operation.MaxOverlap {
 			require.Equal(w, recordFrame, greet())
 		}

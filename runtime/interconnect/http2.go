@@ -14,6 +14,7 @@ const (
 	// helloName gives the hello the path "/", which no operation can have.
 	helloName      = ""
 	contractHeader = "Nervix-Contract"
+	buildHeader    = "Nervix-Build"
 
 	// tlsRecord is the most that one TLS record holds.
 	tlsRecord = 16 << 10

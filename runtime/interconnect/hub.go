@@ -34,6 +34,9 @@ type Peer struct {
 	Node, Endpoint string
 	// Epoch tells one process of the node from another.
 	Epoch uint64
+	// SameBuild tells a handler that its caller can decode what was added since the last release. A node of that
+	// release refuses a record in which a later field has a value.
+	SameBuild bool
 }
 
 // Hub is the transport of one node. It is safe for concurrent use.

@@ -26,6 +26,7 @@ type inbound struct {
 	setup       *time.Timer // closes the connection unless a hello stops it
 	greeted     atomic.Bool
 	hello       atomic.Pointer[message.Hello] // once it is accepted
+	sameBuild   bool                          // written before hello
 }
 
 // binding is what inbound connections are counted by.
@@ -90,14 +91,14 @@ func (in *inbound) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		notify(w, kindRefusal, refusalOf(&failure.OperationUnserved{Operation: name}, name))
 		return
 	}
-	in.answer(w, r, Peer{hello.Node, hello.Endpoint, hello.Epoch}, handler)
+	in.answer(w, r, Peer{hello.Node, hello.Endpoint, hello.Epoch, in.sameBuild}, handler)
 }
 
 // greet binds the connection and stays until it ends. The setup timer closes one that is refused.
 func (in *inbound) greet(w http.ResponseWriter, r *http.Request) {
 	h := in.hub
-	w.Header().Set(contractHeader, operation.Fingerprint)
-	if r.Header.Get(contractHeader) != operation.Fingerprint {
+	w.Header().Set(contractHeader, operation.Contract)
+	if r.Header.Get(contractHeader) != operation.Contract {
 		w.WriteHeader(http.StatusConflict)
 		return
 	}
@@ -113,6 +114,7 @@ func (in *inbound) greet(w http.ResponseWriter, r *http.Request) {
 	}
 	defer h.bind(key, -1)
 	defer in.close()
+	in.sameBuild = r.Header.Get(buildHeader) == operation.Fingerprint
 	in.hello.Store(hello)
 	notify(w, kindRecord, &message.Welcome{Epoch: h.epoch})
 	in.setup.Stop()

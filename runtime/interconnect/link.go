@@ -99,12 +99,13 @@ func (h *Hub) establish(ctx context.Context, l *link, secured *tls.Conn, class o
 		return nil, err
 	}
 	request := l.request(helloName, io.NopCloser(bytes.NewReader(hello)), len(hello))
-	request.Header.Set(contractHeader, operation.Fingerprint)
+	request.Header.Set(contractHeader, operation.Contract)
+	request.Header.Set(buildHeader, operation.Fingerprint)
 	response, err := l.client.RoundTrip(request)
 	if err != nil {
 		return nil, err
 	}
-	if response.Header.Get(contractHeader) != operation.Fingerprint {
+	if response.Header.Get(contractHeader) != operation.Contract {
 		return nil, &failure.WireContractMismatch{Endpoint: l.peer.Endpoint}
 	}
 	welcome, err := readNotice(response.Body, l.peer.Node, message.DecodeWelcome)
