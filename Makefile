@@ -49,22 +49,22 @@ test: ## Run the whole test suite; vet is a gate of its own
 	go test -vet=off -timeout 20m ./...
 	cd tools/bench && go test -vet=off . ./crossing ./engine ./peers
 	cd tools/pack && go test -vet=off .
-	cd tools/vulnerability && go test -vet=off ./gate
+	cd tools/gate/vulnerability && go test -vet=off ./gate
 
 invariants: ## Run the data plane with the checks of its invariants compiled in
-	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay forward flush node execution connector/...) ./tools/search ./tools/commandsearch
+	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay forward node/... execution/... connector/...) ./tools/test/search ./tools/test/commandsearch
 
 simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and restarts, on two cores
-	./tools/check/worlds ./tools/simulation TestCommandsSurviveFaults 1 300
-	./tools/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
+	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
+	./tools/gate/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 
 scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
-	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/scenario -nodes 3 $(SCENARIOFLAGS)
+	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
 
 mysql: ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
 	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }
 	go test -vet=off ./runtime/connector/mysql
-	go test -vet=off -run '^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/scenario
+	go test -vet=off -run '^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/test/scenario
 
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 go test -race ./controlplane/... ./runtime/... ./cmd/...
@@ -77,10 +77,10 @@ toolchain: ## Install what generation needs below tools/toolchain, and check the
 	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
 
 check: ## Formatting, vet, static analysis, known vulnerabilities, import rules, wording, tidiness
-	./tools/check/run
+	./tools/gate/check/run
 
 compat: build ## Show that what was stored with a release, and written against one, goes on working
-	go build -trimpath -o $(BIN)/ ./tools/compat ./tools/compat/customer
+	go build -trimpath -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
 	$(BIN)/compat -bin $(BIN)
 
 SCALE ?= 1
@@ -102,15 +102,15 @@ microbench: ## Benchmarks with allocations: every kernel, codec and node; HTTP i
 
 DURATION ?= 1h
 soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-overload -output json'
-	go build -trimpath -o $(BIN)/nervix-soak ./tools/soak
+	go build -trimpath -o $(BIN)/nervix-soak ./tools/test/soak
 	$(BIN)/nervix-soak -bin $(BIN) -duration $(DURATION) $(SOAKFLAGS)
 
 FUZZTIME ?= 20s
 crowd: ## Serve users for two minutes among 1,000 clients that never authenticate
-	go test -count=1 -v -run /mixed ./tools/crowd -for 2m -within 1s
+	go test -count=1 -v -run /mixed ./tools/test/unauthenticated -for 2m -within 1s
 
 fuzz: ## Run every fuzz target for FUZZTIME, and random graphs for long
-	./tools/check/fuzz $(FUZZTIME)
+	./tools/gate/check/fuzz $(FUZZTIME)
 
 clean:
 	rm -rf $(BIN) dist

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nervix/controlplane/access"
-	"nervix/controlplane/audit"
+	"nervix/controlplane/access/audit"
 	"nervix/generated/failure"
 )
 

@@ -7,17 +7,17 @@ import (
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/contentcheck"
 	"nervix/controlplane/fileset"
 	"nervix/controlplane/resource"
+	"nervix/controlplane/resource/contentcheck"
 	"nervix/controlplane/session"
 	"nervix/generated/protocol"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector/intake"
-	"nervix/runtime/content"
 	"nervix/runtime/execution"
 	"nervix/runtime/interconnect"
+	"nervix/runtime/store/content"
 )
 
 // configuration is what the settings decide about every part. The live parts of the node are added

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nervix/controlplane/cluster"
-	"nervix/controlplane/distribution"
+	"nervix/controlplane/resource/distribution"
 )
 
 // openDistribution lets a node of several fetch and serve the content of resources.

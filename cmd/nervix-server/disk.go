@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 const diskCheckInterval = time.Second

@@ -8,9 +8,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate"
 	"nervix/runtime/connector/intake"
-	"nervix/runtime/content"
+	"nervix/runtime/net/certificate"
+	"nervix/runtime/store/content"
 )
 
 // endpoints publishes the endpoints of revisions in the intake table, and their certificates

@@ -10,8 +10,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector/intake"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // directories is a library with one directory for every version.

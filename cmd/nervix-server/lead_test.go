@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/client"
-	"nervix/runtime/certificate/certificatetest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 const securedGraph = `BEGIN;

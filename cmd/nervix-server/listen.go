@@ -5,7 +5,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/metric"
-	"nervix/runtime/door"
+	"nervix/runtime/net/connlimit"
 )
 
 // listeners are the bound addresses of the node. They are bound before anything is opened, so that
@@ -49,8 +49,8 @@ func (n *node) boundListeners() {
 	}
 	if n.listeners.observability != nil {
 		// No connection counts as busy: its requests are short, and can be repeated.
-		n.listeners.observability = door.Listen(n.listeners.observability, door.Config{
-			Name: metric.ListenerObservability, Metrics: n.metrics, Places: door.NewPlaces(c.observers),
+		n.listeners.observability = connlimit.Listen(n.listeners.observability, connlimit.Config{
+			Name: metric.ListenerObservability, Metrics: n.metrics, Places: connlimit.NewPlaces(c.observers),
 			Grace: observerGrace, WriteTimeout: observerTimeout,
 		})
 	}

@@ -10,9 +10,9 @@ import (
 	"time"
 
 	"nervix/controlplane/cluster"
+	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/inspect"
-	"nervix/controlplane/replication"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/failure"
 	"nervix/generated/setting"
@@ -43,7 +43,7 @@ func checkMembership(s *setting.Server) error {
 	if namesEveryInterface(cmp.Or(s.InterconnectEndpoint, s.InterconnectListen)) {
 		return invalid("interconnect-endpoint", "must name a host that the other nodes can dial")
 	}
-	if s.ProposalSizeLimit > replication.MaxEntryBytes {
+	if s.ProposalSizeLimit > rafttransport.MaxEntryBytes {
 		return invalid("proposal-size-limit", "must be at most 7MiB with --interconnect-listen")
 	}
 	return nil

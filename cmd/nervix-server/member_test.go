@@ -9,12 +9,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/replication"
 	"nervix/generated/failure"
 	"nervix/generated/setting"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 func requireInvalid(t *testing.T, err error, flag string) {
@@ -41,9 +41,9 @@ func TestSettingsThatMakeNoMemberAreRefused(t *testing.T) {
 		{"--interconnect-endpoint", func(s *setting.Server) { s.InterconnectListen = "[::]:1" }},
 		{"--interconnect-endpoint", func(s *setting.Server) { s.InterconnectEndpoint = "0.0.0.0:1" }},
 		{"", func(s *setting.Server) { s.InterconnectListen, s.InterconnectEndpoint = "0.0.0.0:1", "a:1" }},
-		{"", func(s *setting.Server) { s.ProposalSizeLimit = replication.MaxEntryBytes }},
-		{"--proposal-size-limit", func(s *setting.Server) { s.ProposalSizeLimit = replication.MaxEntryBytes + 1 }},
-		{"", func(s *setting.Server) { s.InterconnectListen, s.ProposalSizeLimit = "", replication.MaxEntryBytes+1 }},
+		{"", func(s *setting.Server) { s.ProposalSizeLimit = rafttransport.MaxEntryBytes }},
+		{"--proposal-size-limit", func(s *setting.Server) { s.ProposalSizeLimit = rafttransport.MaxEntryBytes + 1 }},
+		{"", func(s *setting.Server) { s.InterconnectListen, s.ProposalSizeLimit = "", rafttransport.MaxEntryBytes+1 }},
 	} {
 		s := setting.NewServer()
 		s.InterconnectListen, s.InterconnectCertificate, s.InterconnectKey, s.InterconnectCa = "127.0.0.1:1", "crt", "key", "ca"

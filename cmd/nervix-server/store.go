@@ -16,8 +16,8 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
-	"nervix/runtime/database"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/database"
+	"nervix/runtime/store/nodestate"
 )
 
 // lockName is the file that the process which uses a store holds locked.

@@ -8,7 +8,7 @@ import (
 
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // strictName marks a store that needs a flag for plain text off loopback. Stores of release 1 lack it.

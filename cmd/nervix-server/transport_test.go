@@ -12,7 +12,7 @@ import (
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 	"nervix/generated/setting"
-	"nervix/runtime/certificate/certificatetest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 func TestPlaintextOffLoopback(t *testing.T) {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sync"
 
-	"nervix/controlplane/bounds"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"

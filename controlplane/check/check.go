@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"nervix/controlplane/bounds"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"

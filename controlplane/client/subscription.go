@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
-	"nervix/runtime/arrowipc"
+	"nervix/runtime/columnar/arrowipc"
 )
 
 // Subscription receives the rows of one relay. One goroutine may read it at a time. Rows that

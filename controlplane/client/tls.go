@@ -15,7 +15,7 @@ import (
 
 	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // TLSFiles name the PEM files of a client. All fields are optional.

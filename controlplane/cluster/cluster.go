@@ -10,9 +10,9 @@ import (
 	"sync"
 	"time"
 
+	"nervix/controlplane/cluster/gossip"
+	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/gossip"
-	"nervix/controlplane/replication"
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
@@ -41,9 +41,9 @@ func (c *Config) prepare() error {
 	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	c.Consensus.Self.ID, c.Consensus.Bootstrap = 0, false
 	limits := &c.Consensus.Limits
-	limits.ProposalBytes = cmp.Or(limits.ProposalBytes, replication.MaxEntryBytes)
+	limits.ProposalBytes = cmp.Or(limits.ProposalBytes, rafttransport.MaxEntryBytes)
 	switch {
-	case max(uint64(limits.ProposalBytes), limits.MessageBytes) > replication.MaxEntryBytes:
+	case max(uint64(limits.ProposalBytes), limits.MessageBytes) > rafttransport.MaxEntryBytes:
 		return &failure.InvalidConsensusConfig{Reason: "a proposal or an append may exceed what one frame holds"}
 	case c.Unavailability < 3*probeInterval:
 		return &failure.InvalidConsensusConfig{Reason: "the unavailability interval does not span two probes"}
@@ -56,7 +56,7 @@ type Cluster struct {
 	config    Config
 	self      message.Process
 	node      *consensus.Node
-	transport *replication.Transport
+	transport *rafttransport.Transport
 	directory directory
 	removals  chan removal
 
@@ -88,7 +88,7 @@ func Start(ctx context.Context, config Config) (_ *Cluster, err error) {
 	if c.gossip, err = gossip.New(c.self, c.random); err != nil {
 		return nil, err
 	}
-	c.transport = replication.New(config.Hub, &c.directory)
+	c.transport = rafttransport.New(config.Hub, &c.directory)
 	config.Consensus.Transport = c.transport
 	if c.node, err = consensus.Open(ctx, config.Consensus); err != nil {
 		c.transport.Close()

@@ -11,7 +11,7 @@ import (
 	"nervix/runtime/interconnect"
 )
 
-// The tests with several nodes are in tools/simulation.
+// The tests with several nodes are in tools/test/simulation.
 
 func TestAvailability(t *testing.T) {
 	const interval = 3 * time.Second

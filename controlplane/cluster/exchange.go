@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"nervix/controlplane/gossip"
+	"nervix/controlplane/cluster/gossip"
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"

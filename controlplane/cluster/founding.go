@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"nervix/controlplane/gossip"
+	"nervix/controlplane/cluster/gossip"
 	"nervix/generated/failure"
 )
 

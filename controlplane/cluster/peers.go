@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"nervix/controlplane/cluster/gossip"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/gossip"
 	"nervix/generated/failure"
 	"nervix/runtime/interconnect"
 )

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nervix/controlplane/access"
-	"nervix/controlplane/audit"
+	"nervix/controlplane/access/audit"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/record"

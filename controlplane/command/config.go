@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"time"
 
-	"nervix/controlplane/audit"
+	"nervix/controlplane/access/audit"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/quiesce"

@@ -10,7 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/access"
-	"nervix/controlplane/audit"
+	"nervix/controlplane/access/audit"
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/record"

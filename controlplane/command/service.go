@@ -7,10 +7,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/controlplane/access/user"
 	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
-	"nervix/controlplane/user"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/record"

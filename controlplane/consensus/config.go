@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"go.etcd.io/raft/v3/raftpb"
 
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // Config says how a Node runs. Zero values of Limits, Timing, FS, Clock and Events take defaults.

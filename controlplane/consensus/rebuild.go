@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"nervix/generated/failure"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 const (

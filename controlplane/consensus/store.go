@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"nervix/generated/failure"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // Sizes of the dedicated database.

@@ -32,9 +32,9 @@ import (
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/report"
-	"nervix/tools/simulation"
+	"nervix/runtime/store/nodestate"
+	"nervix/tools/test/simulation"
 )
 
 const (

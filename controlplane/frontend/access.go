@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nervix/controlplane/access"
-	"nervix/controlplane/audit"
+	"nervix/controlplane/access/audit"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"nervix/controlplane/access"
-	"nervix/controlplane/definition"
+	"nervix/controlplane/inspect/definition"
 	"nervix/generated/model"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"

@@ -7,9 +7,9 @@ import (
 	"sync"
 	"time"
 
-	"nervix/controlplane/bounds"
 	"nervix/controlplane/command"
 	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
 	"nervix/generated/machine"

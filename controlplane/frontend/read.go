@@ -7,9 +7,9 @@ import (
 	"slices"
 
 	"nervix/controlplane/access"
-	"nervix/controlplane/distribution"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/planner"
+	"nervix/controlplane/resource/distribution"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/model"

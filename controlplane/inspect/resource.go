@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"nervix/controlplane/distribution"
+	"nervix/controlplane/resource/distribution"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 )

@@ -8,7 +8,7 @@ import (
 
 	"nervix/generated/model"
 	"nervix/grammar"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 func (d *description) window(m *model.WindowProcessor) {

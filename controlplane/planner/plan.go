@@ -7,8 +7,8 @@ import (
 
 	"github.com/zeebo/blake3"
 
-	"nervix/controlplane/bounds"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"

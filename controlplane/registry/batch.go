@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"nervix/controlplane/alteration"
+	"nervix/controlplane/registry/alteration"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"

@@ -3,7 +3,7 @@ package registry
 import (
 	"slices"
 
-	"nervix/controlplane/alteration"
+	"nervix/controlplane/registry/alteration"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"

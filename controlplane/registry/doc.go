@@ -8,6 +8,6 @@
 // It never stores, schedules or runs anything, reads no content of resources (a ContentCheck does) and no NSPL
 // text. The
 // rules of expressions are in typing, those of single models in contract, the operations of ALTER
-// in controlplane/alteration, the form of reports in violation. Main types: Graph, Candidate,
+// in controlplane/registry/alteration, the form of reports in violation. Main types: Graph, Candidate,
 // Options, Outcome, Resources, Flow, Intake.
 package registry

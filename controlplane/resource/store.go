@@ -16,7 +16,7 @@ import (
 	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
 	"nervix/generated/record"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // Names inside the directory of a content, and of what is not complete.

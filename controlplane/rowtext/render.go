@@ -8,7 +8,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Renderer writes rows of one schema as text for people: a JSON object of the fields that are not

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // alpn names HTTP/2 in a handshake; gRPC clients insist on it.

@@ -16,12 +16,12 @@ import (
 
 	"nervix/controlplane/session/frames"
 	"nervix/generated/metric"
-	"nervix/runtime/door"
+	"nervix/runtime/net/connlimit"
 )
 
 // link is one connection. It holds a place among the strangers while it carries no session.
 type link struct {
-	*door.Conn
+	*connlimit.Conn
 	server *Server
 	origin netip.Addr
 	// trusted tells that it has carried a session. Until then read counts its bytes.
@@ -30,7 +30,7 @@ type link struct {
 	unwatch func() bool
 
 	mu       sync.Mutex
-	place    *door.Place
+	place    *connlimit.Place
 	sessions int
 	closed   bool
 }
@@ -102,8 +102,8 @@ type greeter struct {
 
 // ServerHandshake implements credentials.TransportCredentials.
 func (g greeter) ServerHandshake(accepted net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	conn := accepted.(*door.Conn)
-	l := &link{Conn: conn, server: g.server, origin: door.Origin(conn.RemoteAddr()), place: conn.Place}
+	conn := accepted.(*connlimit.Conn)
+	l := &link{Conn: conn, server: g.server, origin: connlimit.Origin(conn.RemoteAddr()), place: conn.Place}
 	// A stranger does not delay the stop.
 	l.unwatch = context.AfterFunc(g.server.stopping, func() {
 		if !l.trusted.Load() {

@@ -8,8 +8,8 @@ import (
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
-	"nervix/runtime/arrowipc"
 	"nervix/runtime/columnar"
+	"nervix/runtime/columnar/arrowipc"
 )
 
 // frameOverhead bounds what a rows frame needs beside its Arrow bytes and branch keys, and

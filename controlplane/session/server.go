@@ -19,7 +19,7 @@ import (
 	"nervix/generated/protocol"
 	wire "nervix/generated/session"
 	"nervix/runtime/budget"
-	"nervix/runtime/door"
+	"nervix/runtime/net/connlimit"
 )
 
 // Server accepts client sessions. Create it with New, call Serve once per listener, and Stop.
@@ -38,7 +38,7 @@ type Server struct {
 	open     map[*session]struct{}
 
 	// strangers holds the connections without a session, logins the streams that have not authenticated.
-	strangers, logins *door.Places
+	strangers, logins *connlimit.Places
 	// places holds one token per session.
 	places chan struct{}
 	// stopping ends when Stop begins.
@@ -63,8 +63,8 @@ func New(config Config, handler Handler) *Server {
 		rows:      config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
 		requests:  config.Budget.Open(metric.HoldingSessions, metric.None, "requests of sessions"),
 		room:      semaphore.NewWeighted(serverFrames * int64(config.FrameBytes)),
-		strangers: door.NewPlaces(config.Strangers),
-		logins:    door.NewPlaces(config.Strangers),
+		strangers: connlimit.NewPlaces(config.Strangers),
+		logins:    connlimit.NewPlaces(config.Strangers),
 		places:    make(chan struct{}, config.Sessions),
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
@@ -97,7 +97,7 @@ func New(config Config, handler Handler) *Server {
 
 // Serve accepts connections until Stop; it closes the listener. It returns nil after Stop.
 func (s *Server) Serve(listener net.Listener) error {
-	return s.grpc.Serve(door.Listen(listener, door.Config{
+	return s.grpc.Serve(connlimit.Listen(listener, connlimit.Config{
 		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Places: s.strangers,
 		Grace: strangerGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
 	}))

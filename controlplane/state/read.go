@@ -11,7 +11,7 @@ import (
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // loader collects the records of one generation.

@@ -11,7 +11,7 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/generated/canonical"
 	"nervix/generated/failure"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // Bounds of a snapshot stream. A stream is the format as a length and text, then records as the

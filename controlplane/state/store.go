@@ -13,7 +13,7 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/record"
-	"nervix/runtime/database"
+	"nervix/runtime/store/database"
 )
 
 // Sizes of the database. Everything in it is also in memory, so that reads need no cache.

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"nervix/controlplane/planner"
-	"nervix/controlplane/topology"
+	"nervix/controlplane/transaction/topology"
 	"nervix/generated/model"
 )
 

@@ -3,7 +3,7 @@ package transaction
 import (
 	"encoding/json"
 
-	"nervix/controlplane/topology"
+	"nervix/controlplane/transaction/topology"
 	"nervix/generated/model"
 	"nervix/generated/record"
 )

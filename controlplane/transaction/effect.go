@@ -8,7 +8,7 @@ import (
 	"nervix/controlplane/registry/target"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
-	"nervix/controlplane/topology"
+	"nervix/controlplane/transaction/topology"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"

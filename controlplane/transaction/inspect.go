@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"nervix/controlplane/state"
-	"nervix/controlplane/topology"
+	"nervix/controlplane/transaction/topology"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"

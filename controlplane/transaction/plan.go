@@ -13,7 +13,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
-	"nervix/controlplane/topology"
+	"nervix/controlplane/transaction/topology"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"

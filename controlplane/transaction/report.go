@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
-	"nervix/controlplane/topology"
+	"nervix/controlplane/transaction/topology"
 	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"

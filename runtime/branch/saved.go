@@ -10,7 +10,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // saved is what a registry knows of its saved form: the inventory of branches with their last

@@ -5,7 +5,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // MaximumDepth bounds how deep the parts of a payload that no schema describes may nest.

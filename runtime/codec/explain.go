@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // WideText is the reason for a payload of which charset.Wide is true.

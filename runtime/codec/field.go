@@ -4,7 +4,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Field is what a decoder or encoder of named fields knows of one column, or of the elements of a

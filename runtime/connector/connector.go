@@ -8,8 +8,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
-	"nervix/runtime/header"
-	"nervix/runtime/socket"
+	"nervix/runtime/columnar/header"
+	"nervix/runtime/net/socket"
 	"nervix/runtime/watermark"
 )
 

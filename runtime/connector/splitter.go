@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // Splitter finds the records of a JSON text that arrives in parts: values one behind the other, and the

@@ -6,7 +6,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // The brackets of a template; between them stands the name of a variable, with blanks around it or

@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // store is a content.Library of one directory.

@@ -19,8 +19,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
-	"nervix/runtime/instant"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
+	"nervix/runtime/text/instant"
 	"nervix/runtime/watermark"
 )
 

@@ -14,8 +14,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
-	"nervix/runtime/database/databasetest"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/database/databasetest"
+	"nervix/runtime/store/nodestate"
 )
 
 // refusingSink takes a millisecond to refuse each call.

@@ -13,7 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 	"nervix/runtime/watermark"
 )
 

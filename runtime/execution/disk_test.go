@@ -9,8 +9,8 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/database/databasetest"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/database/databasetest"
+	"nervix/runtime/store/nodestate"
 )
 
 // A source is acknowledged for exactly the rows whose keys a crash keeps.

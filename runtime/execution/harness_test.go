@@ -17,9 +17,9 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -13,11 +13,11 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
 	"nervix/runtime/node"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
+	"nervix/runtime/store/content"
+	"nervix/runtime/store/nodestate"
 )
 
 // Endpoints is the intake of the node's listeners.

@@ -5,8 +5,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/runtime/database/databasetest"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/database/databasetest"
+	"nervix/runtime/store/nodestate"
 )
 
 func TestMaterializedRowIsSavedBeforeItIsAcknowledged(t *testing.T) {

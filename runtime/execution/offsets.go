@@ -7,7 +7,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // savedOffsets keeps the positions of one source in the store.

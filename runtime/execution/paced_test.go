@@ -13,7 +13,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // origin is where the clocks of these tests start.

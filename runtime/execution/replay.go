@@ -17,10 +17,10 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/codec/document"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/store/content"
 )
 
 // ReplayConfig is what a replay runs with. All functions are called on the goroutine of its owner.

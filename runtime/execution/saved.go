@@ -16,9 +16,9 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
 )
 
 // saveInterval is the default of Config.SaveInterval.

@@ -15,8 +15,8 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/relay"
+	"nervix/runtime/store/nodestate"
 	"nervix/runtime/summary"
 )
 

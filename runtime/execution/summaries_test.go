@@ -7,7 +7,7 @@ import (
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/revision"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 	"nervix/runtime/summary"
 )
 

@@ -12,10 +12,10 @@ import (
 
 	"nervix/generated/message"
 	"nervix/runtime/ack"
-	"nervix/runtime/arrowipc"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/columnar/arrowipc"
 )
 
 // A body is the length of its first stream in eight bytes, and up to two Arrow streams. The first has the rows. The

@@ -17,7 +17,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 var (

@@ -24,7 +24,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/relay"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -20,7 +20,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 func TestDeclaredOperationsCrossRealSockets(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 func named(uris ...string) func(*x509.Certificate) {

@@ -65,5 +65,5 @@
 // # Simulation
 //
 // Config.Listener, Config.Dial, Config.Entropy and the clock of the Credentials are all that touches
-// the world. The tests run this same code on tools/simulation inside testing/synctest.
+// the world. The tests run this same code on tools/test/simulation inside testing/synctest.
 package interconnect

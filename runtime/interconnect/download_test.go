@@ -17,7 +17,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 var file = &operation.Download[text]{Operation: streamed("file", operation.QuotaResource, 100), Request: decodeText}

@@ -16,7 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 var standing = [...]int{1, 1, 1, 2, 0}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"nervix/generated/operation"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // generation is one publication of credentials. Each connection watches the one that it authenticated with.

@@ -21,7 +21,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 func (n *node) rotate() { require.NoError(n.w, n.Rotate(n.w.bundle(n.name))) }

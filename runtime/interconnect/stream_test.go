@@ -15,7 +15,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 type stream = interconnect.Stream[text, text]

@@ -14,7 +14,7 @@ import (
 
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/simulation"
+	"nervix/tools/test/simulation"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -6,7 +6,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // appendKey writes the canonical text of a scalar that is not null.

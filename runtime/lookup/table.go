@@ -5,11 +5,11 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
+	"nervix/runtime/text/charset"
 )
 
 // Table is the index of a hash map. It never changes.

@@ -6,7 +6,7 @@ import (
 
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 )
 
 // Adopt returns a running processor the hot-applicable values of a new plan: predicates, collection, route

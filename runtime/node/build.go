@@ -4,7 +4,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )

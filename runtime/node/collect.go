@@ -8,7 +8,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 )
 
 // collector joins the batches of one input until their time or size is over (COLLECT FOR).

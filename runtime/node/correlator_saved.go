@@ -10,8 +10,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/program"
+	"nervix/runtime/store/nodestate"
 )
 
 // savedWaiting is what a correlator knows of its saved form: the rows of each side, and the serials of those that

@@ -19,9 +19,9 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
+	"nervix/runtime/store/nodestate"
 )
 
 // predicate builds conditions over a pair of orders.

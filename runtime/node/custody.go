@@ -8,7 +8,7 @@ import (
 
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // custody lets the state of a processor take rows over from their sources. A source would otherwise wait until its

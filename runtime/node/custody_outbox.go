@@ -13,7 +13,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // outbox holds the results of a transform until their consumers have taken them. It is their source: it numbers

@@ -2,7 +2,7 @@ package node
 
 import (
 	"nervix/runtime/ack"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // positions are those of the rows that a state has taken over, until their source has committed them.

@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // Tables of an outbox. That of a route is named by the prefix and the route.

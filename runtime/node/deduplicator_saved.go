@@ -13,7 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // savedRecent is what recent keys know of their saved form: the keys of rows that nobody may deliver

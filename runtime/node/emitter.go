@@ -18,7 +18,7 @@ import (
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 	"nervix/runtime/report"
 )

@@ -8,7 +8,7 @@ import (
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 )
 

@@ -6,7 +6,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/format"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // encoderOf returns the encoder of an emitter.

@@ -15,10 +15,10 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
 	"nervix/runtime/forward"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/store/content"
 	"nervix/runtime/summary"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"nervix/runtime/ack"
 	"nervix/runtime/codec"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
 )
 
 // decoded is a group of decoded rows.

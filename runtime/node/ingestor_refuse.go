@@ -9,9 +9,9 @@ import (
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
 	"nervix/runtime/budget"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/charset"
 )
 
 // original is a record as it arrived. It is kept as long as the ingestor may still refuse the record.

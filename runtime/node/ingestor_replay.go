@@ -10,8 +10,8 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
 )
 
 // Decoding is a group of payloads that a replay decodes before it feeds them, because their times say when.

@@ -16,7 +16,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
-	"nervix/runtime/header"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/program"
 	"nervix/runtime/report"
 )

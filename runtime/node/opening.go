@@ -11,7 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
-	"nervix/runtime/socket"
+	"nervix/runtime/net/socket"
 	"nervix/runtime/watermark"
 )
 

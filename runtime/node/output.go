@@ -14,7 +14,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )

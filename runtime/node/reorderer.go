@@ -8,7 +8,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 )
 

@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
-	"nervix/runtime/flush"
+	"nervix/runtime/node/flush"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )

@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // State is what a stopped processor leaves to its successor. It has one owner at a time.

@@ -12,7 +12,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // savedWindows is what a window processor knows of its saved form: for every branch incarnation the

@@ -10,7 +10,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 const notEqual = revision.BinaryOperationNotEqual

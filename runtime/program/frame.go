@@ -8,7 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/header"
+	"nervix/runtime/columnar/header"
 )
 
 // Sources holds one T for each place that a program reads columns from.

@@ -8,7 +8,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/header"
+	"nervix/runtime/columnar/header"
 )
 
 // reading compiles read_header and read_headers of one name.

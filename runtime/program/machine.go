@@ -10,7 +10,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
-	"nervix/runtime/pattern"
+	"nervix/runtime/text/pattern"
 )
 
 // Machine is the scratch memory of running programs. One goroutine owns it and may run any number

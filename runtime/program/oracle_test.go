@@ -11,7 +11,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/header"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/lookup"
 )
 

@@ -6,7 +6,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/revision"
-	"nervix/runtime/header"
+	"nervix/runtime/columnar/header"
 )
 
 // otherSources are the places besides INPUT that programs read columns from.

@@ -5,7 +5,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
-	"nervix/runtime/pattern"
+	"nervix/runtime/text/pattern"
 )
 
 // compileSteps is the work of compiling a pattern that fails, which may be found late.

@@ -16,7 +16,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/function"
 	"nervix/generated/revision"
-	"nervix/runtime/header"
+	"nervix/runtime/columnar/header"
 )
 
 // subjectRows is a batch of usual size.

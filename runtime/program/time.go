@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // text returns an argument that must be a constant text.

@@ -11,7 +11,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
-	"nervix/runtime/nodestate"
+	"nervix/runtime/store/nodestate"
 )
 
 // saved is what a state knows of its saved form: one row for each branch incarnation.

@@ -21,7 +21,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"nervix/controlplane/client"
-	"nervix/tools/trio"
+	"nervix/tools/harness/localcluster"
 )
 
 //go:embed cluster.nspl
@@ -56,7 +56,7 @@ func runCluster(ctx context.Context, binaries string, out io.Writer, part string
 		return err
 	}
 	defer broker.Close()
-	c, err := trio.New(ctx, directory, trio.Config{Binaries: binaries})
+	c, err := localcluster.New(ctx, directory, localcluster.Config{Binaries: binaries})
 	if err != nil {
 		return err
 	}
@@ -92,11 +92,11 @@ func runCluster(ctx context.Context, binaries string, out io.Writer, part string
 
 // failover posts the flights to all nodes, and kills one when half of them are answered.
 type failover struct {
-	cluster *trio.Cluster
+	cluster *localcluster.Cluster
 	broker  sink
 	out     io.Writer
 	total   int
-	victim  *trio.Node
+	victim  *localcluster.Node
 	// stateLives tells that the victim owns neither the deduplicator nor the windows.
 	stateLives bool
 
@@ -108,7 +108,7 @@ type failover struct {
 }
 
 // aim shows who owns what, and chooses the victim.
-func (f *failover) aim(ctx context.Context, leader *trio.Node, part string) error {
+func (f *failover) aim(ctx context.Context, leader *localcluster.Node, part string) error {
 	status, err := leader.Status(ctx)
 	if err != nil {
 		return err
@@ -141,7 +141,7 @@ func (f *failover) send(ctx context.Context) error {
 	group, ctx := errgroup.WithContext(ctx)
 	for _, share := range shares {
 		group.Go(func() error {
-			sender := trio.Sender{Nodes: f.cluster.Nodes}
+			sender := localcluster.Sender{Nodes: f.cluster.Nodes}
 			for body := range chunks(share, chunkLines) {
 				by, err := sender.Post(ctx, "/flights", body)
 				if err == nil {
@@ -158,7 +158,7 @@ func (f *failover) send(ctx context.Context) error {
 }
 
 // note counts the flights of a body that a node answered 200.
-func (f *failover) note(by *trio.Node, body []byte) error {
+func (f *failover) note(by *localcluster.Node, body []byte) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	before := f.answered

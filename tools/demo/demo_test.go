@@ -14,7 +14,7 @@ import (
 
 	"nervix/generated/statement"
 	"nervix/grammar"
-	"nervix/tools/launch"
+	"nervix/tools/harness/launch"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

@@ -19,7 +19,7 @@ import (
 	"golang.org/x/term"
 
 	"nervix/controlplane/client"
-	"nervix/tools/launch"
+	"nervix/tools/harness/launch"
 )
 
 //go:embed flights.nspl

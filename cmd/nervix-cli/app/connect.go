@@ -12,7 +12,7 @@ import (
 	"nervix/cmd/nervix-cli/runner"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // farewell bounds the clean end of a session.

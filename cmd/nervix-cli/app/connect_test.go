@@ -13,7 +13,7 @@ import (
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
-	"nervix/runtime/certificate/certificatetest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // issue writes a certificate of a new authority into a directory.

@@ -16,7 +16,7 @@ import (
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 	"nervix/grammar"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // statements runs what the flags give, or else what is typed or piped in.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"nervix/controlplane/definition"
+	"nervix/controlplane/inspect/definition"
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
 	"nervix/generated/statement"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"nervix/cmd/nervix-cli/script"
-	"nervix/controlplane/bounds"
+	"nervix/controlplane/registry/bounds"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"

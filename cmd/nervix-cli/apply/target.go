@@ -8,8 +8,8 @@ import (
 	"os"
 	"slices"
 
-	"nervix/controlplane/definition"
 	"nervix/controlplane/fileset"
+	"nervix/controlplane/inspect/definition"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/model"

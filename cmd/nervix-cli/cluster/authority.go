@@ -17,8 +17,8 @@ import (
 	"time"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
 	"nervix/runtime/interconnect"
+	"nervix/runtime/text/charset"
 )
 
 const (

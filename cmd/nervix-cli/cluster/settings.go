@@ -12,7 +12,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/setting"
 	"nervix/grammar/linebreak"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // SettingsFile is the name of the file with the settings of a node.

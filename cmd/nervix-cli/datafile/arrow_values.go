@@ -16,7 +16,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // sampleArrow takes the types from the schema. The first batch shows which columns have values that do not fit theirs.

@@ -10,7 +10,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/revision"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // AppendCell appends text that has no type of its own as the JSON value that a field wants. What cannot be one

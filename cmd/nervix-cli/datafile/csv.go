@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // delimited scans CSV as RFC 4180 has it, with any line end and with quotes inside of unquoted cells.

@@ -7,8 +7,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/charset"
 )
 
 // pieceRecords bounds the records of a piece that is no run of lines.

@@ -12,7 +12,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // MaximumColumns bounds the columns of an inferred schema.

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 const (

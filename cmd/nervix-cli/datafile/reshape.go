@@ -7,7 +7,7 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Reshaping is what a wire schema cannot read by itself. It costs a second pass over each record.

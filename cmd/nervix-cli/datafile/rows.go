@@ -15,11 +15,11 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/json"
 	"nervix/runtime/columnar"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/charset"
+	"nervix/runtime/text/instant"
 )
 
 // Table is the shape of the rows of an output.

@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // maximumFile bounds the bytes of a test file. Larger inputs stand in files of their own.

@@ -11,8 +11,8 @@ import (
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
 	"nervix/runtime/execution"
+	"nervix/runtime/store/content"
 )
 
 // Feed returns the feed of an entry. refused gets the records that cannot be read.

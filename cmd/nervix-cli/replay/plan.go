@@ -13,7 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // Plan is a graph that is ready to be fed.

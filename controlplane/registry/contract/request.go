@@ -3,7 +3,7 @@ package contract
 import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
-	"nervix/runtime/httprule"
+	"nervix/runtime/net/httprule"
 )
 
 // request checks the written parts of an HTTP request; computed ones are checked row by row.

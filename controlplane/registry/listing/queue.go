@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"nervix/controlplane/alteration"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/alteration"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 )

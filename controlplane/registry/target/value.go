@@ -5,7 +5,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/model"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // value converts a literal to the form of branch.Key.Values; false when it is of another kind or

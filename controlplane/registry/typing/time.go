@@ -7,7 +7,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/grammar/quantity"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // constantRule judges a literal argument. It returns the text that the engine gets, or what the argument must be.

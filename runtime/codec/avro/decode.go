@@ -11,7 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Decoder turns AVRO data into columns; it implements codec.Decoder.

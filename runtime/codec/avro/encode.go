@@ -10,7 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Encoder turns columns into AVRO data; it implements codec.Encoder. An array is one block.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Resolution rewrites records of one schema as records of another. It is immutable.

@@ -10,7 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Encoder turns columns into CBOR records; it implements codec.Encoder. Lengths are definite and

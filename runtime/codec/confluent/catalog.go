@@ -17,9 +17,9 @@ import (
 	"time"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/text/charset"
 )
 
 const (

@@ -20,7 +20,7 @@ import (
 	"nervix/runtime/codec/codectest"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }

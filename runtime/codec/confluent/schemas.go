@@ -17,7 +17,7 @@ import (
 	"nervix/runtime/codec/format"
 	"nervix/runtime/codec/protobuf"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // The settings of a Kafka client that ask for something.

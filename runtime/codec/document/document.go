@@ -9,8 +9,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec"
+	"nervix/runtime/text/charset"
 )
 
 // Read returns the value of one document. The failures are MalformedPayload, within an InPayload if

@@ -5,7 +5,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
+	"nervix/runtime/text/charset"
 )
 
 // SmallPayload is the size up to which a document is not weighed: its tree cannot be large.

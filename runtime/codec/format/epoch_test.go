@@ -11,7 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/codectest"
 	"nervix/runtime/codec/format"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 func TestEpochNumbersOnTheWire(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/codec/json"
 	"nervix/runtime/codec/protobuf"
 	"nervix/runtime/codec/syslog"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // Name is the format of a codec as failures show it.

@@ -11,7 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec/codectest"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // TestEveryFormat opens every codec, takes a row through it and through a decoder made like the

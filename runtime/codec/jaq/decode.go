@@ -12,7 +12,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/document"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // Decoder turns documents into columns; it implements codec.Decoder.

@@ -13,7 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/codec"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // MaximumDocument bounds the bytes of one written document.

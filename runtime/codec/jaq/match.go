@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 	"unsafe"
 
-	"nervix/runtime/pattern"
+	"nervix/runtime/text/pattern"
 )
 
 // searching is what the regular expressions of a program need. gojq's own searches cannot be interrupted, and it keeps

@@ -7,8 +7,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec"
+	"nervix/runtime/text/charset"
 )
 
 // White space outside of strings, as bit masks by character. A newline ends a record of lines.

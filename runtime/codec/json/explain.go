@@ -2,8 +2,8 @@ package json
 
 import (
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec"
+	"nervix/runtime/text/charset"
 )
 
 // fail records why and where scanning stopped; it is always false.

@@ -20,9 +20,9 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec/codectest"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/charset"
+	"nervix/runtime/text/instant"
 )
 
 // FuzzDecode compares acceptance and values with jsontext.

@@ -11,7 +11,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/runtime/codec"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/instant"
 )
 
 // value scans the value of a declared field into its column.

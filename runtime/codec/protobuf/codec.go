@@ -7,7 +7,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/jaq"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // Decoder turns messages into columns; it implements codec.Decoder and codec.Sequencer.

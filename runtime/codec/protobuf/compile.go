@@ -20,7 +20,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // MaximumTime bounds the compilation of the files of one codec.

@@ -20,7 +20,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/document"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // directory is a library whose every version lies in one place.

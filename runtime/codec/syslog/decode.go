@@ -7,9 +7,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/charset"
 	"nervix/runtime/codec"
-	"nervix/runtime/instant"
+	"nervix/runtime/text/charset"
+	"nervix/runtime/text/instant"
 )
 
 // Decoder turns messages into columns; it implements codec.Decoder.

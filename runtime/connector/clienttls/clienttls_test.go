@@ -18,8 +18,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 const patience = 20 * time.Second

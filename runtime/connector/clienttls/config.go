@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/charset"
 )
 
 // Names are the settings that hold the parts of a configuration; an empty one does not exist. Of a

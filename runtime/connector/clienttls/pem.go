@@ -10,8 +10,8 @@ import (
 
 	"github.com/youmark/pkcs8"
 
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/charset"
 )
 
 // maximumFile bounds the bytes of one PEM file.

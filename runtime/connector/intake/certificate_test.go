@@ -16,9 +16,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/revision"
-	"nervix/runtime/certificate"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector"
+	"nervix/runtime/net/certificate"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // secureSite is a served table behind an HTTPS listener and a plain one.

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/charset"
 )
 
 // pieceRecords bounds the records of a piece that the splitter cuts.

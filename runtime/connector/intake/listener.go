@@ -6,7 +6,7 @@ import (
 	"net/http"
 	"time"
 
-	"nervix/runtime/door"
+	"nervix/runtime/net/connlimit"
 )
 
 // idleGrace is how long a connection may be without a request before a new one can displace it.
@@ -14,8 +14,8 @@ const idleGrace = 500 * time.Millisecond
 
 // bound returns a listener that holds a bounded number of connections.
 func (s *Server) bound(listener net.Listener, name string) net.Listener {
-	return door.Listen(listener, door.Config{
-		Name: name, Metrics: s.options.Metrics, Places: door.NewPlaces(s.options.Connections),
+	return connlimit.Listen(listener, connlimit.Config{
+		Name: name, Metrics: s.options.Metrics, Places: connlimit.NewPlaces(s.options.Connections),
 		Grace: idleGrace, WriteTimeout: s.options.BodyTimeout,
 	})
 }
@@ -25,7 +25,7 @@ func (s *Server) follow(conn net.Conn, state http.ConnState) {
 	if secure, is := conn.(*tls.Conn); is {
 		conn = secure.NetConn()
 	}
-	switch place := conn.(*door.Conn).Place; state {
+	switch place := conn.(*connlimit.Conn).Place; state {
 	case http.StateActive:
 		place.Busy()
 	case http.StateIdle:

@@ -3,8 +3,8 @@ package intake
 import (
 	"bytes"
 
-	"nervix/runtime/charset"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/charset"
 )
 
 // messages admits a whole body of syslog. A line that begins with a priority begins a message. Any other line

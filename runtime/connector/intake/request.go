@@ -12,8 +12,8 @@ import (
 	"sync"
 	"time"
 
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
 )
 
 // errNotAdmitted stands for a failure of an ingestor that only the log explains.

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"nervix/runtime/certificate"
+	"nervix/runtime/net/certificate"
 )
 
 // Senders decides who may post to the endpoints that ask for credentials. It is safe for concurrent use.

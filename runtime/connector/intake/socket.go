@@ -15,7 +15,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/runtime/connector"
-	"nervix/runtime/socket"
+	"nervix/runtime/net/socket"
 )
 
 // socketRecords bounds the messages of a socket that are admitted at once, and those that wait for that.

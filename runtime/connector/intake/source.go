@@ -13,7 +13,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/socket"
+	"nervix/runtime/net/socket"
 	"nervix/runtime/watermark"
 )
 

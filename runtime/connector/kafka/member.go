@@ -12,8 +12,8 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
 )
 
 // taken is a record with the tenure of its partition at the time it was taken.

@@ -14,9 +14,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // secured starts a cluster with TLS.

@@ -16,11 +16,11 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/mqtt/mqtttest"
 	"nervix/runtime/connector/servertest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 const patience = connectortest.Patience

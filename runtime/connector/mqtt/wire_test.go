@@ -12,7 +12,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
-	"nervix/runtime/content"
+	"nervix/runtime/store/content"
 )
 
 // answering listens, and answers each CONNECT by its version.

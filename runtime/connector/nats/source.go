@@ -14,8 +14,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
 )
 
 const (

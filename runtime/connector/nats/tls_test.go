@@ -12,9 +12,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // secured starts a real server that demands TLS; port -1 takes a free one.

@@ -8,9 +8,9 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/table/tabletest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 func settingsOf(address string, more ...revision.Setting) connector.Settings {

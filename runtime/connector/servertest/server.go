@@ -15,7 +15,7 @@ import (
 const (
 	// patience bounds the start and the end of a process.
 	patience = time.Minute
-	// The system gives none of these ports to outgoing connections, and tools/launch uses higher ones.
+	// The system gives none of these ports to outgoing connections, and tools/harness/launch uses higher ones.
 	firstPort, ports = 9300, 1700
 )
 

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"nervix/generated/failure"
-	"nervix/runtime/charset"
+	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/header"
+	"nervix/runtime/text/charset"
 )
 
 // record is one payload of an answer.

@@ -19,7 +19,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
-	"nervix/runtime/httprule"
+	"nervix/runtime/net/httprule"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/httprule"
+	"nervix/runtime/net/httprule"
 )
 
 // afterFailure keeps a short EVERY from hammering a server that fails.

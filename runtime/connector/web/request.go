@@ -8,7 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
-	"nervix/runtime/httprule"
+	"nervix/runtime/net/httprule"
 )
 
 // sameRequest reports whether two records may share a request.

@@ -8,7 +8,7 @@ import (
 
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/pushed"
-	"nervix/runtime/socket"
+	"nervix/runtime/net/socket"
 )
 
 // subscriber opens WebSockets. Its client is all that tells one subscription from another.

@@ -18,8 +18,8 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
-	"nervix/runtime/content"
-	"nervix/runtime/socket"
+	"nervix/runtime/net/socket"
+	"nervix/runtime/store/content"
 )
 
 func run(t *testing.T, open connector.SourceOpener, config connector.SourceConfig, graph *connectortest.Graph) *connectortest.Graph {

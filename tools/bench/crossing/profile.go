@@ -12,7 +12,7 @@ import (
 	"strings"
 	"syscall"
 
-	"nervix/tools/trio"
+	"nervix/tools/harness/localcluster"
 )
 
 //go:embed profiler.go.txt
@@ -30,7 +30,7 @@ func (o options) profile(ctx context.Context, chosen []row, input *records) erro
 	for _, r := range chosen {
 		file := func(nodes int) string { return filepath.Join(directory, fmt.Sprintf("%s-%d.prof", r.name, nodes)) }
 		for _, nodes := range []int{1, 3} {
-			around := func(c *trio.Cluster, work func() error) error { return profiled(ctx, c, work, file(nodes)) }
+			around := func(c *localcluster.Cluster, work func() error) error { return profiled(ctx, c, work, file(nodes)) }
 			if _, err := (run{row: r, nodes: nodes, binaries: directory, input: input, around: around}).measure(ctx); err != nil {
 				return err
 			}
@@ -61,7 +61,7 @@ func buildProfiling(ctx context.Context, directory string) error {
 }
 
 // profiled does the work, and joins the profiles of all servers in one file.
-func profiled(ctx context.Context, c *trio.Cluster, work func() error, file string) error {
+func profiled(ctx context.Context, c *localcluster.Cluster, work func() error, file string) error {
 	toggle := func() (err error) {
 		for _, n := range c.Nodes {
 			err = errors.Join(err, syscall.Kill(n.PID(), syscall.SIGUSR1))

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"nervix/controlplane/client"
-	"nervix/tools/trio"
+	"nervix/tools/harness/localcluster"
 )
 
 const (
@@ -73,7 +73,7 @@ type run struct {
 	binaries string
 	input    *records
 	// around wraps the work; nil for nothing.
-	around func(c *trio.Cluster, work func() error) error
+	around func(c *localcluster.Cluster, work func() error) error
 }
 
 // measure returns the CPU time of the servers.
@@ -88,7 +88,7 @@ func (r run) measure(ctx context.Context) (spent time.Duration, err error) {
 	j := newJudge(r.input.out)
 	sink := httptest.NewServer(j)
 	defer sink.Close()
-	c, err := trio.New(ctx, directory, trio.Config{Binaries: r.binaries, Nodes: r.nodes, Settings: map[string]string{"node-unavailability-interval": "10m"}})
+	c, err := localcluster.New(ctx, directory, localcluster.Config{Binaries: r.binaries, Nodes: r.nodes, Settings: map[string]string{"node-unavailability-interval": "10m"}})
 	if err != nil {
 		return 0, err
 	}
@@ -114,7 +114,7 @@ func (r run) measure(ctx context.Context) (spent time.Duration, err error) {
 	return spent, errors.Join(err, execute(ctx, c, "STOP;"), j.verdict())
 }
 
-func (r run) install(ctx context.Context, c *trio.Cluster, sink string) error {
+func (r run) install(ctx context.Context, c *localcluster.Cluster, sink string) error {
 	leader, err := c.StartAll(ctx)
 	if err != nil {
 		return err
@@ -136,7 +136,7 @@ func (r run) install(ctx context.Context, c *trio.Cluster, sink string) error {
 	return err
 }
 
-func execute(ctx context.Context, c *trio.Cluster, statements ...string) error {
+func execute(ctx context.Context, c *localcluster.Cluster, statements ...string) error {
 	session, err := c.Dial(ctx, client.Config{Domain: "bench"})
 	if err != nil {
 		return err
@@ -155,7 +155,7 @@ func execute(ctx context.Context, c *trio.Cluster, statements ...string) error {
 }
 
 // send posts all records over kept connections, and waits for the results.
-func (r run) send(ctx context.Context, to *trio.Node, j *judge) error {
+func (r run) send(ctx context.Context, to *localcluster.Node, j *judge) error {
 	web := &http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: senders}}
 	defer web.CloseIdleConnections()
 	var taken atomic.Int64
@@ -183,7 +183,7 @@ func (r run) send(ctx context.Context, to *trio.Node, j *judge) error {
 	return ctx.Err()
 }
 
-func post(ctx context.Context, web *http.Client, to *trio.Node, body []byte) error {
+func post(ctx context.Context, web *http.Client, to *localcluster.Node, body []byte) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, "http://"+to.HTTP+"/items", bytes.NewReader(body))
 	if err != nil {
 		return err
@@ -202,7 +202,7 @@ func post(ctx context.Context, web *http.Client, to *trio.Node, body []byte) err
 }
 
 // processorTime adds up the user and system time of the servers.
-func processorTime(c *trio.Cluster) (sum time.Duration, _ error) {
+func processorTime(c *localcluster.Cluster) (sum time.Duration, _ error) {
 	for _, n := range c.Nodes {
 		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.PID()))
 		if err != nil {

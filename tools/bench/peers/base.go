@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"nervix/tools/release"
+	"nervix/tools/harness/release"
 )
 
 // tolerance is the share of CPU time by which a row may be slower than its base.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"sync/atomic"
 
-	"nervix/runtime/certificate/certificatetest"
 	"nervix/runtime/connector/servertest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // The login that every Database has, with all privileges on the database Name.

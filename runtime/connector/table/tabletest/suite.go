@@ -17,7 +17,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/certificate/certificatetest"
+	"nervix/runtime/net/certificate/certificatetest"
 )
 
 // Pair are the columns k and v.

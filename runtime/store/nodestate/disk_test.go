@@ -1,0 +1,61 @@
+package nodestate
+
+import (
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/checkpoint"
+	"nervix/generated/failure"
+	"nervix/runtime/store/database/databasetest"
+)
+
+// Nothing counts as saved once the journal has failed, even when the disk works again.
+func TestFailingDiskSavesNothing(t *testing.T) {
+	for name, fault := range databasetest.Faults {
+		for first, what := range []string{"offsets", "sections"} {
+			t.Run(name+" of "+what, func(t *testing.T) {
+				disk := databasetest.NewDisk()
+				store, part := open(t, disk), newTexts()
+				checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+				saves := []func(string) error{
+					func(text string) error { return store.SaveOffsets(place, &checkpoint.Offsets{Topic: text}) },
+					func(text string) error { part.set(1, text); return checkpointer.Save(t.Context()) },
+				}
+				for _, save := range saves {
+					require.NoError(t, save("saved"))
+				}
+				disk.Fail(fault...)
+				require.ErrorIs(t, saves[first]("lost"), failure.CodeStoreWrite)
+				disk.Heal()
+				for _, save := range saves {
+					require.ErrorIs(t, save("later"), failure.CodeStoreWrite)
+				}
+				require.ErrorIs(t, checkpointer.Stop(t.Context()), failure.CodeStoreWrite)
+				require.NoError(t, store.Close())
+
+				crashed := open(t, disk.Crash())
+				defer crashed.Close()
+				offsets, err := crashed.LoadOffsets(place)
+				require.NoError(t, err)
+				require.Equal(t, "saved", offsets.Topic)
+				rows, _ := read(t, crashed, meaning)
+				require.Equal(t, map[uint64]string{1: "saved"}, rows)
+			})
+		}
+	}
+}
+
+// Release 1 opens only layout 1.
+func TestUpgradedStoreIsClosedToRelease1(t *testing.T) {
+	disk := databasetest.NewDisk()
+	store := open(t, disk)
+	require.NoError(t, store.db.Set(format.Key, []byte("1:"+checkpoint.Fingerprint)))
+	require.NoError(t, store.Close())
+	store = open(t, disk)
+	defer store.Close()
+	stamp, err := store.db.Get(format.Key)
+	require.NoError(t, err)
+	require.Equal(t, "2:"+checkpoint.Fingerprint, string(stamp))
+}

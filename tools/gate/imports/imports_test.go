@@ -1,0 +1,196 @@
+package imports
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"io"
+	"os/exec"
+	"path"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// allowed lists the layers that each layer may import. Anything within a layer may import its
+// own layer, unless guarded says otherwise.
+var allowed = map[string][]string{
+	"generated":    {},
+	"grammar":      {"generated"},
+	"runtime":      {"generated"},
+	"controlplane": {"grammar", "runtime", "generated"},
+	"gen":          {},
+	"cmd":          {"controlplane", "grammar", "runtime", "generated"},
+	"tools":        {"controlplane", "grammar", "runtime", "generated", "gen", "cmd"},
+}
+
+// models are the packages that describe what users declare. The data plane never sees them: it
+// knows revisions, deltas, programs and batches.
+var models = []string{"nervix/generated/model", "nervix/generated/statement", "nervix/generated/record", "nervix/generated/nspl"}
+
+// guarded lists packages that only some others may import, even within a layer. The first matching entry decides.
+// Patterns are those of path.Match and include the packages below. Imports of tests are not restricted.
+var guarded = []struct {
+	pattern   string
+	importers []string
+}{
+	{"runtime/connector/clienttls", []string{"runtime/connector/*", "runtime/codec/confluent", "controlplane", "cmd", "tools"}},
+	{"runtime/connector/pushed", []string{"runtime/connector/*"}},
+	{"runtime/connector/connectortest", nil},
+	{"runtime/connector/table", []string{"runtime/connector/*"}},
+	{"runtime/connector/servertest", []string{"runtime/connector/*/*test"}},
+	// The engine reaches connectors through the registry, and no connector knows another.
+	{"runtime/connector/*", []string{"cmd", "tools"}},
+	// The client library and the server share only what has a package of its own.
+	{"controlplane/client", []string{"cmd/nervix-cli", "tools"}},
+	{"controlplane/resource", []string{"controlplane/resource/contentcheck", "controlplane/resource/distribution", "controlplane/frontend", "controlplane/inspect", "cmd/nervix-server", "tools"}},
+	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
+	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
+}
+
+// trespass returns why guarded forbids an import; empty when it does not.
+func trespass(importer, imported string) string {
+	for _, rule := range guarded {
+		root := match(rule.pattern, imported)
+		if root == "" {
+			continue
+		}
+		if match(rule.pattern, importer) == root || slices.ContainsFunc(rule.importers, func(p string) bool { return match(p, importer) != "" }) {
+			return ""
+		}
+		return "it is for " + strings.Join(append([]string{"tests"}, rule.importers...), ", ") + " only"
+	}
+	return ""
+}
+
+// match returns the package, or the one above it, that fits a pattern; empty when none does.
+func match(pattern, name string) string {
+	for ; name != "."; name = path.Dir(name) {
+		if fits, _ := path.Match("nervix/"+pattern, name); fits {
+			return name
+		}
+	}
+	return ""
+}
+
+type listed struct {
+	ImportPath   string
+	Imports      []string
+	Deps         []string
+	TestImports  []string
+	XTestImports []string
+}
+
+func TestImportRules(t *testing.T) {
+	for _, p := range list(t) {
+		layer := layerOf(p.ImportPath)
+		for _, imported := range p.Imports {
+			if fault := cmp.Or(breach(layer, imported), trespass(p.ImportPath, imported)); fault != "" {
+				t.Errorf("%s imports %s: %s", p.ImportPath, imported, fault)
+			}
+		}
+		if layer != "runtime" {
+			continue
+		}
+		for _, dependency := range p.Deps {
+			if slices.ContainsFunc(models, func(m string) bool { return dependency == m || strings.HasPrefix(dependency, m+"/") }) {
+				t.Errorf("%s depends on %s: the data plane sees no Model", p.ImportPath, dependency)
+			}
+		}
+		for _, imported := range slices.Concat(p.TestImports, p.XTestImports) {
+			if to := layerOf(imported); to == "controlplane" || to == "grammar" {
+				t.Errorf("the tests of %s import %s: the data plane is tested without the layers above it", p.ImportPath, imported)
+			}
+		}
+	}
+}
+
+func breach(layer, imported string) string {
+	to := layerOf(imported)
+	if to == "" || to == layer {
+		return ""
+	}
+	permitted, known := allowed[layer]
+	switch {
+	case !known:
+		return "the layer " + layer + " is not in the table of allowed imports"
+	case !slices.Contains(permitted, to):
+		return layer + " may import " + strings.Join(append([]string{"nothing handwritten"}, permitted...), ", ")
+	}
+	return ""
+}
+
+func layerOf(path string) string {
+	rest, inside := strings.CutPrefix(path, "nervix/")
+	if !inside {
+		return ""
+	}
+	layer, _, _ := strings.Cut(rest, "/")
+	return layer
+}
+
+func list(t *testing.T) []listed {
+	t.Helper()
+	output, err := exec.CommandContext(t.Context(), "go", "list", "-deps=false", "-json=ImportPath,Imports,Deps,TestImports,XTestImports", "nervix/...").Output()
+	if err != nil {
+		var failed *exec.ExitError
+		if errors.As(err, &failed) {
+			t.Fatalf("go list: %s", failed.Stderr)
+		}
+		t.Fatal(err)
+	}
+	var packages []listed
+	for decoder := json.NewDecoder(strings.NewReader(string(output))); ; {
+		var p listed
+		if err := decoder.Decode(&p); errors.Is(err, io.EOF) {
+			break
+		} else if err != nil {
+			t.Fatal(err)
+		}
+		packages = append(packages, p)
+	}
+	if len(packages) < 20 {
+		t.Fatalf("go list gave only %d packages", len(packages))
+	}
+	return packages
+}
+
+// The table itself: what it must refuse whatever the module holds at present.
+func TestTableRefusesUpwardEdges(t *testing.T) {
+	for _, edge := range [][2]string{
+		{"generated", "nervix/runtime/batch"},
+		{"grammar", "nervix/controlplane/registry"},
+		{"grammar", "nervix/runtime/batch"},
+		{"runtime", "nervix/grammar"},
+		{"runtime", "nervix/controlplane/state"},
+		{"controlplane", "nervix/cmd/nervix-server"},
+		{"unknown", "nervix/generated/model"},
+	} {
+		if breach(edge[0], edge[1]) == "" {
+			t.Errorf("%s may import %s", edge[0], edge[1])
+		}
+	}
+	for _, edge := range [][2]string{{"controlplane", "nervix/grammar"}, {"runtime", "nervix/generated/revision"}, {"runtime", "nervix/runtime/ack"}, {"generated", "fmt"}} {
+		if fault := breach(edge[0], edge[1]); fault != "" {
+			t.Errorf("%s may not import %s: %s", edge[0], edge[1], fault)
+		}
+	}
+}
+
+func TestTableGuardsEdgesInsideALayer(t *testing.T) {
+	for edge, permitted := range map[[2]string]bool{
+		{"runtime/node", "runtime/connector/kafka"}:               false,
+		{"runtime/execution", "runtime/connector/future/wire"}:    false,
+		{"runtime/connector/nats", "runtime/connector/kafka"}:     false,
+		{"runtime/connector/nats", "runtime/node"}:                false,
+		{"cmd/nervix-server", "runtime/connector/connectortest"}:  false,
+		{"runtime/node", "runtime/connector"}:                     true,
+		{"runtime/connector/nats", "runtime/connector/clienttls"}: true,
+		{"runtime/connector/nats", "runtime/connector/nats/wire"}: true,
+		{"cmd/nervix-server", "runtime/connector/kafka"}:          true,
+	} {
+		if fault := trespass("nervix/"+edge[0], "nervix/"+edge[1]); (fault == "") != permitted {
+			t.Errorf("%s imports %s: permitted is %t, the fault is %q", edge[0], edge[1], permitted, fault)
+		}
+	}
+}

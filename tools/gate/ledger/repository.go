@@ -1,0 +1,94 @@
+package ledger
+
+import (
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Repository is what the source files say about tests and requirements.
+type Repository struct {
+	// Tests holds the Go tests and scenarios under the names that ledgers use.
+	Tests map[string]Test
+	// Cited holds each requirement id with a file that cites it.
+	Cited map[string]string
+}
+
+// Test is a Go test or a scenario.
+type Test struct{ StartsCluster bool }
+
+var (
+	sourceFile     = regexp.MustCompile(`\.(go|yaml|md|tsv|txtar|fbs|capnp|g4|nspl)$|/testdata/[^.]+$`)
+	requirementID  = regexp.MustCompile(`\b(CC|CP|EP|IC|SC)-\d+\b`)
+	testName       = regexp.MustCompile(`^(Test|Fuzz|Benchmark)`)
+	clusterCommand = regexp.MustCompile(`(?m)^cluster start\b`)
+)
+
+// simulators are the functions that run the shipped part of several nodes in one process, by package.
+var simulators = map[string][]string{
+	"tools/test/simulation":              {"simulate", "simulateOn", "trio"},
+	"runtime/interconnect":               {"simulate", "simulateOn", "eitherWay"},
+	"controlplane/cluster/rafttransport": {"pair"},
+	"controlplane/cluster/gossip":        {"newWorld"},
+	"controlplane/fleet":                 {"simulate", "eachSeed"},
+	"runtime/forward":                    {"simulate", "calm"},
+}
+
+// Scan reads the source files of a repository.
+func Scan(root fs.FS) (Repository, error) {
+	r := Repository{Tests: map[string]Test{}, Cited: map[string]string{}}
+	return r, fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && (strings.HasPrefix(entry.Name(), ".") && name != "." || entry.Name() == "node_modules"):
+			return fs.SkipDir
+		case !entry.Type().IsRegular() || !sourceFile.MatchString(name):
+			return nil
+		}
+		text, err := fs.ReadFile(root, name)
+		if err != nil {
+			return err
+		}
+		for _, id := range requirementID.FindAll(text, -1) {
+			r.Cited[string(id)] = name
+		}
+		switch {
+		case strings.HasSuffix(name, ".txtar"):
+			r.Tests[name] = Test{StartsCluster: clusterCommand.Match(text)}
+		case strings.HasSuffix(name, "_test.go") && !strings.Contains(name, "/testdata/"):
+			return r.addGoTests(name, text)
+		}
+		return nil
+	})
+}
+
+func (r Repository) addGoTests(name string, text []byte) error {
+	file, err := parser.ParseFile(token.NewFileSet(), name, text, parser.SkipObjectResolution)
+	if err != nil {
+		return err
+	}
+	for _, declaration := range file.Decls {
+		function, isFunction := declaration.(*ast.FuncDecl)
+		if isFunction && function.Recv == nil && testName.MatchString(function.Name.Name) {
+			r.Tests[path.Dir(name)+"."+function.Name.Name] = Test{StartsCluster: calls(function, append([]string{"startCluster"}, simulators[path.Dir(name)]...))}
+		}
+	}
+	return nil
+}
+
+func calls(function *ast.FuncDecl, names []string) bool {
+	for node := range ast.Preorder(function) {
+		if call, isCall := node.(*ast.CallExpr); isCall {
+			if called, isName := call.Fun.(*ast.Ident); isName && slices.Contains(names, called.Name) {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,163 @@
+package scenario
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"nervix/runtime/net/certificate/certificatetest"
+)
+
+// reader is somebody who follows a page in a folder of their own. Commands run as they stand: the environment and the
+// configuration of curl lead the default ports to free ones, and output is translated back.
+type reader struct {
+	t           *testing.T
+	folder      string
+	environment []string
+	// ports has the addresses of the page's server; the page itself starts it.
+	ports     *process
+	defaults  *strings.Replacer
+	terminals []terminal
+	// code is the exit code of the last command, until the page has shown it.
+	code int
+}
+
+// terminal is a command that goes on while later ones run.
+type terminal struct{ command, shown, output string }
+
+func newReader(t *testing.T) *reader {
+	folder := t.TempDir()
+	p, err := newProcess("page", folder, nil, nil)
+	require.NoError(t, err)
+	programs, err := filepath.Abs(binaries)
+	require.NoError(t, err)
+	r := &reader{
+		t: t, folder: folder, ports: p,
+		environment: []string{
+			"HOME=" + folder, "PATH=" + programs + string(filepath.ListSeparator) + os.Getenv("PATH"),
+			"NERVIX_ADDRESS=" + p.session, "NERVIX_GRPC_LISTEN=" + p.session, "NERVIX_HTTP_LISTEN=" + p.intake,
+			"NERVIX_HTTPS_LISTEN=" + p.secure, "NERVIX_OBSERVABILITY_LISTEN=" + p.observability,
+		},
+		defaults: strings.NewReplacer(p.session, "127.0.0.1:47391", p.intake, "127.0.0.1:8080",
+			p.secure, "127.0.0.1:8443", p.observability, "127.0.0.1:47392"),
+	}
+	r.save(".curlrc", fmt.Sprintf("connect-to = \"::%s\"\n", p.intake))
+	// A reader has a clone, and a certificate of their own.
+	for _, name := range []string{"tools/demo/orders.nspl", "tools/demo/orders_test.yaml"} {
+		r.save(name, textOf(t, name))
+	}
+	authority, _ := certificatetest.Mounted(t)
+	bundle, err := authority.Issue("orders.example.com")
+	require.NoError(t, err)
+	r.save("certs/tls.crt", string(bundle.Chain))
+	r.save("certs/tls.key", string(bundle.Key))
+	return r
+}
+
+func (r *reader) save(name, text string) {
+	path := filepath.Join(r.folder, name)
+	require.NoError(r.t, os.MkdirAll(filepath.Dir(path), 0o700))
+	require.NoError(r.t, os.WriteFile(path, []byte(text), 0o600))
+}
+
+// console runs the commands of a block, each of which is followed by its output.
+func (r *reader) console(text string) {
+	require.True(r.t, strings.HasPrefix(text, "$ "), "the block begins with no command:\n%s", text)
+	for _, step := range regexp.MustCompile(`(?m)^\$ `).Split(text, -1)[1:] {
+		command := regexp.MustCompile(`^(.*\\\n)*.*\n`).FindString(step)
+		r.enter(strings.TrimSpace(command), step[len(command):])
+	}
+	require.Zero(r.t, r.code, "the last command failed:\n%s", text)
+}
+
+func (r *reader) enter(command, shown string) {
+	if command == "echo $?" {
+		require.Equal(r.t, shown, strconv.Itoa(r.code)+"\n")
+		r.code = 0
+		return
+	}
+	require.Zero(r.t, r.code, "the command before this one failed: %s", command)
+	if _, err := exec.LookPath("curl"); err != nil && strings.HasPrefix(command, "curl ") {
+		r.t.Skip("curl is not installed")
+	}
+	switch {
+	case command == "nervix-server":
+		r.open(command, shown)
+		require.Eventually(r.t, func() bool {
+			status, _, _ := fetch(r.t.Context(), "http://"+r.ports.observability+"/readyz")
+			return status == http.StatusOK
+		}, patience, glance, "the server is not ready")
+	case strings.Contains(command, " subscribe "):
+		require.NoError(r.t, r.ports.subscribed(func() error { r.open(command, shown); return nil }))
+	default:
+		ctx, cancel := context.WithTimeout(r.t.Context(), patience)
+		defer cancel()
+		output, err := r.shell(ctx, command).CombinedOutput()
+		r.code = exitCode(err)
+		r.compare(r.t, command, shown, string(output))
+		r.t.Logf("$ %s\n%s", command, output)
+	}
+}
+
+func (r *reader) shell(ctx context.Context, command string) *exec.Cmd {
+	shell := exec.CommandContext(ctx, "sh", "-c", command)
+	shell.Dir, shell.Env, shell.WaitDelay = r.folder, r.environment, endPatience
+	return shell
+}
+
+// open starts a command that runs until the test ends. Its standard error is a log, which pages do not show.
+func (r *reader) open(command, shown string) {
+	output := filepath.Join(r.folder, fmt.Sprintf("terminal-%d", len(r.terminals)))
+	shell := r.shell(r.t.Context(), fmt.Sprintf("exec %s > %s", command, filepath.Base(output)))
+	var log strings.Builder
+	shell.Stderr = &log
+	require.NoError(r.t, shell.Start())
+	r.t.Cleanup(func() {
+		// The end of the test's context has killed it.
+		_ = shell.Wait()
+		if r.t.Failed() {
+			r.t.Logf("$ %s\n%s", command, &log)
+		}
+	})
+	r.terminals = append(r.terminals, terminal{command, shown, output})
+}
+
+// awaitTerminals waits until the commands that go on have written what the page shows.
+func (r *reader) awaitTerminals() {
+	for _, open := range r.terminals {
+		require.EventuallyWithT(r.t, func(t *assert.CollectT) {
+			output, err := os.ReadFile(open.output)
+			require.NoError(t, err)
+			r.compare(t, open.command, open.shown, string(output))
+		}, awaitPatience, glance)
+	}
+}
+
+func (r *reader) compare(t assert.TestingT, command, shown, output string) {
+	if output = r.defaults.Replace(output); !fits(shown, output) {
+		t.Errorf("$ %s\nthe page shows:\n%sit gave:\n%s", command, shown, output)
+	}
+}
+
+// fits tells whether an output is what a page shows. There, a line … stands for any lines, and … within a line for any text.
+func fits(shown, output string) bool {
+	var pattern strings.Builder
+	for line := range strings.Lines(shown) {
+		if line == "…\n" {
+			pattern.WriteString(`(.*\n)*`)
+		} else {
+			pattern.WriteString(strings.ReplaceAll(regexp.QuoteMeta(line), "…", ".*"))
+		}
+	}
+	return regexp.MustCompile("^" + pattern.String() + "$").MatchString(output)
+}

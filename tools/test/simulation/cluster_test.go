@@ -1,0 +1,220 @@
+package simulation_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/cluster"
+	"nervix/controlplane/cluster/rafttransport"
+	"nervix/controlplane/consensus"
+	"nervix/generated/failure"
+)
+
+func trio(t *testing.T, test func(w *world, leader, b, c *machine)) {
+	simulate(t, func(w *world) {
+		all := w.form("a", "b", "c")
+		i := slices.Index(all, w.leader(all...))
+		test(w, all[i], all[(i+1)%3], all[(i+2)%3])
+	})
+}
+
+func TestNobodyFoundsUnasked(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.machine("a"), w.machine("b", "a:1")
+		a.start()
+		b.start()
+		time.Sleep(20 * time.Second)
+		require.True(w, a.sees(b).Live)
+		require.Zero(w, a.status().LastIndex+b.status().LastIndex)
+	})
+}
+
+func TestNextLeaderHasEveryCommand(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		a.propose("x")
+		a.crash()
+		crashed := time.Now()
+		next := w.leader(b, c)
+		next.propose("y")
+		w.Log("the next command was taken after", time.Since(crashed))
+		require.Equal(w, []string{"x", "y"}, next.state.read().commands)
+	})
+}
+
+func TestWholeRestartNeedsNoSeeds(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		a.propose("x")
+		before := a.status().Membership
+		for _, m := range w.machines {
+			m.crash()
+			m.seeds = []string{"nowhere:1"}
+		}
+		w.repair()
+		require.Equal(w, before, w.agree(a, b, c).status().Membership)
+		require.Equal(w, []string{"x"}, c.state.read().commands)
+	})
+}
+
+func TestWipedFounderReplacesItsFormerSelf(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		commands := slices.Repeat([]string{strings.Repeat("x", 10_000)}, 50)
+		a.propose(commands...)
+		before := a.status()
+		a.wipe()
+		a.found = true
+		a.start()
+		w.agree(a, b, c)
+		require.NotEqual(w, before.Self, a.status().Self)
+		require.Equal(w, before.Membership.Birth, a.status().Membership.Birth)
+		require.True(w, slices.Equal(commands, a.state.read().commands))
+		require.Positive(w, w.snapshots.Load())
+	})
+}
+
+func TestWipedNodeMakesNoQuorum(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		c.crash()
+		a.propose("only on a and b")
+		a.crash()
+		b.wipe()
+		b.start()
+		c.start()
+		time.Sleep(30 * time.Second)
+		require.Zero(w, c.status().Leader)
+		a.start()
+		require.Equal(w, []string{"only on a and b"}, w.agree(a, b, c).state.read().commands)
+	})
+}
+
+func TestClustersOfDifferentBirthsStayApart(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.form("a")[0], w.form("b")[0]
+		b.crash()
+		b.seeds = []string{"a:1"}
+		b.start()
+		w.machine("c", "a:1", "b:1").start()
+		time.Sleep(20 * time.Second)
+		require.Zero(w, a.sees(b))
+		require.Zero(w, b.sees(a))
+		require.Equal(w, 3, len(a.status().Membership.Members)+len(b.status().Membership.Members), "c joins one of them")
+		require.Contains(w, w.log.String(), (&failure.ForeignCluster{Node: "a"}).Error())
+	})
+}
+
+func TestStoreOfOneNodeGrowsIntoACluster(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.machine("a"), w.machine("b", "a:1")
+		self := consensus.Member{ID: consensus.MemberIDOf("a"), Node: "a"}
+		alone, err := consensus.Open(w.Context(), consensus.Config{Self: self, Dir: "/consensus", FS: a.disk, StateMachine: a.state, Bootstrap: true})
+		require.NoError(w, err)
+		w.until("it leads", func() bool { return alone.Status().Established })
+		_, err = alone.Propose(w.Context(), []byte("x"))
+		require.NoError(w, err)
+		require.NoError(w, alone.Close())
+		w.repair()
+		w.agree(a, b)
+		require.Equal(w, self.ID, a.status().Self)
+		require.Equal(w, []string{"x"}, b.state.read().commands)
+	})
+}
+
+func TestVoterMovesToAnotherEndpoint(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		before := a.status()
+		b.crash()
+		b.host = "elsewhere"
+		b.start()
+		after := w.agree(a, b, c).status()
+		require.Equal(w, before.Membership.Voters, after.Membership.Voters)
+		require.Equal(w, before.LastIndex+1, after.LastIndex)
+	})
+}
+
+func TestRemovedProcessStaysOutUntilItStartsAgain(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		remove := func(node string) error { return a.running.Load().Remove(w.Context(), node) }
+		require.ErrorIs(w, remove(a.name), failure.CodeLiveNode)
+		require.ErrorIs(w, remove(c.name), failure.CodeLiveNode)
+		require.ErrorIs(w, remove("stranger"), failure.CodeMembershipRefused)
+		c.toAll(w.Cut)
+		w.until("unavailable", func() bool { return !a.sees(c).Available })
+		require.NoError(w, remove(c.name))
+		a.crash()
+		b.crash()
+		w.repair()
+		w.until("heard again", func() bool { return a.sees(c).Available && b.sees(c).Available })
+		time.Sleep(20 * time.Second)
+		w.agree(a, b)
+		c.crash()
+		c.start()
+		w.agree(a, b, c)
+	})
+}
+
+func TestReplacedProcessEnds(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		older := c.running.Swap(nil)
+		defer w.stop(older)
+		c.wipe()
+		c.host = "twin"
+		c.start()
+		w.until("it ends", func() bool { return older.Err() != nil })
+		<-older.Done()
+		require.ErrorIs(w, older.Err(), failure.CodeProcessReplaced)
+		w.agree(a, b, c)
+	})
+}
+
+func TestPeerWhoseNameIsGoneIsLiveAndUnavailable(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		healthy := func() bool { return a.sees(c).Health.Outcome == cluster.Healthy && a.sees(c).Available }
+		w.until("healthy", healthy)
+		w.Resolvable(c.host, false)
+		c.toAll(w.Reset)
+		took := w.until("unavailable", func() bool { return !a.sees(c).Available })
+		require.InDelta(w, 12, took.Seconds(), 2.1)
+		require.True(w, a.sees(c).Live)
+		require.True(w, a.sees(b).Available)
+		w.repair()
+		w.until("healthy again", healthy)
+	})
+}
+
+func TestLongPartitionHealsWithoutAnElection(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		term := a.status().Term
+		c.toAll(w.Cut)
+		a.propose("x")
+		time.Sleep(3 * time.Minute)
+		require.False(w, a.sees(c).Live)
+		require.True(w, a.sees(b).Live)
+		w.repair()
+		require.Equal(w, term, w.agree(a, b, c).status().Term)
+	})
+}
+
+func TestRotationUnderLoadFailsNoCommand(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		for i := range 150 {
+			if i%10 == 0 && i < 30 {
+				w.machines[i/10].rotate()
+			}
+			a.propose("x")
+			time.Sleep(100 * time.Millisecond)
+		}
+		require.Len(w, w.agree(a, b, c).state.read().commands, 150)
+	})
+}
+
+func TestLargestCommandIsReplicated(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		a.propose(strings.Repeat("x", rafttransport.MaxEntryBytes))
+		w.agree(a, b, c)
+		_, err := a.running.Load().Node().Propose(w.Context(), make([]byte, rafttransport.MaxEntryBytes+1))
+		require.ErrorIs(w, err, failure.CodeProposalTooLarge)
+	})
+}
