@@ -79,10 +79,13 @@ func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
 	files, err := filepath.Glob("../../generated/manual/*.md")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
-	for _, path := range append(files, "../../README.md", "../../tools/bench/README.md") {
+	for _, path := range append(files, "../../README.md") {
 		for _, link := range linksOf(t, path) {
 			name, anchor, anchored := strings.Cut(link, "#")
 			target := filepath.Join(filepath.Dir(path), name)
+			if name == "" {
+				target = path
+			}
 			require.FileExists(t, target, path)
 			if anchored {
 				require.Contains(t, anchorsOf(t, target), anchor, "%s links to %s", path, link)

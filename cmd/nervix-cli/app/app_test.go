@@ -443,7 +443,7 @@ func TestNoticesGoToStandardErrorUnlessQuiet(t *testing.T) {
 }
 
 func TestEveryExitCodeIsDocumented(t *testing.T) {
-	page, err := os.ReadFile("../README.md")
+	page, err := os.ReadFile("../../../spec/manual/client.md")
 	require.NoError(t, err)
 	help := (&console{t: t}).run("--help").out
 	for _, description := range failure.All() {

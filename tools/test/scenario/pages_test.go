@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -12,6 +13,11 @@ import (
 
 // repository is the root of the module.
 const repository = "../../.."
+
+// fragmentary are the pages whose blocks are no whole examples.
+var fragmentary = []string{
+	"access", "benchmarks", "client", "cluster", "endpoints", "event-time", "files", "installing", "kafka", "limits", "store", "testing", "upgrading",
+}
 
 // block is a fenced block of a page.
 type block struct {
@@ -52,7 +58,9 @@ func TestPages(t *testing.T) {
 	require.NotEmpty(t, sources)
 	paths := []string{"README.md"}
 	for _, source := range sources {
-		paths = append(paths, "generated/manual/"+filepath.Base(source))
+		if name := filepath.Base(source); !slices.Contains(fragmentary, strings.TrimSuffix(name, ".md")) {
+			paths = append(paths, "generated/manual/"+name)
+		}
 	}
 	for _, path := range paths {
 		t.Run(filepath.Base(path), func(t *testing.T) {
@@ -115,7 +123,7 @@ func requireTarget(t *testing.T, target string) {
 
 // The README runs the file.
 func TestPageOnTestingShowsTheTestOfTheDemo(t *testing.T) {
-	example := blocksOf(t, textOf(t, "cmd/nervix-cli/graphtest/README.md"))[0]
+	example := blocksOf(t, textOf(t, "generated/manual/testing.md"))[0]
 	require.Equal(t, textOf(t, "tools/demo/orders_test.yaml"), example.text)
 }
 
