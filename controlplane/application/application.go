@@ -17,6 +17,7 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 )
 
 // Application applies the domains of the committed state to the runtime of this node.
@@ -86,11 +87,11 @@ func (a *Application) domain(name string) *applied {
 // with failure.PlanningFailed or failure.BuildFailed, and may then be repeated. Widened tells that a change
 // could not be applied in place, so that the domain was rebuilt. A domain that does not exist is removed.
 func (a *Application) Prepare(ctx context.Context, name string) (widened bool, err error) {
-	return a.PrepareFrom(ctx, nil, name)
+	return a.PrepareFrom(ctx, pause.Alone, nil, name)
 }
 
 // PrepareFrom is Prepare for the view on which the cluster nodes have agreed; nil stands for the present one.
-func (a *Application) PrepareFrom(ctx context.Context, view *state.View, name string) (widened bool, err error) {
+func (a *Application) PrepareFrom(ctx context.Context, barrier pause.Barrier, view *state.View, name string) (widened bool, err error) {
 	d := a.domain(name)
 	select {
 	case d.turn <- struct{}{}:
@@ -104,16 +105,16 @@ func (a *Application) PrepareFrom(ctx context.Context, view *state.View, name st
 	committed, dropped := view.Domain(name)
 	defer func() { a.note(d, dropped == nil, err) }()
 	if dropped != nil {
-		return false, a.remove(ctx, name, d)
+		return false, a.remove(ctx, barrier, name, d)
 	}
-	if err := a.claim(ctx, d, committed.Record); err != nil {
+	if err := a.claim(ctx, barrier, d, committed.Record); err != nil {
 		return false, err
 	}
 	desired, delta, err := plan(d, committed, view.Revision, a.host.Node() != "")
 	if err != nil {
 		return false, err
 	}
-	outcome, err := a.host.Prepare(ctx, desired, delta, view.Forced(committed)...)
+	outcome, err := a.host.Prepare(ctx, barrier, desired, delta, view.Forced(committed)...)
 	if outcome.Rebuilt {
 		a.log.Warn("a change was widened to a rebuild of the domain", "domain", name, "cause", outcome.Cause)
 	}
@@ -146,8 +147,8 @@ func (a *Application) Installation(name string) (tried bool, failure error) {
 }
 
 // remove ends all that this node holds under the name of a dropped domain.
-func (a *Application) remove(ctx context.Context, name string, d *applied) error {
-	err := a.host.Remove(ctx, name)
+func (a *Application) remove(ctx context.Context, barrier pause.Barrier, name string, d *applied) error {
+	err := a.host.Remove(ctx, barrier, name)
 	if err == nil {
 		d.born, d.schedule, d.revision = nil, nil, nil
 	}
@@ -155,12 +156,12 @@ func (a *Application) remove(ctx context.Context, name string, d *applied) error
 }
 
 // claim removes what a dropped namesake has left here. This node may have missed the DROP, or died during it.
-func (a *Application) claim(ctx context.Context, d *applied, domain *record.Domain) error {
+func (a *Application) claim(ctx context.Context, barrier pause.Barrier, d *applied, domain *record.Domain) error {
 	if d.born != nil {
 		if *d.born == domain.Born {
 			return nil
 		}
-		if err := a.remove(ctx, domain.Name, d); err != nil {
+		if err := a.remove(ctx, barrier, domain.Name, d); err != nil {
 			return err
 		}
 	}

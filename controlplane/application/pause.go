@@ -13,7 +13,7 @@ import (
 // The lease ends at the deadline of the drain (CP-412). A change that is installed after it drains once more.
 func (a *Application) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
 	scope := change.Pause(domain)
-	return a.host.Engage(ctx, id, scope, a.host.DrainLimit(scope))
+	return a.host.Engage(ctx, pause.Alone, id, scope, a.host.DrainLimit(scope))
 }
 
 // Status returns what the participants know of a pause.

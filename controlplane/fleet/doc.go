@@ -19,7 +19,7 @@
 // asked again until it is done, so a lost connection costs nothing.
 //
 // Nodes meet within a duty: each waits until all have come as far, and learns whether any was busy. The first meeting
-// makes sure that all are there and see the same state of the domain. The others pace a drain; see execution.Company.
+// makes sure that all are there and see the same state of the domain. The others pace a drain; see pause.Barrier.
 // A domain has one order with meetings at a time. A node whose leader has changed finishes without meetings.
 //
 // Main types: Fleet, Config.

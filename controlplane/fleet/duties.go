@@ -8,9 +8,9 @@ import (
 
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/machine"
 	"nervix/generated/message"
 	"nervix/generated/record"
-	"nervix/runtime/execution"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/pause"
 )
@@ -27,7 +27,7 @@ type slot struct {
 	duty   message.Duty
 }
 
-// duty is the work of this node on one order. It implements execution.Company.
+// duty is the work of this node on one order. It implements pause.Barrier.
 type duty struct {
 	term, number uint64
 	domain       string
@@ -55,16 +55,16 @@ func (d *duty) update(change func()) {
 	d.changed = make(chan struct{})
 }
 
-// Meet implements execution.Company.
-func (d *duty) Meet(ctx context.Context, busy bool) bool {
+// Wait implements pause.Barrier.
+func (d *duty) Wait(ctx context.Context, _ machine.DrainState, busy bool) bool {
 	if anyBusy, met := d.meet(ctx, busy); met {
 		return anyBusy
 	}
 	return busy
 }
 
-// Parted implements execution.Company.
-func (d *duty) Parted() bool {
+// Detached implements pause.Barrier.
+func (d *duty) Detached() bool {
 	select {
 	case <-d.alone:
 		return true
@@ -73,7 +73,7 @@ func (d *duty) Parted() bool {
 	}
 }
 
-// CountsOn implements execution.Company. It reads the latest schedule, because a failover may come during a drain.
+// CountsOn implements pause.Barrier. It reads the latest schedule, because a failover may come during a drain.
 func (d *duty) CountsOn(node string) bool {
 	committed, dropped := d.view().Domain(d.domain)
 	return dropped == nil && committed.Running() && slices.ContainsFunc(committed.Record.Nodes, func(n record.ScheduledNode) bool {
@@ -228,15 +228,14 @@ func (f *Fleet) perform(ctx context.Context, d *duty, order *message.Order) (_ m
 	if anyDiffers, met := d.meet(ctx, differs); differs || anyDiffers || !met {
 		return message.StageStale, false, nil
 	}
-	ctx = execution.InCompany(ctx, d)
 	if order.Duty == message.DutyEngage {
 		p := &order.Pause
 		scope := pause.Scope{Domain: order.Domain, Purpose: pause.Alteration, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced}
-		err = app.Host().Engage(ctx, d.pause, scope, app.Host().DrainLimit(scope))
+		err = app.Host().Engage(ctx, d, d.pause, scope, app.Host().DrainLimit(scope))
 		return stageOf(ctx), false, err
 	}
 	err = f.commands.Attempt(ctx, order.Domain, func() (err error) {
-		widened, err = app.PrepareFrom(ctx, view, order.Domain)
+		widened, err = app.PrepareFrom(ctx, d, view, order.Domain)
 		return err
 	})
 	return stageOf(ctx), widened, err

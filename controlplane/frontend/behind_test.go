@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
+	"nervix/runtime/pause"
 )
 
 // lagging is a log whose next read barrier does what a test says first.
@@ -80,7 +81,7 @@ func TestReadOfTheRuntimeWaitsForItsExecution(t *testing.T) {
 	c := connect(t, sessions)
 	must(t, c, "CREATE DOMAIN d;")
 	must(t, c, declarations)
-	require.NoError(t, server.Application.Host().Remove(t.Context(), "d"))
+	require.NoError(t, server.Application.Host().Remove(t.Context(), pause.Alone, "d"))
 	// The first look finds no execution, and the barrier of the second one brings it.
 	second := func() error {
 		_, err := server.Application.Prepare(t.Context(), "d")

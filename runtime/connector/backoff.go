@@ -1,7 +1,6 @@
 package connector
 
 import (
-	"context"
 	"time"
 
 	"nervix/generated/revision"
@@ -34,15 +33,3 @@ func (b *Backoff) Next() time.Duration {
 
 // Reset starts again after a success.
 func (b *Backoff) Reset() { b.next = time.Duration(b.retry.Backoff) }
-
-// Pause waits; it reports false when the context ended first.
-func Pause(ctx context.Context, delay time.Duration) bool {
-	timer := time.NewTimer(delay)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
-}

@@ -29,15 +29,6 @@ func TestBackoffDoublesAndStartsAgain(t *testing.T) {
 	require.Equal(t, 30*time.Second, fallback.Next())
 }
 
-func TestPauseEndsWithTheContext(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
-		defer cancel()
-		require.True(t, Pause(ctx, 900*time.Millisecond))
-		require.False(t, Pause(ctx, time.Hour))
-	})
-}
-
 func TestSettings(t *testing.T) {
 	settings := SettingsOf(&revision.Client{Name: "c", Settings: []revision.Setting{
 		{Key: "Addr", Value: "first"}, {Key: "addr", Value: "second"}, {Key: "blank", Value: " "},

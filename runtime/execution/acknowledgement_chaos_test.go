@@ -12,6 +12,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // stateless is a graph whose nodes keep no rows, so that every record can be brought through, whatever
@@ -180,11 +181,11 @@ func (r *rig) admission(ctx context.Context, source int) (connector.Admission, e
 func (r *rig) restart(t require.TestingT, g *graph) {
 	stopped := g.revision()
 	stopped.Mode, stopped.SourceDigest = revision.BuildModePassive, []byte{2}
-	_, err := r.host.Prepare(context.Background(), stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Lifecycle{Mode: revision.BuildModePassive}})
+	_, err := r.host.Prepare(context.Background(), pause.Alone, stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Lifecycle{Mode: revision.BuildModePassive}})
 	require.NoError(t, err)
 	again := g.revision()
 	again.SourceDigest, again.StartVersion = []byte{3}, 2
-	_, err = r.host.Prepare(context.Background(), again, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
+	_, err = r.host.Prepare(context.Background(), pause.Alone, again, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
 	require.NoError(t, err)
 	require.NoError(t, r.host.Activate(context.Background(), "shop"))
 }

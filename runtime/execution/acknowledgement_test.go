@@ -12,10 +12,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"nervix/generated/machine"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // scripted is the sink of one emitter: it rejects rows as the graph says, and confirms nothing in its
@@ -99,7 +101,7 @@ func newRig(t require.TestingT, g *graph) *rig {
 		},
 	})
 	ctx := context.Background()
-	_, err = r.host.Prepare(ctx, g.revision(), &revision.ExecutionDelta{Change: &revision.Install{}})
+	_, err = r.host.Prepare(ctx, pause.Alone, g.revision(), &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.NoError(t, err)
 	require.NoError(t, r.host.Activate(ctx, "shop"))
 	return r
@@ -120,7 +122,7 @@ func (r *rig) calm(t require.TestingT) {
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	d := r.host.Domain("shop")
-	d.drain(ctx)
+	d.drain(ctx, pause.Alone, machine.DrainStatePausing)
 	require.NoError(t, ctx.Err())
 }
 

@@ -23,9 +23,9 @@ func (k *keptState) backlogged(desired *revision.ExecutionRevision) (ingestors [
 	if desired.Mode != revision.BuildModeRunning {
 		return nil
 	}
+	l := newLayout(k.saved.config.Peers, desired)
 	for i := range desired.Nodes {
-		place := &desired.Nodes[i].Placement
-		here := k.saved.config.Peers == nil || place.EveryNode || place.Primary == k.saved.config.Node
+		here := l.runs(desired.Nodes[i].Identity)
 		if plan, is := desired.Nodes[i].Plan.(*revision.Ingestor); is && here && driver.UseSource(plan.Source).Backlog {
 			ingestors = append(ingestors, desired.Nodes[i].Identity)
 		}

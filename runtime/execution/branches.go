@@ -46,7 +46,7 @@ func (d *Domain) expireBranches(ctx context.Context) {
 
 // expire is branch.Registry.Expire for a branch that other cluster nodes may ingest too.
 func (d *Domain) expire(ctx context.Context, s *Snapshot, registry *branch.Registry, now int64) ([]branch.Eviction, time.Duration) {
-	if s.layout == nil {
+	if len(s.layout.others()) == 0 {
 		return registry.Expire(now)
 	}
 	keys, more := registry.Idle(now, questionBytes)

@@ -14,6 +14,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // rest lets the rows of a bubble go as far as they can.
@@ -37,7 +38,7 @@ func (b *bench) inPlace(r *revision.ExecutionRevision, change revision.Change) {
 	ctx, cancel := context.WithTimeout(b.t.Context(), time.Second)
 	defer cancel()
 	r.SourceDigest = []byte{2}
-	outcome, err := b.host.Prepare(ctx, r, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: change})
+	outcome, err := b.host.Prepare(ctx, pause.Alone, r, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: change})
 	require.NoError(b.t, err)
 	require.NoError(b.t, outcome.Cause)
 	require.NoError(b.t, ctx.Err())

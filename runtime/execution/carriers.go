@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
 	"nervix/runtime/relay"
 )
 
@@ -50,14 +51,14 @@ func (c carriers) without(others carriers) []*node.Task {
 // carry returns the carriers of a revision. Those of the present one stay where their channel does, so that a change
 // keeps the order and the queues of the relays that it does not touch.
 func (d *Domain) carry(env *node.Environment, l *layout, present carriers) carriers {
-	if l == nil || env.Revision.Mode != revision.BuildModeRunning {
+	if env.Revision.Mode != revision.BuildModeRunning {
 		return carriers{}
 	}
 	port, next := d.config.Peers.port, carriers{map[forward.Channel]*node.Outlet{}, map[forward.Channel]*node.Inlet{}}
 	out, in := l.channels()
 	for c := range out {
 		if next.outlets[c] = present.outlets[c]; next.outlets[c] == nil {
-			next.outlets[c] = node.NewOutlet(env, port, c, func() bool { return d.isHurried(c.Peer) })
+			next.outlets[c] = node.NewOutlet(env, port, c, func() bool { return d.skipsWait(c.Peer) })
 		}
 		next.outlets[c].Serve(l.needsBehind(c.Relay))
 	}
@@ -80,7 +81,7 @@ func (d *Domain) run(tasks []*node.Task) {
 	for _, task := range tasks {
 		task.Attach()
 	}
-	if s.layout != nil && s.Revision.Mode == revision.BuildModeRunning {
+	if s.Revision.Mode == revision.BuildModeRunning {
 		d.route(s)
 		for _, inlet := range s.carriers.inlets {
 			inlet.Receiver.Listen() // an offer that finds the revision without its receiver is refused
@@ -136,33 +137,28 @@ func (d *Domain) copyStates(s *Snapshot) {
 	}
 }
 
-// haste is a drain that waits for the outlets. Its company is nil on a node that is alone.
-type haste struct{ company Company }
-
-// isHurried reports whether a drain lets the outlets to a node give up. It does not while only this node has lost that one.
-func (d *Domain) isHurried(peer string) bool {
-	h := d.haste.Load()
-	return h != nil && (h.company == nil || !d.config.Peers.port.Node(peer).Lost || !h.company.CountsOn(peer))
+// skipsWait reports whether the outlets to a node may give up instead of waiting for it, which only a drain allows.
+// They keep waiting for a node that seems lost from here while the schedule still places work on it.
+func (d *Domain) skipsWait(peer string) bool {
+	barrier := d.draining.Load()
+	return barrier != nil && (!d.config.Peers.port.Node(peer).Lost || !(*barrier).CountsOn(peer))
 }
 
-// hurry keeps outlets from waiting for lost nodes until the returned function is called.
-func (d *Domain) hurry(ctx context.Context) (done func()) {
-	company, _ := ctx.Value(companyKey{}).(Company)
-	d.haste.Store(&haste{company})
-	return func() { d.haste.Store(nil) }
+// beginDrain keeps outlets from waiting for lost nodes until the returned function is called.
+func (d *Domain) beginDrain(barrier pause.Barrier) (end func()) {
+	d.draining.Store(&barrier)
+	return func() { d.draining.Store(nil) }
 }
 
 // all lists the tasks of the graph, its carriers and those of its subscriptions.
 func (d *Domain) all() []*node.Task {
 	s := d.snapshot.Load()
-	if s.layout == nil {
-		return s.Tasks
-	}
 	return slices.Concat(s.Tasks, s.carriers.all(), d.views.tasks())
 }
 
-// shutInlets stops the admission of all batches from other nodes.
-func (d *Domain) shutInlets(ctx context.Context) {
+// withdraw stops the admission of all batches from other nodes.
+func (d *Domain) withdraw(ctx context.Context) {
+	d.config.Peers.port.Withdraw(d.revision.Domain)
 	for _, inlet := range slices.AppendSeq(d.views.inlets(), maps.Values(d.running.inlets)) {
 		_ = inlet.Receiver.Shut(ctx) // it is shut also when the wait ends
 	}

@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/pause"
 )
 
 // certified returns a revision that presents a version of a certificate.
@@ -45,12 +46,12 @@ func TestCertificatesArePresentedWhenPrepared(t *testing.T) {
 
 	stopped := *second
 	stopped.Mode, stopped.SourceDigest = revision.BuildModePassive, []byte{3}
-	_, err = b.host.Prepare(t.Context(), &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
+	_, err = b.host.Prepare(t.Context(), pause.Alone, &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
 	require.NoError(t, err)
 	calls, presented = b.intake.take()
 	require.Equal(t, []string{"withdraw", "present"}, calls)
 	require.Equal(t, second.Certificates, presented, "stopped domains present them too")
-	_, err = b.host.Prepare(t.Context(), &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{3}, Change: &revision.Teardown{}})
+	_, err = b.host.Prepare(t.Context(), pause.Alone, &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{3}, Change: &revision.Teardown{}})
 	require.NoError(t, err)
 	_, presented = b.intake.take()
 	require.Empty(t, presented)

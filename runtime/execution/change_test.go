@@ -13,6 +13,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // passing is the junction of most tests.
@@ -30,7 +31,7 @@ func (b *bench) unique(flush *revision.Flush) *revision.ExecutionRevision {
 // apply prepares a revision that follows the digest {1}.
 func (b *bench) apply(r *revision.ExecutionRevision, change revision.Change, force ...string) (Outcome, error) {
 	r.SourceDigest = []byte{2}
-	return b.host.Prepare(b.t.Context(), r, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, DesiredDigest: []byte{2}, Change: change}, force...)
+	return b.host.Prepare(b.t.Context(), pause.Alone, r, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, DesiredDigest: []byte{2}, Change: change}, force...)
 }
 
 // A running domain keeps its revision and owns one task for every node but relays (EP-047).
@@ -71,7 +72,7 @@ func TestUnchangedRevisionIsAdopted(t *testing.T) {
 	before := b.host.Domain("shop").Snapshot()
 	next := r.Clone()
 	next.ClusterRevision++
-	_, err := b.host.Prepare(t.Context(), next, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Unchanged{}})
+	_, err := b.host.Prepare(t.Context(), pause.Alone, next, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Unchanged{}})
 	require.NoError(t, err)
 	after := b.host.Domain("shop").Snapshot()
 	require.Same(t, next, after.Revision)
@@ -89,7 +90,7 @@ func TestForeignPredecessorIsRebuilt(t *testing.T) {
 	before := b.host.Domain("shop")
 	next := r.Clone()
 	next.SourceDigest = []byte{3}
-	outcome, err := b.host.Prepare(t.Context(), next, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Dynamic{}})
+	outcome, err := b.host.Prepare(t.Context(), pause.Alone, next, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Dynamic{}})
 	require.NoError(t, err)
 	require.False(t, outcome.Rebuilt, "nothing narrower was tried")
 	after := b.host.Domain("shop")
@@ -224,7 +225,7 @@ func TestSnapshotsAreComplete(t *testing.T) {
 		next := b.passing([]string{"two", "one"}[i%2])
 		old := d.Snapshot().Revision.Nodes[2].Identity
 		next.SourceDigest = []byte{digest + 1}
-		outcome, err := b.host.Prepare(t.Context(), next, &revision.ExecutionDelta{PredecessorDigest: []byte{digest}, Change: &revision.EntitySwap{
+		outcome, err := b.host.Prepare(t.Context(), pause.Alone, next, &revision.ExecutionDelta{PredecessorDigest: []byte{digest}, Change: &revision.EntitySwap{
 			Added: []revision.Identity{next.Nodes[2].Identity}, Removed: []revision.Identity{old}, GateRelays: []string{"in", "out"},
 		}})
 		require.NoError(t, err)
@@ -253,7 +254,7 @@ func TestActivationWaitsForEverySource(t *testing.T) {
 		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return source, nil },
 	}
 	r := b.passing("pass")
-	_, err := b.host.Prepare(t.Context(), r, &revision.ExecutionDelta{Change: &revision.Install{}})
+	_, err := b.host.Prepare(t.Context(), pause.Alone, r, &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.NoError(t, err)
 	impatient, cancel := context.WithTimeout(t.Context(), 20*time.Millisecond)
 	defer cancel()

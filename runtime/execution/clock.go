@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"nervix/runtime/clock"
-	"nervix/runtime/connector"
 	"nervix/runtime/report"
 )
 
@@ -16,7 +15,7 @@ func (d *Domain) watchClock(ctx context.Context) {
 		return
 	}
 	for paced.Now() < paced.End() {
-		if !connector.Pause(ctx, min(paced.Until(paced.End()), time.Hour)) {
+		if !clock.Sleep(ctx, min(paced.Until(paced.End()), time.Hour)) {
 			return
 		}
 	}

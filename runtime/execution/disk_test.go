@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 	"nervix/runtime/store/database/databasetest"
 	"nervix/runtime/store/nodestate"
 )
@@ -79,7 +80,7 @@ func TestKeysAreSavedDuringAnExchange(t *testing.T) {
 	b.await("a try", func(_ []string, calls int) bool { return calls > 0 })
 	swap := exchange(r.Nodes[2], "in")
 	swap.Removed = []revision.Identity{leaving.Identity}
-	outcome, err := b.host.Prepare(t.Context(), unique(revision.AckModeSequential), &revision.ExecutionDelta{PredecessorDigest: r.SourceDigest, Change: swap})
+	outcome, err := b.host.Prepare(t.Context(), pause.Alone, unique(revision.AckModeSequential), &revision.ExecutionDelta{PredecessorDigest: r.SourceDigest, Change: swap})
 	require.NoError(t, err)
 	require.NoError(t, outcome.Cause)
 	require.NoError(t, attempt.Err(0))

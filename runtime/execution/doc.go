@@ -22,7 +22,7 @@
 // to the other hosts (placement.go). Outlets and inlets stand at their ends (carriers.go). Subscriptions to relays of
 // other hosts have channels of their own (views.go).
 //
-// A drain must empty the graph of all hosts. They run the same steps and meet between them (company.go). A failover only
+// A drain must empty the graph of all hosts. They run the same phases and wait at a pause.Barrier (drain.go). A failover only
 // adds tasks to the hosts that live, so it pauses nothing.
 //
 // # Replays

@@ -16,6 +16,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 )
@@ -24,7 +25,7 @@ import (
 // serialisation; readers use the snapshot.
 type Domain struct {
 	config   *Config
-	revision *revision.ExecutionRevision // guarded by slot.change; concurrent readers use snapshot
+	revision *revision.ExecutionRevision // guarded by slot.turn; concurrent readers use snapshot
 	layout   *layout                     // of the revision that is being installed, or was last; guarded like it
 	clock    clock.Clock
 	tracker  *ack.Tracker
@@ -35,9 +36,9 @@ type Domain struct {
 
 	running       carriers // those that are started
 	views         views
-	haste         atomic.Pointer[haste] // nil while no drain runs
-	paused        *entityPause          // the latest one; nil before the first
-	subscriptions *subscriptions        // outlive the domain
+	draining      atomic.Pointer[pause.Barrier] // nil while no drain runs
+	paused        *entityPause                  // the latest one; nil before the first
+	subscriptions *subscriptions                // outlive the domain
 	cancel        context.CancelFunc
 	upkeep        sync.WaitGroup
 	rescan        chan struct{} // branches may have been declared
@@ -105,9 +106,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		nodes: newNodes(), rescan: make(chan struct{}, 1), checkpointers: checkpointers{},
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
-	if config.Peers != nil {
-		d.views.port, d.views.outlets, d.views.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
-	}
+	d.views.port, d.views.outlets, d.views.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
 	if kept.summaries == nil {
 		kept.summaries = kept.saved.summaries()
 	}
@@ -140,7 +139,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snapshot) (*node.Environment, error) {
 	d.layout = newLayout(d.config.Peers, desired)
 	env := &node.Environment{
-		Clustered: d.layout != nil, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
+		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.evicted,
 		Flow: d.kept.summaries.flow, Replayed: d.config.replayed,
@@ -277,9 +276,7 @@ func (d *Domain) start() {
 	d.upkeep.Go(func() { d.keepAlive(ctx) })
 	d.upkeep.Go(func() { d.expireBranches(ctx) })
 	d.upkeep.Go(func() { d.watchClock(ctx) })
-	if d.layout != nil {
-		d.upkeep.Go(func() { d.watchSources(ctx) })
-	}
+	d.upkeep.Go(func() { d.watchSources(ctx) })
 }
 
 // startTasks runs tasks once all of them are consumers.
@@ -311,8 +308,6 @@ func (d *Domain) adopt(desired *revision.ExecutionRevision) {
 const (
 	// aliveCadence is how often pending work reports progress to its sources.
 	aliveCadence = 100 * time.Millisecond
-	// drainPoll is how often a drain looks at work that no flush hurries, such as a group in decoding.
-	drainPoll = 100 * time.Microsecond
 	// branchScan is the default of Config.BranchScan.
 	branchScan = 30 * time.Second
 )

@@ -17,6 +17,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // chain is a domain whose junctions are listed against the flow.
@@ -254,7 +255,7 @@ func TestClosedHostAppliesNothing(t *testing.T) {
 	b.host.Close(t.Context())
 	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Millisecond)
 	defer cancel()
-	_, err := b.host.Prepare(ctx, r, &revision.ExecutionDelta{Change: &revision.Install{}})
+	_, err := b.host.Prepare(ctx, pause.Alone, r, &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.ErrorIs(t, err, context.DeadlineExceeded)
 	require.ErrorIs(t, b.host.Activate(ctx, "shop"), context.DeadlineExceeded)
 	require.Nil(t, b.host.Domain("shop"))

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/pause"
 )
 
 func settled(t *testing.T, attempt interface {
@@ -157,7 +158,7 @@ func TestStopDrainsWhatWasAdmitted(t *testing.T) {
 	attempt := b.feed(`{"tenant":"a","amount":1}`, `{"tenant":"b","amount":2}`)
 	stopped := *r
 	stopped.Mode, stopped.SourceDigest = revision.BuildModePassive, []byte{2}
-	outcome, err := b.host.Prepare(t.Context(), &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Lifecycle{}})
+	outcome, err := b.host.Prepare(t.Context(), pause.Alone, &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Lifecycle{}})
 	require.NoError(t, err)
 	require.Zero(t, outcome.Abandoned)
 	settled(t, attempt)
@@ -173,9 +174,9 @@ func TestWindowStateSurvivesStop(t *testing.T) {
 	b.feed(`{"tenant":"a","amount":1}`)
 	stopped := *r
 	stopped.Mode, stopped.SourceDigest = revision.BuildModePassive, []byte{2}
-	_, err := b.host.Prepare(t.Context(), &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Lifecycle{}})
+	_, err := b.host.Prepare(t.Context(), pause.Alone, &stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Lifecycle{}})
 	require.NoError(t, err)
-	_, err = b.host.Prepare(t.Context(), r, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
+	_, err = b.host.Prepare(t.Context(), pause.Alone, r, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
 	require.NoError(t, err)
 	require.NoError(t, b.host.Activate(t.Context(), r.Domain))
 	b.feed(`{"tenant":"a","amount":2}`)
@@ -192,7 +193,7 @@ func TestEntitySwapKeepsTheRest(t *testing.T) {
 	next := base()
 	next.SourceDigest = []byte{2}
 	b.with(next, "unique", &revision.Deduplicator{Keys: tenantKeys(), KeyTypes: []datatype.Type{typed(datatype.KindI64)}, MaxTime: int64(time.Minute)}, route)
-	outcome, err := b.host.Prepare(t.Context(), next, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.EntitySwap{
+	outcome, err := b.host.Prepare(t.Context(), pause.Alone, next, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.EntitySwap{
 		Added: []revision.Identity{next.Nodes[2].Identity}, Removed: []revision.Identity{r.Nodes[2].Identity}, GateRelays: []string{"in"},
 	}})
 	require.NoError(t, err)

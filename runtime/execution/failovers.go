@@ -25,13 +25,10 @@ type failovers struct {
 
 // followOwners lets go of the state of nodes that run elsewhere now, and reports what has moved.
 func (k *keptState) followOwners(env *node.Environment, l *layout) {
-	if l == nil {
-		return
-	}
 	next, total := failovers{map[revision.Identity]uint64{}, map[revision.Identity]int{}}, 0
 	blank := k.failovers.counts == nil && env.Revision.Mode == revision.BuildModeRunning && k.saved.blank()
-	for i := range env.Revision.Nodes {
-		planned := &env.Revision.Nodes[i]
+	for i := range l.placed {
+		planned := &l.placed[i]
 		identity := planned.Identity
 		next.counts[identity] = planned.Placement.Failovers
 		if count, known := k.failovers.counts[identity]; l.runs(identity) {

@@ -102,7 +102,7 @@ func TestForcedEmitterHandsItsInputRowsOver(t *testing.T) {
 				}
 				b.run(r)
 				attempts := b.jam()
-				require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, 10*time.Second))
+				require.NoError(t, b.host.Engage(t.Context(), pause.Alone, forcing, forcedScope, 10*time.Second))
 				time.Sleep(c.wait)
 				h := b.replaceSink()
 				require.GreaterOrEqual(t, h.Rows, c.least, "the rest waits at the gate")
@@ -120,7 +120,7 @@ func TestForcedEmitterGoesOnWhenItsCoordinatorVanishes(t *testing.T) {
 		attempts := b.jam()
 		scope := forcedScope
 		scope.Relays = []string{"in", "out"}
-		require.NoError(t, b.host.Engage(t.Context(), forcing, scope, time.Second))
+		require.NoError(t, b.host.Engage(t.Context(), pause.Alone, forcing, scope, time.Second))
 		b.sink.fail(nil)
 		time.Sleep(2 * time.Second)
 		require.Equal(t, pause.Status{State: pause.Expired}, b.host.Status(forcing))
@@ -136,7 +136,7 @@ func TestForcedEmitterDropsOnlyRowsOfRemovedInputs(t *testing.T) {
 		plan.Detached = true
 		b.run(r)
 		attempts := b.jam()
-		require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+		require.NoError(t, b.host.Engage(t.Context(), pause.Alone, forcing, forcedScope, time.Minute))
 		require.Equal(t, "emitter 'sink' handed 6 record(s) to its successor; none was sent before; 6 of relays that it no longer reads were dropped",
 			b.replaceSink().String())
 		b.requireJamDelivered(attempts)
@@ -150,7 +150,7 @@ func TestHandedRowsOutliveTheirBranch(t *testing.T) {
 		b.run(b.tenantsOnly())
 		attempt := b.feed(`{"tenant":"a","amount":0}`)
 		time.Sleep(2 * time.Minute)
-		require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+		require.NoError(t, b.host.Engage(t.Context(), pause.Alone, forcing, forcedScope, time.Minute))
 		require.Equal(t, 1, b.replaceSink().Rows)
 		b.requireJamDelivered([]connector.Attempt{attempt})
 	})
@@ -159,7 +159,7 @@ func TestHandedRowsOutliveTheirBranch(t *testing.T) {
 func TestForceIsRefusedInADomainPause(t *testing.T) {
 	b := newBench(t)
 	b.run(b.passing("pass"))
-	err := b.host.Engage(t.Context(), forcing, pause.Scope{Domain: "shop", Whole: true, Forced: []string{"sink"}}, time.Minute)
+	err := b.host.Engage(t.Context(), pause.Alone, forcing, pause.Scope{Domain: "shop", Whole: true, Forced: []string{"sink"}}, time.Minute)
 	require.ErrorIs(t, err, failure.CodeForceWithDomainPause)
 	require.Equal(t, pause.Failed, b.host.Status(forcing).State)
 }
@@ -174,7 +174,7 @@ func TestForcedRowsOutliveAFailedSwap(t *testing.T) {
 				b.opens(mute{})
 				b.run(r)
 				attempts := b.jam()
-				require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+				require.NoError(t, b.host.Engage(t.Context(), pause.Alone, forcing, forcedScope, time.Minute))
 				b.sink.fail(nil)
 				opened, began := 0, time.Now()
 				b.host.config.Connectors["NATS"] = connector.System{OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) {
@@ -216,7 +216,7 @@ func TestForcedSwapNeedsNoEngagedPause(t *testing.T) {
 		b.opens(mute{})
 		b.run(b.tenantsOnly())
 		attempts := b.jam()
-		require.NoError(t, b.host.Engage(t.Context(), forcing, forcedScope, time.Minute))
+		require.NoError(t, b.host.Engage(t.Context(), pause.Alone, forcing, forcedScope, time.Minute))
 		require.NoError(t, b.host.Release(t.Context(), forcing))
 		rest()
 		b.sink.fail(nil)

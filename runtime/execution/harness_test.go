@@ -61,7 +61,7 @@ func newBenchOn(t *testing.T, saved *nodestate.Store) *bench {
 
 func (b *bench) run(r *revision.ExecutionRevision) {
 	b.t.Helper()
-	_, err := b.host.Prepare(b.t.Context(), r, &revision.ExecutionDelta{Change: &revision.Install{}})
+	_, err := b.host.Prepare(b.t.Context(), pause.Alone, r, &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.NoError(b.t, err)
 	require.NoError(b.t, b.host.Activate(b.t.Context(), r.Domain))
 }
@@ -71,7 +71,7 @@ func (b *bench) engage(ctx context.Context, relays []string, whole bool) (releas
 	b.pauses++
 	id := pause.Identity{Node: "bench", Number: b.pauses}
 	release = func() { require.NoError(b.t, b.host.Release(context.Background(), id)) }
-	return release, b.host.Engage(ctx, id, pause.Scope{Domain: "shop", Relays: relays, Whole: whole}, 24*time.Hour)
+	return release, b.host.Engage(ctx, pause.Alone, id, pause.Scope{Domain: "shop", Relays: relays, Whole: whole}, 24*time.Hour)
 }
 
 type noEndpoints struct{}

@@ -56,7 +56,8 @@ type Config struct {
 	// SaveInterval is the longest time between a change of node state and its capture for the store.
 	// Default 1 s.
 	SaveInterval time.Duration
-	// Peers lead to the other cluster nodes. A host without them runs all nodes of its domains, whatever their placement.
+	// Peers lead to the other nodes. Default: there are none, and the host runs every step of its domains,
+	// whatever its placement.
 	Peers *Peers
 	// Wall is the wall clock. Default: that of the machine.
 	Wall clock.Wall
@@ -100,19 +101,20 @@ func NewHost(config Config) *Host {
 	if config.SaveInterval <= 0 {
 		config.SaveInterval = saveInterval
 	}
+	if config.Peers == nil {
+		config.Peers = noPeers(config.Node)
+	}
 	h := &Host{config: config, slots: map[string]*slot{}}
 	h.config.alarm = &h.alarm
 	h.pauses = pause.NewTable(h.drain)
 	h.overdue, h.abort = context.WithCancel(context.Background())
-	if config.Peers != nil {
-		config.Peers.host.Store(h)
-	}
+	config.Peers.host.Store(h)
 	return h
 }
 
 // Node returns the name of the cluster node if it has peers, and otherwise nothing.
 func (h *Host) Node() string {
-	if h.config.Peers == nil {
+	if h.config.Peers.port.Hub() == nil {
 		return ""
 	}
 	return h.config.Node
@@ -197,18 +199,18 @@ type Outcome struct {
 // revision fails it with failure.CertificateInstallation before anything of it is applied, and a
 // revision that is applied is presented already (CC-128). The emitters named by force are replaced without a drain,
 // whether or not their pause is still engaged.
-func (h *Host) Prepare(ctx context.Context, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta, force ...string) (Outcome, error) {
+func (h *Host) Prepare(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta, force ...string) (Outcome, error) {
 	var outcome Outcome
 	err := h.change(ctx, desired.Domain, func(ctx context.Context, s *slot) (err error) {
 		s.force = forced{force, func(handover pause.Handover) { h.pauses.Record(s.domain, handover) }}
 		defer func() { s.force = forced{} }()
-		outcome, err = h.prepare(ctx, s, desired, delta)
+		outcome, err = h.prepare(ctx, barrier, s, desired, delta)
 		return err
 	})
 	return outcome, err
 }
 
-func (h *Host) prepare(ctx context.Context, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
+func (h *Host) prepare(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
 	presented := desired
 	if _, ends := delta.Change.(*revision.Teardown); ends {
 		presented = &revision.ExecutionRevision{Domain: desired.Domain}
@@ -218,7 +220,7 @@ func (h *Host) prepare(ctx context.Context, s *slot, desired *revision.Execution
 		return Outcome{}, (&failure.CertificateInstallation{Node: h.config.Node, Domain: desired.Domain}).WithCause(err)
 	}
 	defer s.kept.announce(presented)()
-	outcome, err := h.apply(ctx, s, desired, delta)
+	outcome, err := h.apply(ctx, barrier, s, desired, delta)
 	if err == nil {
 		install()
 	}
@@ -226,59 +228,59 @@ func (h *Host) prepare(ctx context.Context, s *slot, desired *revision.Execution
 }
 
 // apply executes the instructions of a delta.
-func (h *Host) apply(ctx context.Context, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
+func (h *Host) apply(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
 	current := s.current
 	if _, ends := delta.Change.(*revision.Teardown); ends {
-		return h.teardown(ctx, s), nil
+		return h.teardown(ctx, barrier, s), nil
 	}
 	if current != nil && !bytes.Equal(delta.PredecessorDigest, current.revision.SourceDigest) {
 		// The delta was planned against another predecessor: only the complete revision counts.
-		return h.rebuild(ctx, s, desired)
+		return h.rebuild(ctx, barrier, s, desired)
 	}
 	if current.outcast(desired) {
-		return h.rebuild(ctx, s, desired) // no other node pauses for the tasks that it must give up
+		return h.rebuild(ctx, barrier, s, desired) // no other node pauses for the tasks that it must give up
 	}
 	switch change := delta.Change.(type) {
 	case *revision.Unchanged:
 		if current == nil {
-			return h.rebuild(ctx, s, desired)
+			return h.rebuild(ctx, barrier, s, desired)
 		}
 		current.adopt(desired)
 		return Outcome{}, nil
 	case *revision.Dynamic:
-		return h.narrow(ctx, s, desired, func() error {
+		return h.narrow(ctx, barrier, s, desired, func() error {
 			nodes := make([]revision.Identity, len(change.Nodes))
 			for i := range change.Nodes {
 				nodes[i] = change.Nodes[i].Node
 			}
-			return current.change(ctx, desired, revision.EntitySwap{Dynamic: nodes}, s.force)
+			return current.change(ctx, barrier, desired, revision.EntitySwap{Dynamic: nodes}, s.force)
 		})
 	case *revision.EntitySwap:
-		return h.narrow(ctx, s, desired, func() error { return current.change(ctx, desired, *change, s.force) })
+		return h.narrow(ctx, barrier, s, desired, func() error { return current.change(ctx, barrier, desired, *change, s.force) })
 	}
-	return h.rebuild(ctx, s, desired)
+	return h.rebuild(ctx, barrier, s, desired)
 }
 
 // narrow tries a change of a running domain in place and widens it to a rebuild of the same
 // revision when that fails. Definitions of a stopped domain are simply rebuilt.
-func (h *Host) narrow(ctx context.Context, s *slot, desired *revision.ExecutionRevision, change func() error) (Outcome, error) {
+func (h *Host) narrow(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision, change func() error) (Outcome, error) {
 	current := s.current
 	if current == nil || current.revision.Mode != revision.BuildModeRunning || desired.Mode != revision.BuildModeRunning {
-		return h.rebuild(ctx, s, desired)
+		return h.rebuild(ctx, barrier, s, desired)
 	}
 	failed := change()
 	if failed == nil {
 		return Outcome{}, nil
 	}
-	outcome, err := h.rebuild(InCompany(ctx, nil), s, desired) // the other nodes may have succeeded, and go on
+	outcome, err := h.rebuild(ctx, pause.Alone, s, desired) // the other nodes may have succeeded, and go on
 	outcome.Rebuilt, outcome.Cause = true, failed
 	return outcome, err
 }
 
 // rebuild ends the current execution and builds the desired revision in full.
-func (h *Host) rebuild(ctx context.Context, s *slot, desired *revision.ExecutionRevision) (Outcome, error) {
+func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision) (Outcome, error) {
 	outcast := s.current.outcast(desired)
-	outcome := h.end(ctx, s, desired.Mode != revision.BuildModeRunning)
+	outcome := h.end(ctx, barrier, s, desired.Mode != revision.BuildModeRunning)
 	if outcast {
 		for name := range s.kept.relays {
 			s.kept.forgetRelay(name) // it has missed rows, and may have some that no owner has
@@ -295,8 +297,8 @@ func (h *Host) rebuild(ctx context.Context, s *slot, desired *revision.Execution
 	return outcome, nil
 }
 
-func (h *Host) teardown(ctx context.Context, s *slot) Outcome {
-	outcome := h.end(ctx, s, true)
+func (h *Host) teardown(ctx context.Context, barrier pause.Barrier, s *slot) Outcome {
+	outcome := h.end(ctx, barrier, s, true)
 	s.subscriptions.close()
 	s.kept.forgetAll()
 	s.kept = newKeptState(s.kept.saved)
@@ -305,15 +307,15 @@ func (h *Host) teardown(ctx context.Context, s *slot) Outcome {
 }
 
 // Remove ends a dropped domain with its subscriptions, certificates, series and saved state.
-func (h *Host) Remove(ctx context.Context, domain string) error {
-	_, err := h.Prepare(ctx, &revision.ExecutionRevision{Domain: domain}, &revision.ExecutionDelta{Domain: domain, Change: &revision.Teardown{}})
+func (h *Host) Remove(ctx context.Context, barrier pause.Barrier, domain string) error {
+	_, err := h.Prepare(ctx, barrier, &revision.ExecutionRevision{Domain: domain}, &revision.ExecutionDelta{Domain: domain, Change: &revision.Teardown{}})
 	forgetDomain(&h.config, domain)
 	return err
 }
 
 // end drains and stops the current execution. Its endpoints are withdrawn unless another
 // execution follows at once.
-func (h *Host) end(ctx context.Context, s *slot, withdraw bool) Outcome {
+func (h *Host) end(ctx context.Context, barrier pause.Barrier, s *slot, withdraw bool) Outcome {
 	if s.current == nil {
 		return Outcome{}
 	}
@@ -322,7 +324,7 @@ func (h *Host) end(ctx context.Context, s *slot, withdraw bool) Outcome {
 		reason = ErrDomainStopped
 		h.config.Endpoints.Replace(s.current.revision.Domain, nil)
 	}
-	abandoned := s.current.stop(ctx, h.config.DrainTimeout, reason, s.force)
+	abandoned := s.current.stop(ctx, barrier, h.config.DrainTimeout, reason, s.force)
 	h.publish(s, nil)
 	return Outcome{Abandoned: abandoned}
 }
@@ -363,7 +365,7 @@ func (h *Host) Close(ctx context.Context) int {
 		wait.Go(func() {
 			s.turn <- struct{}{}
 			defer func() { <-s.turn }()
-			outcome := h.end(ctx, s, true)
+			outcome := h.end(ctx, pause.Alone, s, true)
 			s.subscriptions.close()
 			s.kept.forgetAll()
 			mu.Lock()

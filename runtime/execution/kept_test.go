@@ -7,13 +7,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/revision"
+	"nervix/runtime/pause"
 )
 
 // move applies a revision under the next digest.
 func (b *bench) move(from byte, r *revision.ExecutionRevision, change revision.Change) Outcome {
 	b.t.Helper()
 	r.SourceDigest = []byte{from + 1}
-	outcome, err := b.host.Prepare(b.t.Context(), r, &revision.ExecutionDelta{PredecessorDigest: []byte{from}, Change: change})
+	outcome, err := b.host.Prepare(b.t.Context(), pause.Alone, r, &revision.ExecutionDelta{PredecessorDigest: []byte{from}, Change: change})
 	require.NoError(b.t, err)
 	require.NoError(b.t, b.host.Activate(b.t.Context(), r.Domain))
 	return outcome

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/pause"
 )
 
 // shelf lends versions of one resource and counts what is taken.
@@ -52,7 +53,7 @@ func TestHashMapsOutliveExecutions(t *testing.T) {
 		if current := b.host.Domain("shop"); current != nil {
 			delta.PredecessorDigest = current.revision.SourceDigest
 		}
-		_, err := b.host.Prepare(t.Context(), r, delta)
+		_, err := b.host.Prepare(t.Context(), pause.Alone, r, delta)
 		return err
 	}
 	lookup := func(key string) string {

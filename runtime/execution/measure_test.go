@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/revision"
+	"nervix/runtime/pause"
 )
 
 // measured returns the series of a family as `label=value,…` with their values; histograms count.
@@ -77,7 +78,7 @@ func TestSeriesFollowTheGraphAndEndWithIt(t *testing.T) {
 
 	stopped := r.Clone()
 	stopped.Mode, stopped.SourceDigest, stopped.Nodes = revision.BuildModePassive, []byte{2}, nil
-	_, err := b.host.Prepare(t.Context(), stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Install{}})
+	_, err := b.host.Prepare(t.Context(), pause.Alone, stopped, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Install{}})
 	require.NoError(t, err)
 	require.Subset(t, []string{"nervix_branch_instances"}, b.exposed(), "nothing of what ran is left")
 }

@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // holds waits until the accounts satisfy a condition.
@@ -64,7 +65,7 @@ func TestReservationsFollowTheState(t *testing.T) {
 	b.feed(`{"tenant":"a","amount":2}`)
 	b.await("window", count(1))
 	b.holds("no window", func(held map[string]int64) bool { return held["state WINDOW_PROCESSOR sums"] == 0 })
-	_, err := b.host.Prepare(t.Context(), r, &revision.ExecutionDelta{PredecessorDigest: []byte{3}, Change: &revision.Teardown{}})
+	_, err := b.host.Prepare(t.Context(), pause.Alone, r, &revision.ExecutionDelta{PredecessorDigest: []byte{3}, Change: &revision.Teardown{}})
 	require.NoError(t, err)
 	require.Zero(t, b.budget.Reserved())
 }

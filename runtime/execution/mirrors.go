@@ -7,7 +7,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/generated/operation"
-	"nervix/runtime/connector"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/node"
 	"nervix/runtime/watermark"
@@ -19,9 +19,6 @@ type mirrors map[string]map[string]*watermark.Mirror
 
 // mirror tells the tasks of a snapshot their sources on all nodes, and returns the mirrors among those.
 func (s *Snapshot) mirror(present mirrors) mirrors {
-	if s.layout == nil {
-		return nil
-	}
 	next := mirrors{}
 	for _, f := range s.layout.flows {
 		found, runs := s.byID[f.identity]
@@ -58,7 +55,7 @@ func (m mirrors) take(present mirrors, host, ingestor string) *watermark.Mirror 
 
 // watchSources keeps the mirrors up to date.
 func (d *Domain) watchSources(ctx context.Context) {
-	for running := true; running; running = connector.Pause(ctx, node.MirrorInterval) {
+	for running := true; running; running = clock.Sleep(ctx, node.MirrorInterval) {
 		s := d.snapshot.Load()
 		var round sync.WaitGroup
 		for host, of := range s.mirrors {

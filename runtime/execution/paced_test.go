@@ -209,14 +209,14 @@ func TestPacedClockOutlivesRebuilds(t *testing.T) {
 
 		second := plan(2)
 		second.Clock = first.Clock
-		_, err := b.host.Prepare(t.Context(), second, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Rebuild{}})
+		_, err := b.host.Prepare(t.Context(), pause.Alone, second, &revision.ExecutionDelta{PredecessorDigest: []byte{1}, Change: &revision.Rebuild{}})
 		require.NoError(t, err)
 		require.NoError(t, b.host.Activate(t.Context(), "shop"))
 		require.Same(t, clock, b.host.Domain("shop").clock)
 
 		third := plan(3)
 		third.StartVersion = 2
-		_, err = b.host.Prepare(t.Context(), third, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
+		_, err = b.host.Prepare(t.Context(), pause.Alone, third, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Lifecycle{}})
 		require.NoError(t, err)
 		require.NoError(t, b.host.Activate(t.Context(), "shop"))
 		require.NotSame(t, clock, b.host.Domain("shop").clock)

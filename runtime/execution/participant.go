@@ -13,8 +13,8 @@ import (
 // Engage pauses a scope and returns once the affected work is drained; package pause has the rules.
 // After failure.DrainTimeout or failure.EntityDrainTimeout the old graph has resumed.
 // On a closed host the call ends with its context, like every change.
-func (h *Host) Engage(ctx context.Context, id pause.Identity, scope pause.Scope, lease time.Duration) error {
-	err := h.pauses.Engage(ctx, id, scope, lease)
+func (h *Host) Engage(ctx context.Context, barrier pause.Barrier, id pause.Identity, scope pause.Scope, lease time.Duration) error {
+	err := h.pauses.Engage(ctx, barrier, id, scope, lease)
 	if errors.Is(err, failure.CodePauseEnded) && h.Closed() {
 		<-ctx.Done()
 		return context.Cause(ctx)
@@ -42,9 +42,9 @@ func (h *Host) DrainLimit(scope pause.Scope) time.Duration {
 }
 
 // drain implements pause.Drain. It resumes in the domain's turn, so that no gate opens during an installation.
-func (h *Host) drain(ctx context.Context, scope pause.Scope) (resume func(), err error) {
+func (h *Host) drain(ctx context.Context, barrier pause.Barrier, scope pause.Scope) (resume func(), err error) {
 	err = h.change(ctx, scope.Domain, func(ctx context.Context, s *slot) error {
-		end, err := h.pause(ctx, s.current, scope)
+		end, err := h.pause(ctx, barrier, s.current, scope)
 		resume = func() {
 			s.turn <- struct{}{}
 			defer func() { <-s.turn }()
@@ -55,7 +55,7 @@ func (h *Host) drain(ctx context.Context, scope pause.Scope) (resume func(), err
 	return resume, err
 }
 
-func (h *Host) pause(ctx context.Context, d *Domain, scope pause.Scope) (resume func(), err error) {
+func (h *Host) pause(ctx context.Context, barrier pause.Barrier, d *Domain, scope pause.Scope) (resume func(), err error) {
 	if d == nil || d.revision.Mode != revision.BuildModeRunning {
 		return func() {}, nil
 	}
@@ -63,12 +63,12 @@ func (h *Host) pause(ctx context.Context, d *Domain, scope pause.Scope) (resume 
 	defer cancel()
 	switch {
 	case !scope.Whole:
-		resume, err = d.pause(drain, scope.Relays, scope.Forced)
+		resume, err = d.pause(drain, barrier, scope.Relays, scope.Forced)
 	case len(scope.Forced) > 0:
 		// Acknowledgements end with their execution, and a rebuild may change the schema of the rows.
 		return nil, &failure.ForceWithDomainPause{Domain: scope.Domain, Emitter: scope.Forced[0]}
 	default:
-		resume, err = d.pauseAll(drain)
+		resume, err = d.pauseAll(drain, barrier)
 	}
 	if err != nil {
 		resume()

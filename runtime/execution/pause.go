@@ -6,18 +6,22 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"nervix/generated/machine"
+	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
 )
 
 // pauseAll holds every ingestor and drains the graph. Timers stand still, so that it stays empty until its rebuild.
-func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
+func (d *Domain) pauseAll(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
 	held := make([]*node.Ingestor, 0, len(d.ingestors))
 	for _, ingestor := range d.ingestors {
 		held = append(held, ingestor)
 	}
-	defer d.hurry(ctx)()
+	defer d.beginDrain(barrier)()
 	release := holdAll(held, metric.HoldDomainPause)
 	tasks := d.snapshot.Load().Tasks
 	thaw := during(tasks, (*node.Task).Freeze)
@@ -32,7 +36,7 @@ func (d *Domain) pauseAll(ctx context.Context) (resume func(), err error) {
 	if err != nil {
 		return resume, err
 	}
-	d.drain(ctx)
+	d.drain(ctx, barrier, machine.DrainStatePausing)
 	return resume, ctx.Err()
 }
 
@@ -51,10 +55,10 @@ func (p *entityPause) covers(relays []string) bool {
 // pause holds what feeds the relays and closes their gates. A swap takes over the pause that was engaged for it:
 // a second drain would wait for nodes that have come to the closed gates since, with rows of inputs that stay open.
 // Forced emitters take rows without publishing them, so that the backlog in front of them drains.
-func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume func(), err error) {
+func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, forced []string) (resume func(), err error) {
 	covered := d.paused != nil && d.paused.covers(relays)
 	// The pause may have ended on some nodes only. Those that drain again need the others open.
-	if len(relays) > 0 && together(ctx, !covered) {
+	if len(relays) > 0 && barrier.Wait(ctx, machine.DrainStateCheckingGates, !covered) {
 		covered = false
 	}
 	if covered {
@@ -64,7 +68,7 @@ func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume fun
 		d.paused.end()
 	}
 	if len(relays) > 0 {
-		defer d.hurry(ctx)()
+		defer d.beginDrain(barrier)()
 	}
 	current := d.snapshot.Load()
 	feeding := d.feeding(current, relays)
@@ -90,19 +94,19 @@ func (d *Domain) pause(ctx context.Context, relays, forced []string) (resume fun
 	if d.paused = p; err != nil {
 		return p.end, err
 	}
-	return p.end, d.closeGates(ctx, current, feeding, relays)
+	return p.end, closeGates(ctx, barrier, current, feeding, relays)
 }
 
 // closeGates closes the gates of relays in the order of the flow. Behind each closed gate the consumers
 // finish what they hold before the next gate closes, so that nothing waits at a gate downstream.
-func (d *Domain) closeGates(ctx context.Context, current *Snapshot, feeding []*node.Ingestor, relays []string) error {
+func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, feeding []*node.Ingestor, relays []string) error {
 	// What the held ingestors have taken leaves while the gates are open. Behind a closed gate it would
 	// wait for the end of the pause, which waits for it when such an ingestor is exchanged.
 	sources := make([]*node.Task, len(feeding))
 	for i, ingestor := range feeding {
 		sources[i] = ingestor.Task
 	}
-	d.empty(ctx, sources)
+	empty(ctx, sources)
 	if err := ctx.Err(); err != nil {
 		return err
 	}
@@ -112,7 +116,7 @@ func (d *Domain) closeGates(ctx context.Context, current *Snapshot, feeding []*n
 			return err
 		}
 		if crossing[name] {
-			if err := closeAcross(ctx, current, name); err != nil {
+			if err := closeAcross(ctx, barrier, current, name); err != nil {
 				return err
 			}
 		}
@@ -122,7 +126,7 @@ func (d *Domain) closeGates(ctx context.Context, current *Snapshot, feeding []*n
 		}
 	}
 	if len(crossing) > 0 && len(relays) > 0 {
-		together(ctx, false) // no node goes on while another still drains
+		barrier.Wait(ctx, machine.DrainStateGatesClosed, false) // no node goes on while another still drains
 	}
 	return nil
 }
@@ -168,6 +172,44 @@ func holdAll(ingestors []*node.Ingestor, hold string) (release func()) {
 	return func() {
 		for _, ingestor := range ingestors {
 			ingestor.Release(hold)
+		}
+	}
+}
+
+// closeAcross empties and shuts the channels of a relay whose gate is closed. A batch takes two at most: the producers
+// of all nodes finish first, and then the owner.
+func closeAcross(ctx context.Context, barrier pause.Barrier, s *Snapshot, name string) error {
+	of := func(role message.Role) func(forward.Channel) bool {
+		return func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
+	}
+	outlets, inlets := carriers{outlets: s.carriers.outlets}, carriers{inlets: s.carriers.inlets}
+	phases := []machine.DrainState{machine.DrainStateFlushingProducers, machine.DrainStateFlushingOwner}
+	for i, role := range []message.Role{message.RoleProduced, message.RoleRouted} {
+		if err := flush(ctx, outlets.tasks(of(role))); err != nil {
+			return err
+		}
+		barrier.Wait(ctx, phases[i], false)
+		for c, inlet := range s.carriers.inlets {
+			if !of(role)(c) {
+				continue
+			}
+			if err := inlet.Receiver.Shut(ctx); err != nil {
+				return err
+			}
+		}
+		if err := flush(ctx, inlets.tasks(of(role))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// open ends the pause of a relay.
+func (s *Snapshot) open(name string) {
+	s.Relays[name].Gate().Open()
+	for c, inlet := range s.carriers.inlets {
+		if c.Relay == name {
+			inlet.Receiver.Open()
 		}
 	}
 }

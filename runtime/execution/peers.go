@@ -16,16 +16,23 @@ import (
 	"nervix/runtime/interconnect"
 )
 
-// Peers joins the hosts of a process, one after the other, to those of the other cluster nodes. It answers what their
+// Peers joins the host of a process to those of the other nodes. It answers what their
 // tasks ask beside the batches. No answer waits for the turn of a domain.
 type Peers struct {
 	port *forward.Port
 	host atomic.Pointer[Host]
+	// placed returns the steps of a revision whose placement counts. All others run here.
+	placed func(*revision.ExecutionRevision) []revision.Node
+}
+
+// noPeers leads nowhere. The placements of a revision may name other nodes all the same, so none of them counts.
+func noPeers(self string) *Peers {
+	return &Peers{port: forward.Unconnected(self), placed: func(*revision.ExecutionRevision) []revision.Node { return nil }}
 }
 
 // NewPeers serves on the hub of a port.
 func NewPeers(port *forward.Port) (*Peers, error) {
-	p, hub := &Peers{port: port}, port.Hub()
+	p, hub := &Peers{port: port, placed: func(r *revision.ExecutionRevision) []revision.Node { return r.Nodes }}, port.Hub()
 	port.OnWatchers(func(domain string) {
 		if d, err := p.running(domain); err == nil {
 			d.views.review()
@@ -116,7 +123,7 @@ func (p *Peers) ingestions(_ context.Context, _ interconnect.Peer, question *mes
 func (p *Peers) flush(ctx context.Context, _ interconnect.Peer, subject *message.Subject) (*message.Moves, error) {
 	answer := &message.Moves{}
 	if d, err := p.running(subject.Domain); err == nil {
-		answer.Count, _ = d.flushOnce(ctx)
+		answer.Count, _ = flushRound(ctx, d.all())
 	}
 	return answer, nil
 }

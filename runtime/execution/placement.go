@@ -11,12 +11,15 @@ import (
 )
 
 // layout is where the parts of a revision run, as one cluster node sees it. Every node derives the same channels from
-// the same revision. A nil layout is that of a host without peers, which runs everything.
+// the same revision. A layout with one host has no channels.
 type layout struct {
 	self   string
 	domain string
 	owners map[string]string // of the relays
 	hosts  map[revision.Identity][]string
+	// placed are the steps that follow a placement, and shared those of them that every listener runs.
+	placed []revision.Node
+	shared map[revision.Identity]bool
 	flows  []flow
 	needs  map[revision.Identity]node.Needs
 	// producers and consumers are the flows at each relay. Readers of its state are not listed.
@@ -24,17 +27,22 @@ type layout struct {
 }
 
 func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
-	if peers == nil {
-		return nil
-	}
 	l := &layout{
 		self: peers.port.Self(), domain: desired.Domain, flows: (&Snapshot{Revision: desired}).flows(), owners: map[string]string{},
 		hosts: map[revision.Identity][]string{}, needs: map[revision.Identity]node.Needs{},
+		placed: peers.placed(desired), shared: map[revision.Identity]bool{},
 		producers: map[string][]*flow{}, consumers: map[string][]*flow{},
+	}
+	for i := range desired.Relays {
+		l.owners[desired.Relays[i].Name] = l.self
 	}
 	for i := range desired.Nodes {
 		planned := &desired.Nodes[i]
-		l.hosts[planned.Identity], l.needs[planned.Identity] = planned.Placement.Listeners, node.NeedsOf(planned.Plan)
+		l.hosts[planned.Identity], l.needs[planned.Identity] = []string{l.self}, node.NeedsOf(planned.Plan)
+	}
+	for i := range l.placed {
+		planned := &l.placed[i]
+		l.hosts[planned.Identity], l.shared[planned.Identity] = planned.Placement.Listeners, planned.Placement.EveryNode
 		if !planned.Placement.EveryNode {
 			l.hosts[planned.Identity] = []string{planned.Placement.Primary}
 		}
@@ -59,11 +67,11 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 
 // runs reports whether a node of the graph runs here.
 func (l *layout) runs(identity revision.Identity) bool {
-	return l == nil || slices.Contains(l.hosts[identity], l.self)
+	return slices.Contains(l.hosts[identity], l.self)
 }
 
 // owns reports whether this node owns a relay.
-func (l *layout) owns(relay string) bool { return l == nil || l.owners[relay] == l.self }
+func (l *layout) owns(relay string) bool { return l.owners[relay] == l.self }
 
 // keepsState reports whether this node has the materialized state of a relay, or a copy of it.
 func (l *layout) keepsState(relay string) bool {
@@ -78,14 +86,14 @@ func (l *layout) keepsSaved(planned *revision.Node) bool {
 // outcast reports whether the cluster has taken this node for lost since the present revision, and given away a part
 // that it runs. That part may have come back meanwhile. The domain may be nil.
 func (d *Domain) outcast(desired *revision.ExecutionRevision) bool {
-	if d == nil || d.layout == nil {
+	if d == nil {
 		return false
 	}
 	failovers := map[revision.Identity]uint64{}
 	for i := range desired.Nodes {
 		failovers[desired.Nodes[i].Identity] = desired.Nodes[i].Placement.Failovers
 	}
-	return slices.ContainsFunc(d.revision.Nodes, func(n revision.Node) bool {
+	return slices.ContainsFunc(d.config.Peers.placed(d.revision), func(n revision.Node) bool {
 		return n.Placement.Primary == d.layout.self && failovers[n.Identity] > n.Placement.Failovers
 	})
 }
@@ -132,10 +140,8 @@ func (l *layout) channels() (out, in map[forward.Channel]bool) {
 // crossing returns the relays whose batches go from one cluster node to another.
 func (l *layout) crossing() map[string]bool {
 	relays := map[string]bool{}
-	if l != nil {
-		for e := range l.edges() {
-			relays[e.relay] = true
-		}
+	for e := range l.edges() {
+		relays[e.relay] = true
 	}
 	return relays
 }

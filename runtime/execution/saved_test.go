@@ -11,6 +11,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	"nervix/runtime/pause"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -251,7 +252,7 @@ func TestDroppedStateIsPurged(t *testing.T) {
 	places, err = b.host.config.Store.Places("shop")
 	require.NoError(t, err)
 	require.ElementsMatch(t, []nodestate.Place{{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}, {Domain: "shop", Kind: "summaries", Name: "all"}}, places)
-	_, err = b.host.Prepare(t.Context(), dropped, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Teardown{}})
+	_, err = b.host.Prepare(t.Context(), pause.Alone, dropped, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Teardown{}})
 	require.NoError(t, err)
 	places, err = b.host.config.Store.Places("shop")
 	require.NoError(t, err)

@@ -7,22 +7,23 @@ import (
 	"sync"
 	"time"
 
+	"nervix/generated/machine"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/connector"
 	"nervix/runtime/node"
+	"nervix/runtime/pause"
 )
 
 // stop closes the intake, drains and ends every task. It returns the number of source groups that
 // were still open; their records have been acknowledged negatively. Subscribers get what is
 // drained, unless they stall. A rebuild keeps the retained rows that no source delivers again,
 // and such rows of forced emitters.
-func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, force forced) int {
+func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.Duration, reason error, force forced) int {
 	drain, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	d.subscriptions.stopping.Store(true)
-	d.hurry(ctx)
+	d.beginDrain(barrier)
 	rebuilt := errors.Is(reason, ErrRebuilt)
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
@@ -37,7 +38,7 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, 
 	for name := range d.snapshot.Load().Relays {
 		d.snapshot.Load().open(name)
 	}
-	d.drainForGood(drain)
+	d.drainForGood(drain, barrier)
 	abandoned := d.tracker.Outstanding()
 	d.closeIntakes(true)
 	if d.cancel != nil {
@@ -64,28 +65,24 @@ func (d *Domain) stop(ctx context.Context, timeout time.Duration, reason error, 
 	return abandoned
 }
 
-// drainForGood empties a graph whose intakes are closed. Afterwards nothing comes from other cluster nodes.
-func (d *Domain) drainForGood(ctx context.Context) {
+// drainForGood empties a graph whose intakes are closed. Afterwards nothing comes from other nodes.
+func (d *Domain) drainForGood(ctx context.Context, barrier pause.Barrier) {
 	s := d.snapshot.Load()
-	clustered := s.layout != nil && s.Revision.Mode == revision.BuildModeRunning
-	_, _ = hold(ctx, s.Tasks) // a generator that cannot be held ends with its task
-	if !clustered {
-		ctx = InCompany(ctx, nil)
-	} else if !accompanied(ctx) {
-		d.depart(ctx)
-		d.config.Peers.port.Withdraw(s.Revision.Domain)
-		d.shutInlets(ctx)
+	if s.Revision.Mode != revision.BuildModeRunning {
+		return
 	}
-	d.drain(ctx)
+	_, _ = hold(ctx, s.Tasks) // a generator that cannot be held ends with its task
+	if barrier == pause.Alone {
+		d.depart(ctx)
+		d.withdraw(ctx)
+	}
+	d.drain(ctx, barrier, machine.DrainStateStopping)
 	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
 	during(s.Tasks, (*node.Task).Freeze)
-	d.drain(ctx)
+	d.drain(ctx, barrier, machine.DrainStateFreezing)
 	d.checkpointers.settle(ctx)
-	if clustered {
-		d.drain(ctx) // the last writes have settled rows of other nodes
-		d.config.Peers.port.Withdraw(s.Revision.Domain)
-		d.shutInlets(ctx)
-	}
+	d.drain(ctx, barrier, machine.DrainStateSettling)
+	d.withdraw(ctx)
 }
 
 // closeIntakes ends the sources side by side. Those that wait for acknowledgements admit nothing
@@ -110,37 +107,6 @@ func (n nodes) closeSinks(ctx context.Context, force forced) {
 	wait.Wait()
 }
 
-// drain empties all tasks; rows that wait for materialized state fail, as far as Yield says.
-func (d *Domain) drain(ctx context.Context) {
-	defer during(d.snapshot.Load().Tasks, (*node.Task).Yield)()
-	if accompanied(ctx) {
-		d.emptyTogether(ctx)
-		return
-	}
-	d.empty(ctx, slices.Concat(d.snapshot.Load().Tasks, d.running.all()))
-	_ = flush(ctx, d.views.tasks()) // a subscription may have ended
-}
-
-// empty flushes the tasks until nothing is queued or buffered, or the context ends; rows that wait for
-// materialized state stay. One look finds every task idle also when rows slip from the ones to the others
-// behind its back, so nothing may have moved since the flush began.
-func (d *Domain) empty(ctx context.Context, tasks []*node.Task) {
-	for ctx.Err() == nil {
-		before := moves(tasks)
-		if flush(ctx, tasks) != nil {
-			return
-		}
-		busy := slices.ContainsFunc(tasks, func(task *node.Task) bool { return !task.Idle() })
-		switch {
-		case moves(tasks) != before:
-		case busy:
-			connector.Pause(ctx, drainPoll)
-		default:
-			return
-		}
-	}
-}
-
 // during switches a mode of tasks on, such as Yield or Freeze, until the returned function is called.
 func during(tasks []*node.Task, treat func(*node.Task, bool)) (resume func()) {
 	for _, task := range tasks {
@@ -151,22 +117,4 @@ func during(tasks []*node.Task, treat func(*node.Task, bool)) (resume func()) {
 			treat(task, false)
 		}
 	}
-}
-
-func moves(tasks []*node.Task) uint64 {
-	total := uint64(0)
-	for _, task := range tasks {
-		total += task.Moves()
-	}
-	return total
-}
-
-// flush lets each task process and publish what it holds.
-func flush(ctx context.Context, tasks []*node.Task) error {
-	for _, task := range tasks {
-		if err := task.Flush(ctx); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -82,11 +82,9 @@ const watchLimit = 5 * time.Second
 // Subscribe attaches a subscriber to a relay. Rows come whenever the domain runs.
 func (h *Host) Subscribe(request Request, to Subscriber) (*Subscription, error) {
 	s := &Subscription{request: request, to: to, list: h.slot(request.Domain).subscriptions}
-	if s.unwatch = func() {}; h.config.Peers != nil {
-		ctx, cancel := context.WithTimeout(h.overdue, watchLimit)
-		defer cancel()
-		s.unwatch = h.config.Peers.port.Watch(ctx, request.Domain, request.Relay)
-	}
+	ctx, cancel := context.WithTimeout(h.overdue, watchLimit)
+	defer cancel()
+	s.unwatch = h.config.Peers.port.Watch(ctx, request.Domain, request.Relay)
 	if err := s.list.add(s); err != nil {
 		s.unwatch()
 		return nil, err

@@ -30,7 +30,7 @@ func (d *Domain) dynamic(desired *revision.ExecutionRevision, nodes []revision.I
 // listening lists the endpoints that a revision makes this node run or leave although no model changes.
 func (d *Domain) listening(desired *revision.ExecutionRevision) (gained, lost []revision.Identity) {
 	next := newLayout(d.config.Peers, desired)
-	for i := 0; next != nil && i < len(desired.Nodes); i++ {
+	for i := range desired.Nodes {
 		identity := desired.Nodes[i].Identity
 		switch _, known := d.snapshot.Load().layout.hosts[identity]; {
 		case !known || !desired.Nodes[i].Placement.EveryNode:
@@ -44,13 +44,13 @@ func (d *Domain) listening(desired *revision.ExecutionRevision) (gained, lost []
 }
 
 // change applies a delta in place.
-func (d *Domain) change(ctx context.Context, desired *revision.ExecutionRevision, change revision.EntitySwap, force forced) error {
+func (d *Domain) change(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change revision.EntitySwap, force forced) error {
 	gained, lost := d.listening(desired)
 	change.Added, change.Removed = slices.Concat(change.Added, gained), slices.Concat(change.Removed, lost)
 	if len(change.Added)+len(change.Changed)+len(change.Removed) == 0 {
 		return d.dynamic(desired, change.Dynamic)
 	}
-	return d.swap(ctx, desired, &change, force)
+	return d.swap(ctx, barrier, desired, &change, force)
 }
 
 // adoptNodes applies hot changes in place; some may be applied when it fails.
@@ -60,7 +60,7 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 		if planned.Identity.Kind == revision.NodeKindRelay || !slices.Contains(nodes, planned.Identity) {
 			continue
 		}
-		if !d.layout.runs(planned.Identity) || d.layout != nil && d.onlyListenersDiffer(planned) {
+		if !d.layout.runs(planned.Identity) || d.onlyListenersDiffer(planned) {
 			continue
 		}
 		applied, err := d.adoptNode(env, planned)
@@ -119,11 +119,11 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 // new nodes, lets the leaving ones finish what they hold, installs the new ones, publishes the
 // routing snapshot and opens the gates. With an error the domain must be rebuilt; it is still
 // complete then and can be drained, because no relay has lost a consumer.
-func (d *Domain) swap(ctx context.Context, desired *revision.ExecutionRevision, change *revision.EntitySwap, force forced) error {
+func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change *revision.EntitySwap, force forced) error {
 	drain, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
 	defer cancel()
 	current := d.snapshot.Load()
-	resume, err := d.pause(drain, change.GateRelays, force.emitters)
+	resume, err := d.pause(drain, barrier, change.GateRelays, force.emitters)
 	defer resume()
 	if err != nil {
 		return err
@@ -179,7 +179,7 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 	ctx, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
 	defer cancel()
 	tasks := d.tasksOf(leaving)
-	d.empty(ctx, tasks)
+	empty(ctx, tasks)
 	if err := ctx.Err(); err != nil {
 		return err
 	}

@@ -19,7 +19,7 @@ const viewedBranches = 4096
 // views carry the rows of relays to the subscriptions of other cluster nodes, and from the owners to those of this
 // one. They have channels of their own, so they come and go without a change of the domain.
 type views struct {
-	port *forward.Port // nil without peers
+	port *forward.Port
 
 	mu sync.Mutex
 	// s is nil before the domain runs and after it has ended.

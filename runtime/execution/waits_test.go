@@ -11,6 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/pause"
 )
 
 // aSecond is a context that ends before any timeout of a bench.
@@ -47,7 +48,7 @@ func TestSourceThatNeverStartsCanBeStopped(t *testing.T) {
 			OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return &slow{}, nil },
 		}
 		r := b.passing("pass")
-		_, err := b.host.Prepare(t.Context(), r, &revision.ExecutionDelta{Change: &revision.Install{}})
+		_, err := b.host.Prepare(t.Context(), pause.Alone, r, &revision.ExecutionDelta{Change: &revision.Install{}})
 		require.NoError(t, err)
 		activated := make(chan error, 1)
 		go func() { activated <- b.host.Activate(t.Context(), "shop") }()
@@ -63,7 +64,7 @@ func TestSinkThatNeverOpensFailsTheBuild(t *testing.T) {
 			<-ctx.Done()
 			return nil, ctx.Err()
 		}}
-		_, err := b.host.Prepare(t.Context(), b.passing("pass"), &revision.ExecutionDelta{Change: &revision.Install{}})
+		_, err := b.host.Prepare(t.Context(), pause.Alone, b.passing("pass"), &revision.ExecutionDelta{Change: &revision.Install{}})
 		require.ErrorIs(t, err, failure.CodeBuildFailed)
 	})
 }

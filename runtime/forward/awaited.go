@@ -8,6 +8,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/runtime/ack"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
 
@@ -152,7 +153,7 @@ func (p *Port) sweep() {
 			case <-p.life.Done():
 			}
 		}
-		if !pause(p.life, cadence) {
+		if !clock.Sleep(p.life, cadence) {
 			return
 		}
 		present := map[string]bool{}

@@ -70,14 +70,21 @@ type Port struct {
 	reporters map[interconnect.Peer]*reporter
 }
 
-// New returns a port that serves on the hub until Close.
-func New(config Config) (*Port, error) {
+// Unconnected returns a port that knows no other node. It has no hub and no channels, and needs no Close.
+func Unconnected(self string) *Port {
 	p := &Port{
-		config: config, stamps: map[string]message.Stamp{}, receivers: map[Channel]*Receiver{}, changed: make(chan struct{}),
-		reporters: map[interconnect.Peer]*reporter{},
+		config: Config{Self: self, Nodes: func() []Node { return nil }}, changed: make(chan struct{}),
+		stamps: map[string]message.Stamp{}, receivers: map[Channel]*Receiver{}, reporters: map[interconnect.Peer]*reporter{},
 	}
 	p.awaited.init()
 	p.interests.init()
+	return p
+}
+
+// New returns a port that serves on the hub until Close.
+func New(config Config) (*Port, error) {
+	p := Unconnected(config.Self)
+	p.config = config
 	if err := errors.Join(
 		interconnect.HandleDelivery(config.Hub, operation.RelayDelivery, p.take),
 		interconnect.HandleCall(config.Hub, operation.RelayCancellation, p.cancel),
@@ -215,16 +222,6 @@ func (p *Port) cancel(ctx context.Context, from interconnect.Peer, offer *messag
 
 func (p *Port) refusal(c Channel, reason string) error {
 	return &failure.DeliveryRefused{Node: p.config.Self, Relay: c.Relay, Reason: reason}
-}
-
-// pause returns false if the context ends before the time has passed.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 func wake(notify chan<- struct{}) {

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/message"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/relay"
 )
@@ -105,7 +106,7 @@ func (r *Receiver) Open() { r.door.Open() }
 // Finish takes no further body, and waits until the batch that it has is admitted or not offered any more. Its sender
 // could not tell the next process whether that batch was admitted. Later batches stay with the sender.
 func (r *Receiver) Finish(ctx context.Context) {
-	for waits := true; waits; waits = waits && pause(ctx, retryPause/10) {
+	for waits := true; waits; waits = waits && clock.Sleep(ctx, retryPause/10) {
 		select {
 		case r.turn <- struct{}{}:
 		case <-ctx.Done():

@@ -17,6 +17,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/clock"
 	"nervix/tools/test/simulation"
 )
 
@@ -170,7 +171,7 @@ func consume(ctx context.Context, w *world, p *process, e *end, fates []*fate, r
 }
 
 func disturb(ctx context.Context, w *world, random *rand.Rand, harsh bool) {
-	for pause(ctx, time.Duration(random.IntN(1500))*time.Millisecond) {
+	for clock.Sleep(ctx, time.Duration(random.IntN(1500))*time.Millisecond) {
 		longest := 3
 		if harsh && random.IntN(6) == 0 {
 			longest = 40

@@ -16,6 +16,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/operation"
 	"nervix/runtime/batch"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
 
@@ -166,7 +167,7 @@ func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
 			}
 			s.trouble = err
 			s.reason.Store(&waitsForNode)
-			pause(ctx, retryPause)
+			clock.Sleep(ctx, retryPause)
 			continue
 		}
 		if decided, err := s.judge(verdict, state); decided {

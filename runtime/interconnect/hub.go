@@ -11,7 +11,6 @@ import (
 	"net"
 	"sync"
 	"sync/atomic"
-	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/operation"
@@ -129,16 +128,6 @@ func (h *Hub) spawn(task func()) {
 
 func (h *Hub) full(resource string) error {
 	return &failure.InterconnectFull{Node: h.self.Node, Resource: resource}
-}
-
-// pause waits for a time, and returns false if the context ends first.
-func pause(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-ctx.Done():
-		return false
-	}
 }
 
 func closed(c <-chan struct{}) bool {

@@ -15,6 +15,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
+	"nervix/runtime/clock"
 )
 
 // inbound is one accepted and authenticated connection.
@@ -48,7 +49,7 @@ func (h *Hub) accept() {
 		default:
 			// A lack of file descriptors passes, and the node must be reachable afterwards.
 			h.config.Logger.Warn("interconnect listener failed to accept", "error", err)
-			pause(h.life, operation.FirstBackoff)
+			clock.Sleep(h.life, operation.FirstBackoff)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nervix/generated/operation"
+	"nervix/runtime/clock"
 )
 
 var errLost = errors.New("the connection ended")
@@ -51,7 +52,7 @@ func (p *pool) keep(slot int) {
 		h.countFailure(err)
 		h.config.Logger.Debug("interconnect pool connection failed",
 			"node", t.Node, "endpoint", t.Endpoint, "class", operation.Classes[p.class].Name, "slot", slot, "error", err)
-		pause(ctx, backoff)
+		clock.Sleep(ctx, backoff)
 		backoff = min(2*backoff, operation.LastBackoff)
 	}
 }

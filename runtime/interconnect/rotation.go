@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nervix/generated/operation"
+	"nervix/runtime/clock"
 	"nervix/runtime/text/charset"
 )
 
@@ -44,7 +45,7 @@ func (h *Hub) Watch(read func() (Bundle, error)) {
 func (h *Hub) watch(ctx context.Context, read func() (Bundle, error)) {
 	var former Bundle
 	var logged string
-	for pause(ctx, operation.WatchInterval) {
+	for clock.Sleep(ctx, operation.WatchInterval) {
 		candidate, err := read()
 		if err != nil {
 			candidate = Bundle{}

@@ -35,8 +35,8 @@ type Environment struct {
 	Reporter report.Reporter
 	Tracker  *ack.Tracker
 	Metrics  *metric.Families
-	// Clustered tells that other cluster nodes may run the same endpoints.
-	Clustered bool
+	// Shared has the ingestors that other nodes may run too.
+	Shared map[revision.Identity]bool
 	// Saves tells that a checkpointer keeps the part that Task.Saved returns.
 	Saves bool
 	// Replayed tells that work takes no time on the clocks; see Task.Begin.

@@ -33,7 +33,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	if driver.UseSource(plan.Source).Client != nil {
 		work.link = newConnection(env, planned.Identity)
 	}
-	task.listens = env.Clustered && planned.Placement.EveryNode
+	task.listens = env.Shared[planned.Identity]
 	task.work, task.progress = work, watermark.New(env.Clock, plan.TimestampColumn != nil)
 	builder.headers = true
 	if len(plan.Metadata) > 0 {

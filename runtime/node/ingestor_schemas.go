@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/driver"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
 )
@@ -38,7 +39,7 @@ func (n *ingestor) awaitSchemas(ctx context.Context, records [][]byte) error {
 		if ctx.Err() == nil {
 			n.Unready(err, delay)
 		}
-		if !connector.Pause(ctx, delay) {
+		if !clock.Sleep(ctx, delay) {
 			return ctx.Err()
 		}
 	}

@@ -12,7 +12,7 @@ import (
 
 	"nervix/generated/message"
 	"nervix/runtime/batch"
-	"nervix/runtime/connector"
+	"nervix/runtime/clock"
 	"nervix/runtime/forward"
 	"nervix/runtime/relay"
 )
@@ -84,7 +84,7 @@ const (
 // ask repeats a question in the background until it has its answer or the inlet ends.
 func (i *Inlet) ask(question func() (answered bool)) {
 	i.asking.Go(func() {
-		for wait := firstQuestion; !question() && connector.Pause(i.life, wait); {
+		for wait := firstQuestion; !question() && clock.Sleep(i.life, wait); {
 			wait = min(2*wait, lastQuestion)
 		}
 	})

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
@@ -95,7 +96,7 @@ func (s *unopenedSource) Run(ctx context.Context, admission connector.Admission)
 		delay := backoff.Next()
 		admission.Unready((&failure.SourceNotStarted{Ingestor: s.ingestor}).WithCause(s.fault), delay)
 		s.once.Do(func() { close(s.ready) })
-		if !connector.Pause(ctx, delay) {
+		if !clock.Sleep(ctx, delay) {
 			return nil
 		}
 		opened, err := s.open(ctx)

@@ -7,4 +7,6 @@
 //   - The participant finishes an engagement or a release even if its caller has gone.
 //   - No identity observes or ends the pause of another. A domain has one pause at a time.
 //   - A pause ends with its lease, and an identity that has ended never pauses again.
+//
+// The participants drain side by side, and keep in step at a Barrier.
 package pause

@@ -14,7 +14,7 @@ import (
 const remembered = 1024
 
 // Drain pauses a scope and returns once its work has left. After an error nothing is paused.
-type Drain func(context.Context, Scope) (resume func(), err error)
+type Drain func(context.Context, Barrier, Scope) (resume func(), err error)
 
 // Table holds the pauses of one participant. It is safe for concurrent use.
 type Table struct {
@@ -47,9 +47,9 @@ func NewTable(drain Drain) *Table {
 }
 
 // Engage begins or joins a pause and returns once it is drained. The context bounds only the wait.
-// The lease counts from the first call.
-func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time.Duration) error {
-	op, err := t.admit(ctx, id, scope.canonical(), lease)
+// The barrier and the lease are those of the first call.
+func (t *Table) Engage(ctx context.Context, barrier Barrier, id Identity, scope Scope, lease time.Duration) error {
+	op, err := t.admit(ctx, barrier, id, scope.canonical(), lease)
 	if err != nil {
 		return err
 	}
@@ -64,7 +64,7 @@ func (t *Table) Engage(ctx context.Context, id Identity, scope Scope, lease time
 	return op.err
 }
 
-func (t *Table) admit(ctx context.Context, id Identity, scope Scope, lease time.Duration) (*operation, error) {
+func (t *Table) admit(ctx context.Context, barrier Barrier, id Identity, scope Scope, lease time.Duration) (*operation, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	op := t.known[id]
@@ -83,7 +83,7 @@ func (t *Table) admit(ctx context.Context, id Identity, scope Scope, lease time.
 	leased, cancel := context.WithTimeout(context.WithoutCancel(ctx), lease)
 	op = &operation{scope: scope, began: time.Now(), status: Status{State: Draining}, cancel: cancel, decided: make(chan struct{}), resumed: make(chan struct{})}
 	t.known[id], t.latest[scope.Domain] = op, op
-	t.running.Go(func() { t.run(leased, id, op) })
+	t.running.Go(func() { t.run(leased, barrier, id, op) })
 	return op, nil
 }
 
@@ -98,10 +98,10 @@ func (t *Table) Draining(domain string) time.Duration {
 }
 
 // run owns a pause from its drain to its end.
-func (t *Table) run(leased context.Context, id Identity, op *operation) {
+func (t *Table) run(leased context.Context, barrier Barrier, id Identity, op *operation) {
 	defer op.cancel()
 	defer close(op.resumed)
-	resume, err := t.drain(leased, op.scope)
+	resume, err := t.drain(leased, barrier, op.scope)
 	if err != nil {
 		t.end(leased, id, op, err)
 		close(op.decided)
@@ -136,7 +136,8 @@ func (t *Table) end(leased context.Context, id Identity, op *operation, err erro
 
 // remember lists an identity as ended, and forgets the oldest one beyond the bound.
 func (t *Table) remember(id Identity) {
-	if t.ended = append(t.ended, id); len(t.ended) <= remembered {
+	t.ended = append(t.ended, id)
+	if len(t.ended) <= remembered {
 		return
 	}
 	oldest := t.ended[0]

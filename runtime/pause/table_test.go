@@ -22,7 +22,7 @@ var (
 func withTable(t *testing.T, test func(t *testing.T, table *Table, held *atomic.Int32)) {
 	synctest.Test(t, func(t *testing.T) {
 		var held atomic.Int32
-		table := NewTable(func(ctx context.Context, _ Scope) (func(), error) {
+		table := NewTable(func(ctx context.Context, _ Barrier, _ Scope) (func(), error) {
 			select {
 			case <-ctx.Done():
 				return nil, ctx.Err()
@@ -41,13 +41,13 @@ func TestSameIdentityAndScopeAreOnePause(t *testing.T) {
 	withTable(t, func(t *testing.T, table *Table, held *atomic.Int32) {
 		gone, cancel := context.WithCancel(t.Context())
 		cancel()
-		require.ErrorIs(t, table.Engage(gone, first, shop, time.Minute), context.Canceled)
+		require.ErrorIs(t, table.Engage(gone, Alone, first, shop, time.Minute), context.Canceled)
 		require.Equal(t, Draining, table.Status(first).State)
-		go func() { assert.NoError(t, table.Engage(t.Context(), first, shop, time.Minute)) }()
-		require.NoError(t, table.Engage(t.Context(), first, Scope{Domain: "shop", Relays: []string{"out", "in", "out"}}, time.Minute))
+		go func() { assert.NoError(t, table.Engage(t.Context(), Alone, first, shop, time.Minute)) }()
+		require.NoError(t, table.Engage(t.Context(), Alone, first, Scope{Domain: "shop", Relays: []string{"out", "in", "out"}}, time.Minute))
 		synctest.Wait()
 		require.EqualValues(t, 1, held.Load())
-		require.ErrorIs(t, table.Engage(t.Context(), first, Scope{Domain: "shop"}, time.Minute), failure.CodePauseScopeMismatch)
+		require.ErrorIs(t, table.Engage(t.Context(), Alone, first, Scope{Domain: "shop"}, time.Minute), failure.CodePauseScopeMismatch)
 		_ = table.Release(gone, first)
 		synctest.Wait()
 		require.Zero(t, held.Load())
@@ -56,10 +56,10 @@ func TestSameIdentityAndScopeAreOnePause(t *testing.T) {
 
 func TestForeignIdentitySeesAndRemovesNothing(t *testing.T) {
 	withTable(t, func(t *testing.T, table *Table, held *atomic.Int32) {
-		require.NoError(t, table.Engage(t.Context(), first, shop, time.Minute))
+		require.NoError(t, table.Engage(t.Context(), Alone, first, shop, time.Minute))
 		for _, foreign := range []Identity{{"b", 2, 1}, {"a", 1, 1}, {"a", 2, 2}} {
 			require.Equal(t, Status{}, table.Status(foreign))
-			require.ErrorIs(t, table.Engage(t.Context(), foreign, shop, time.Minute), failure.CodePauseBusy)
+			require.ErrorIs(t, table.Engage(t.Context(), Alone, foreign, shop, time.Minute), failure.CodePauseBusy)
 			require.NoError(t, table.Release(t.Context(), foreign))
 		}
 		require.Equal(t, Drained, table.Status(first).State)
@@ -69,16 +69,16 @@ func TestForeignIdentitySeesAndRemovesNothing(t *testing.T) {
 
 func TestEndedPauseNeverBeginsAgain(t *testing.T) {
 	withTable(t, func(t *testing.T, table *Table, held *atomic.Int32) {
-		require.NoError(t, table.Engage(t.Context(), first, shop, time.Minute))
+		require.NoError(t, table.Engage(t.Context(), Alone, first, shop, time.Minute))
 		time.Sleep(time.Minute)
 		require.Equal(t, Expired, table.Status(first).State)
 		for id := first; id.Number < 2*remembered; id.Number++ {
 			require.Zero(t, held.Load())
-			require.ErrorIs(t, table.Engage(t.Context(), first, shop, time.Minute), failure.CodePauseEnded)
+			require.ErrorIs(t, table.Engage(t.Context(), Alone, first, shop, time.Minute), failure.CodePauseEnded)
 			require.NoError(t, table.Release(t.Context(), id))
-			require.ErrorIs(t, table.Engage(t.Context(), id, shop, time.Minute), failure.CodePauseEnded)
+			require.ErrorIs(t, table.Engage(t.Context(), Alone, id, shop, time.Minute), failure.CodePauseEnded)
 		}
 		require.Len(t, table.known, remembered)
-		require.NoError(t, table.Engage(t.Context(), Identity{"a", 3, 1}, shop, time.Minute))
+		require.NoError(t, table.Engage(t.Context(), Alone, Identity{"a", 3, 1}, shop, time.Minute))
 	})
 }

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -70,7 +71,7 @@ func startHost(t testing.TB, graph string) (*execution.Host, *pipe) {
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
 	r := planned(t, graph)
-	_, err = host.Prepare(t.Context(), r, &revision.ExecutionDelta{Change: &revision.Install{}})
+	_, err = host.Prepare(t.Context(), pause.Alone, r, &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.NoError(t, err)
 	require.NoError(t, host.Activate(t.Context(), r.Domain))
 	return host, source

@@ -10,7 +10,7 @@ import (
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/output"
-	"nervix/runtime/connector"
+	"nervix/runtime/clock"
 )
 
 const (
@@ -104,13 +104,13 @@ func (a *application) feeding(inputs []*datafile.Input, rowsOnTerminal bool) (en
 	ctx, cancel := context.WithCancel(context.Background())
 	var moving sync.WaitGroup
 	moving.Go(func() {
-		if !connector.Pause(ctx, longRun) {
+		if !clock.Sleep(ctx, longRun) {
 			return
 		}
 		// A bar without a total does not complete by itself: the windows still close after the last byte.
 		bar := container.AddBar(0, mpb.PrependDecorators(decor.Name("read ")), mpb.AppendDecorators(counters))
 		defer bar.Abort(true)
-		for bar.SetTotal(size, false); ctx.Err() == nil; connector.Pause(ctx, barRefresh) {
+		for bar.SetTotal(size, false); ctx.Err() == nil; clock.Sleep(ctx, barRefresh) {
 			var read int64
 			for _, in := range inputs {
 				read += in.Position()

@@ -22,6 +22,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -220,7 +221,7 @@ func live(t *testing.T, plan *Plan, records []timed) (lines []string) {
 			"NATS": {OpenSink: func(context.Context, connector.SinkConfig) (connector.Sink, error) { return s, nil }},
 		}})
 		defer host.Close(context.Background())
-		_, err = host.Prepare(t.Context(), plan.Revision, &revision.ExecutionDelta{Change: &revision.Install{}})
+		_, err = host.Prepare(t.Context(), pause.Alone, plan.Revision, &revision.ExecutionDelta{Change: &revision.Install{}})
 		require.NoError(t, err)
 		require.NoError(t, host.Activate(t.Context(), plan.Revision.Domain))
 		for _, r := range records {

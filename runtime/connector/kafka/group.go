@@ -13,6 +13,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -94,7 +95,7 @@ func (s *source) awaitTopic(ctx context.Context, watch *watch) (map[int32]int64,
 		delay := backoff.Next()
 		s.Report(watch.cause(err), delay)
 		s.MarkReady()
-		if !connector.Pause(ctx, delay) {
+		if !clock.Sleep(ctx, delay) {
 			return nil, context.Cause(ctx)
 		}
 	}
@@ -182,7 +183,7 @@ func (g *groupMember) cutJoin(ctx, life context.Context, cut context.CancelFunc)
 	case <-ctx.Done():
 	case <-life.Done():
 	}
-	for connector.Pause(life, joinGrace) {
+	for clock.Sleep(life, joinGrace) {
 		if g.joining.Load() {
 			request := kmsg.NewPtrLeaveGroupRequest()
 			request.Group = *g.source.plan.ConsumerGroup

@@ -12,6 +12,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/clock"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
 )
@@ -266,7 +267,7 @@ func (m *member) pause(ctx context.Context, cause error) error {
 	}
 	delay := m.backoff.Next()
 	m.fail(cause, delay)
-	if !connector.Pause(ctx, delay) {
+	if !clock.Sleep(ctx, delay) {
 		return context.Cause(ctx)
 	}
 	return nil

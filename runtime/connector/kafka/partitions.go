@@ -13,6 +13,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/watermark"
 )
@@ -178,7 +179,7 @@ func (s *source) survey(ctx context.Context) {
 		return // the consumers have the same settings, and report them
 	}
 	defer client.Close()
-	for p := s.partitions; connector.Pause(ctx, surveyInterval); {
+	for p := s.partitions; clock.Sleep(ctx, surveyInterval); {
 		if p.progress.Wanted() {
 			report := p.progress.Survey()
 			// A broker that hangs must not look like one that has nothing.

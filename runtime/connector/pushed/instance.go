@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -143,7 +144,7 @@ func (i *instance) settle(ctx context.Context, messages []Message) error {
 		if ctx.Err() == nil {
 			i.note(fault{attempt.Err(good), delay})
 		}
-		if !connector.Pause(ctx, delay) {
+		if !clock.Sleep(ctx, delay) {
 			return context.Cause(ctx)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -105,7 +106,7 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 		}
 		l.note(n, fault{err, delay})
 		tried()
-		if !connector.Pause(ctx, delay) {
+		if !clock.Sleep(ctx, delay) {
 			return
 		}
 	}

@@ -12,6 +12,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/httprule"
 )
@@ -111,7 +112,7 @@ func (p *poller) Next(ctx context.Context) (record, int, error) {
 		if r, found := p.answer.next(); found {
 			return r, len(r.payload), nil
 		}
-		if p.size.Store(0); ctx.Err() != nil || !connector.Pause(ctx, time.Until(p.due)) {
+		if p.size.Store(0); ctx.Err() != nil || !clock.Sleep(ctx, time.Until(p.due)) {
 			return record{}, 0, context.Cause(ctx)
 		}
 		p.poll()

@@ -31,6 +31,7 @@ import (
 	"nervix/runtime/connector/postgres"
 	"nervix/runtime/connector/web"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -94,7 +95,7 @@ func (o *options) run(ctx context.Context) error {
 	})
 	defer o.allocated.print() // when nothing is admitted any more
 	defer host.Close(context.Background())
-	if _, err := host.Prepare(ctx, desired, &revision.ExecutionDelta{Change: &revision.Install{}}); err != nil {
+	if _, err := host.Prepare(ctx, pause.Alone, desired, &revision.ExecutionDelta{Change: &revision.Install{}}); err != nil {
 		return err
 	}
 	if err := host.Activate(ctx, desired.Domain); err != nil {

@@ -31,6 +31,7 @@ type uses struct {
 var unused = map[string]string{
 	"failure ViewUnconfirmed": "clients know it already; only a barrier over several nodes can raise it",
 	"machine Branch":          "it only documents what branch.Registry does",
+	"machine Drain":           "its states name the waits at a pause.Barrier; its events only document their order",
 	"machine Connection":      "it only documents what node.Readiness reports",
 }
 

@@ -21,6 +21,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -102,7 +103,7 @@ func startEngineWithin(t testing.TB, graph string, memory budget.Config) *engine
 	require.NoError(t, err)
 	r, err := planner.Plan(schedule, 1, nil)
 	require.NoError(t, err)
-	_, err = e.host.Prepare(t.Context(), r, &revision.ExecutionDelta{Change: &revision.Install{}})
+	_, err = e.host.Prepare(t.Context(), pause.Alone, r, &revision.ExecutionDelta{Change: &revision.Install{}})
 	require.NoError(t, err)
 	require.NoError(t, e.host.Activate(t.Context(), r.Domain))
 	return e

@@ -32,6 +32,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -182,7 +183,7 @@ func (c *consumer) move(r *revision.ExecutionRevision, change revision.Change) {
 	c.digest++
 	next.SourceDigest = []byte{c.digest}
 	ctx := context.Background()
-	_, err := c.host.Prepare(ctx, next, delta)
+	_, err := c.host.Prepare(ctx, pause.Alone, next, delta)
 	require.NoError(c.t, err)
 	require.NoError(c.t, c.host.Activate(ctx, next.Domain))
 }

@@ -27,6 +27,7 @@ import (
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -129,7 +130,7 @@ func runNumbered(t *testing.T, graph *registry.Graph, log *kgo.Client, bus *nats
 	require.NoError(t, err)
 	before := allocated()
 	for start := range 2 {
-		_, err = host.Prepare(t.Context(), planned, &revision.ExecutionDelta{Change: &revision.Install{}})
+		_, err = host.Prepare(t.Context(), pause.Alone, planned, &revision.ExecutionDelta{Change: &revision.Install{}})
 		require.NoError(t, err)
 		require.NoError(t, host.Activate(t.Context(), planned.Domain))
 		if start == 0 {

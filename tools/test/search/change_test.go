@@ -93,7 +93,7 @@ func (s *server) pause(change *quiesce.Result) (resume func()) {
 	s.pauses++
 	id := pause.Identity{Number: s.pauses}
 	var err error
-	s.within(bound, "a pause", func() { err = s.host.Engage(s.t.Context(), id, change.Pause(domain), time.Hour) })
+	s.within(bound, "a pause", func() { err = s.host.Engage(s.t.Context(), pause.Alone, id, change.Pause(domain), time.Hour) })
 	if err != nil {
 		if !s.faults.blocked() {
 			s.fail("refusal: all sinks work, but %v", err)
@@ -132,7 +132,7 @@ func (s *server) install(d dice, models *registry.Graph, bound time.Duration, fo
 		s.reach("mixed transaction")
 	}
 	s.within(bound, "Prepare", func() {
-		outcome, err := s.host.Prepare(s.t.Context(), desired, delta, forced...)
+		outcome, err := s.host.Prepare(s.t.Context(), pause.Alone, desired, delta, forced...)
 		if s.must(err); outcome.Rebuilt {
 			s.fail("restart: the domain was rebuilt: %v", outcome.Cause)
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nervix/generated/checkpoint"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -55,10 +56,10 @@ func newFaults(j *journal, d dice, g *graph) *faults {
 func (f *faults) cause(ctx context.Context, d dice) {
 	var lasting sync.WaitGroup
 	defer lasting.Wait()
-	for len(f.kinds) > 0 && connector.Pause(ctx, d.upTo(600*time.Millisecond)) {
+	for len(f.kinds) > 0 && clock.Sleep(ctx, d.upTo(600*time.Millisecond)) {
 		repair, lasts := pick(d, f.kinds...)(d), d.upTo(pick(d, 200*time.Millisecond, 2*time.Second, 10*time.Second))
 		lasting.Go(func() {
-			connector.Pause(ctx, lasts)
+			clock.Sleep(ctx, lasts)
 			repair()
 		})
 	}
@@ -142,7 +143,7 @@ func (s sink) Publish(ctx context.Context, messages []connector.Message, outcome
 	if state != works {
 		s.reach("sink " + string(state))
 	}
-	for state == hangs && connector.Pause(ctx, recovery/4) {
+	for state == hangs && clock.Sleep(ctx, recovery/4) {
 		state = s.faults.of(s.name)
 	}
 	for i, message := range messages {

@@ -16,7 +16,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 
-	"nervix/runtime/connector"
+	"nervix/runtime/clock"
 )
 
 const partitions = 2
@@ -68,7 +68,7 @@ func (r *run) load(ctx context.Context, d dice, f *feed) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	gap := pick(d, 20*time.Millisecond, 80*time.Millisecond, 400*time.Millisecond)
-	for sent := 0; sent < 300 && connector.Pause(ctx, d.upTo(gap)); sent++ {
+	for sent := 0; sent < 300 && clock.Sleep(ctx, d.upTo(gap)); sent++ {
 		group := make([]record, 1+d.IntN(4))
 		for i := range group {
 			group[i] = r.record(d.IntN(tenants))
@@ -79,7 +79,7 @@ func (r *run) load(ctx context.Context, d dice, f *feed) {
 
 // loadStates gives branches their state now and then. It has one tenant more, whose branch may evict another.
 func (r *run) loadStates(ctx context.Context, d dice) {
-	for gap := pick(d, 100*time.Millisecond, time.Second, time.Minute); connector.Pause(ctx, d.upTo(gap)); {
+	for gap := pick(d, 100*time.Millisecond, time.Second, time.Minute); clock.Sleep(ctx, d.upTo(gap)); {
 		r.send(ctx, r.graph.states, []record{r.record(d.IntN(tenants + 1))})
 	}
 }

@@ -1,0 +1,128 @@
+package execution
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"nervix/generated/machine"
+	"nervix/generated/message"
+	"nervix/generated/operation"
+	"nervix/runtime/clock"
+	"nervix/runtime/forward"
+	"nervix/runtime/interconnect"
+	"nervix/runtime/node"
+	"nervix/runtime/pause"
+)
+
+// roundPause lies between two rounds in which nothing has moved, for work that no flush speeds up, such as a group
+// in decoding.
+const roundPause = time.Millisecond
+
+// rounds flushes until again says no, or the context ends. A round returns the count of all moves so far and whether a
+// task is busy; again learns whether there may be work left.
+//
+// One look finds every task idle also when rows slip from one to another behind its back. So only a round in which
+// nothing has moved since the round before shows that no work is left, and the first one never does.
+func rounds(ctx context.Context, round func() (moves uint64, busy bool), again func(busy bool) bool) {
+	for last, first := uint64(0), true; ctx.Err() == nil; first = false {
+		moves, busy := round()
+		if !again(first || busy || moves != last) {
+			return
+		}
+		if busy && moves == last {
+			clock.Sleep(ctx, roundPause)
+		}
+		last = moves
+	}
+}
+
+// flushRound flushes every task, and returns the count of their moves and whether any is busy.
+func flushRound(ctx context.Context, tasks []*node.Task) (moves uint64, busy bool) {
+	for _, task := range tasks {
+		_ = task.Flush(ctx) // that of a subscription may have ended
+	}
+	busy = slices.ContainsFunc(tasks, func(task *node.Task) bool { return !task.Idle() })
+	for _, task := range tasks {
+		moves += task.Moves()
+	}
+	return moves, busy
+}
+
+// flush lets each task process and publish what it holds.
+func flush(ctx context.Context, tasks []*node.Task) error {
+	for _, task := range tasks {
+		if err := task.Flush(ctx); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// empty flushes some tasks of this node until they hold nothing but rows that wait for materialized state.
+func empty(ctx context.Context, tasks []*node.Task) {
+	rounds(ctx, func() (uint64, bool) { return flushRound(ctx, tasks) }, func(busy bool) bool { return busy })
+}
+
+// drain empties the graph on all nodes at the barrier. Rows that wait for materialized state fail, as far as Yield says.
+// A batch between two nodes keeps its outlet busy until it counts at the inlet, so no round misses it.
+func (d *Domain) drain(ctx context.Context, barrier pause.Barrier, phase machine.DrainState) {
+	defer during(d.snapshot.Load().Tasks, (*node.Task).Yield)()
+	rounds(ctx, func() (uint64, bool) { return flushRound(ctx, d.all()) }, func(busy bool) bool { return barrier.Wait(ctx, phase, busy) })
+	if barrier.Detached() {
+		d.flushAcross(ctx) // it would otherwise end before the rows of the others have come
+	}
+}
+
+// flushAcross brings what this node has admitted through the other nodes, which go on. Their own records may keep the
+// graph busy for ever, so the rounds are bounded: each takes the rows over one channel at least, and their outcomes back.
+func (d *Domain) flushAcross(ctx context.Context) {
+	s, port := d.snapshot.Load(), d.config.Peers.port
+	others, left := s.layout.others(), 2*len(s.layout.edges())+4
+	round := func() (uint64, bool) {
+		left--
+		moves, busy := flushRound(ctx, d.all())
+		// A node that has stopped too is not asked again. The others may still hold rows for this one.
+		others = slices.DeleteFunc(others, func(other string) bool {
+			if port.Node(other).Silent {
+				return true
+			}
+			moved, err := interconnect.Call(ctx, port.Hub(), other, operation.DomainFlush, &message.Subject{Domain: s.Revision.Domain})
+			if err == nil {
+				moves += moved.Count
+			}
+			return err != nil
+		})
+		return moves, busy
+	}
+	rounds(ctx, round, func(busy bool) bool { return busy && left > 0 })
+}
+
+// depart ends the channels of a node that stops while the others go on. What they send afterwards waits for its return.
+//
+// The inlets finish in the order of the flow. Rows may leave this node and come back, and those that it has admitted
+// need the room that they make. The context has a deadline.
+func (d *Domain) depart(ctx context.Context) {
+	s := d.snapshot.Load()
+	if len(s.layout.others()) == 0 {
+		return
+	}
+	deadline, _ := ctx.Deadline()
+	limit, cancel := context.WithTimeout(ctx, time.Until(deadline)/2) // behind a slow sink, flushAcross would use up all
+	defer cancel()
+	d.flushAcross(limit)
+	_ = flush(ctx, s.tasks(func(f flow) bool { return len(f.from) == 0 }))
+	for _, name := range s.inFlowOrder(slices.Collect(maps.Keys(s.Relays))) {
+		for _, role := range []message.Role{message.RoleProduced, message.RoleRouted} {
+			of := func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
+			for c, inlet := range s.carriers.inlets {
+				if of(c) {
+					inlet.Receiver.Finish(ctx)
+				}
+			}
+			_ = flush(ctx, s.carriers.tasks(of))
+		}
+		_ = flush(ctx, s.consumersOf(name))
+	}
+}
