@@ -13,6 +13,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/pause"
 	"nervix/runtime/text/instant"
 )
 
