@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/fleet"
 	"nervix/controlplane/frontend"
+	"nervix/controlplane/rollout"
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 )
@@ -16,7 +16,7 @@ func (n *node) openPort() (err error) {
 		return nil
 	}
 	membership := func() consensus.Membership { return n.consensus.Status().Membership }
-	n.attendance = fleet.NewAttendance(n.settings.NodeID, n.config.member.Unavailability, membership, n.cluster.Peers)
+	n.attendance = rollout.NewAttendance(n.settings.NodeID, n.config.member.Unavailability, membership, n.cluster.Peers)
 	if n.port, err = forward.New(forward.Config{Self: n.settings.NodeID, Hub: n.hub, Nodes: n.attendance.Others, Metrics: n.metrics}); err != nil {
 		return err
 	}
@@ -24,8 +24,8 @@ func (n *node) openPort() (err error) {
 	return err
 }
 
-func (n *node) newFleet() *fleet.Fleet {
-	return fleet.New(fleet.Config{
+func (n *node) newFleet() *rollout.Fleet {
+	return rollout.New(rollout.Config{
 		Self: n.settings.NodeID, Hub: n.hub, Attendance: n.attendance, Application: n.application, Logger: n.log,
 		Current: n.setCurrent,
 		Applied: func(ctx context.Context, index uint64) error {

@@ -12,16 +12,16 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"nervix/controlplane/application"
+	"nervix/controlplane/agent"
+	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/fleet"
 	"nervix/controlplane/frontend"
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/resource/contentcheck"
 	"nervix/controlplane/resource/distribution"
+	"nervix/controlplane/rollout"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -47,7 +47,7 @@ type node struct {
 
 	budget      *budget.Budget
 	lock        io.Closer
-	attempts    *lifecycle.Attempts
+	attempts    *crashloop.Attempts
 	directories database.Directories
 	state       *state.Machine
 	nodes       *nodestate.Store
@@ -57,9 +57,9 @@ type node struct {
 	cluster     *cluster.Cluster
 	distributor *distribution.Distributor
 	// So are the parts that run domains together with other nodes.
-	attendance *fleet.Attendance
+	attendance *rollout.Attendance
 	port       *forward.Port
-	fleet      *fleet.Fleet
+	fleet      *rollout.Fleet
 	export     func(context.Context) // carries notices to them
 
 	resources *resource.Store
@@ -67,7 +67,7 @@ type node struct {
 	intake    *intake.Server
 	// certificates are what the HTTPS listener presents; nil without one.
 	certificates *intake.Certificates
-	application  *application.Application
+	application  *agent.Application
 	commands     *command.Service
 	frontend     *frontend.Server
 	sessions     *session.Server
@@ -194,7 +194,7 @@ func (n *node) assemble(password string) {
 	c.host.Gather = true
 	c.host.Store = n.nodes
 	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: n.budget.Limit()}
-	n.application = application.New(n.state.View, n.newHost(), n.metrics, n.log)
+	n.application = agent.New(n.state.View, n.newHost(), n.metrics, n.log)
 	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = n.consensus, n.state, n.application, n.members
 	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, n.metrics, n.log
 	c.commands.Node, c.commands.Writable = n.settings.NodeID, n.directories.Check

@@ -10,8 +10,8 @@ import (
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -66,7 +66,7 @@ func (n *node) openStores(ctx context.Context) (err error) {
 	if n.resources, err = resource.Open(s.resources, s.limits, s.uploads); err != nil {
 		return err
 	}
-	if n.attempts, err = lifecycle.OpenAttempts(filepath.Join(s.root, attemptsName)); err != nil {
+	if n.attempts, err = crashloop.OpenAttempts(filepath.Join(s.root, attemptsName)); err != nil {
 		return database.Unavailable(s.root, err)
 	}
 	fatal := func(err error) {

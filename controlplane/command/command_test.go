@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
@@ -31,8 +31,8 @@ func TestStatementsAnswerWithTheirTexts(t *testing.T) {
 	n.runtime.take()
 	require.Equal(t, "starting domain 'd'", n.must("1", "d", `START;`))
 	require.Equal(t, []string{"prepare d", "activate d"}, n.runtime.take())
-	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, lifecycle.DomainLines(n.service.View()))
-	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, lifecycle.ScheduleLines(n.service.View().Domains()))
+	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, inspect.DomainLines(n.service.View()))
+	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, inspect.ScheduleLines(n.service.View().Domains()))
 	view, err := n.service.Read(t.Context())
 	require.NoError(t, err)
 	require.Same(t, n.service.View(), view)

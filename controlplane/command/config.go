@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"nervix/controlplane/access/audit"
+	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
@@ -108,7 +108,7 @@ type Config struct {
 	// Default 5s.
 	Maintenance time.Duration
 	// Attempts counts the deaths of the process during commands and installations. Default: none are known.
-	Attempts *lifecycle.Attempts
+	Attempts *crashloop.Attempts
 	// Patience is how long reads and repairs wait for a domain that is coming up. Default 5s.
 	Patience time.Duration
 }
@@ -137,7 +137,7 @@ func (c *Config) prepare() {
 		c.Concurrent = 256
 	}
 	if c.Attempts == nil {
-		c.Attempts = new(lifecycle.Attempts)
+		c.Attempts = new(crashloop.Attempts)
 	}
 	if c.Silent == nil {
 		c.Silent = func() bool { return false }

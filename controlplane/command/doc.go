@@ -27,7 +27,7 @@
 //
 // All of that runs inside a tenure (tenure.go), which Recover begins and Resign ends. Outside of one the
 // service plans, pauses and proposes nothing: it redirects, also a command that it finds admitted. A
-// command does not install its effect. The lifecycle.Installer of the tenure does, and the command waits.
+// command does not install its effect. The rollout.Installer of the tenure does, and the command waits.
 //
 // Domains come up beside the sessions (startup.go). A command or an installation during which the process
 // died twice is not tried again.

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/rollout"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
@@ -50,10 +50,10 @@ func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, re
 }
 
 // lock takes the alteration lock of a domain. Work that was taken up again waits for it.
-func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, resumed bool) (*lifecycle.Lock, error) {
+func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, resumed bool) (*Lock, error) {
 	if _, creates := e.Statement.(*statement.CreateDomain); creates {
 		// It alters nothing that exists, so that it must neither refuse an alteration nor be refused.
-		return new(lifecycle.Locks).Try(domain)
+		return new(Locks).Try(domain)
 	}
 	if startup := s.startup(domain); startup != nil {
 		return s.lockBehind(ctx, startup, e, domain, resumed)
@@ -74,7 +74,7 @@ func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, 
 type stepRun struct {
 	service *Service
 	domain  string
-	lock    *lifecycle.Lock
+	lock    *Lock
 	step    *record.Step
 	pause   *pause.Identity // nil unless this run has engaged one
 	notes   []string        // for the result
@@ -190,7 +190,7 @@ func (s *Service) installed(ctx context.Context, domain string) (widened bool, e
 }
 
 // installNow applies the committed state of a domain: every node is prepared before any source starts.
-func (s *Service) installNow(ctx context.Context, domain string) (result lifecycle.Installation) {
+func (s *Service) installNow(ctx context.Context, domain string) (result rollout.Installation) {
 	install := func() (err error) {
 		result.Widened, err = s.installEverywhere(ctx, domain)
 		return err

@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
@@ -327,11 +327,11 @@ func TestPausedDomainRunsAfterARestart(t *testing.T) {
 	n.must("1", "d", `DROP CLIENT c;`)
 	n.must("1", "d", `CREATE CLIENT c TYPE NATS CONFIG {'addr' = 'nats://b'};`)
 	n.interrupt(n.request("1", "d", `COMMIT;`))
-	require.Equal(t, []string{"- d status=Paused pace=UNPACED"}, lifecycle.DomainLines(n.service.View()))
+	require.Equal(t, []string{"- d status=Paused pace=UNPACED"}, inspect.DomainLines(n.service.View()))
 	n.reopen(nil)
 	require.Equal(t, []string{"prepare d", "activate d"}, n.runtime.take()[:2])
 	n.eventually(func() bool { return len(n.service.View().Unfinished()) == 0 })
-	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, lifecycle.DomainLines(n.service.View()))
+	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, inspect.DomainLines(n.service.View()))
 }
 
 var _ Log = (*forgetful)(nil)

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"nervix/controlplane/access/user"
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -21,7 +20,7 @@ import (
 type Service struct {
 	config   Config
 	hasher   *user.Hasher
-	locks    lifecycle.Locks
+	locks    Locks
 	sessions transaction.Sessions
 	barrier  barrier
 	pauses   atomic.Uint64 // numbers the pauses of this run
@@ -80,7 +79,7 @@ func (s *Service) Read(ctx context.Context) (*state.View, error) {
 }
 
 // Locks are the alteration locks.
-func (s *Service) Locks() *lifecycle.Locks { return &s.locks }
+func (s *Service) Locks() *Locks { return &s.locks }
 
 // Authenticate checks a password and returns the user. It fails with failure.AuthenticationFailed or
 // the error of the context.

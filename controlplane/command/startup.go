@@ -8,7 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/agent/crashloop"
+	"nervix/controlplane/rollout"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -42,9 +43,9 @@ func performance(reference string) string { return "command " + reference }
 func (s *Service) bringUp(ctx context.Context, t *tenure, domains []string) {
 	ctx, cancel := context.WithCancel(ctx)
 	context.AfterFunc(t.ctx, cancel)
-	startups := make([]*lifecycle.Startup, len(domains))
+	startups := make([]*rollout.Startup, len(domains))
 	for i, domain := range domains {
-		startups[i] = lifecycle.NewStartup()
+		startups[i] = rollout.NewStartup()
 		t.startups.Store(domain, startups[i])
 	}
 	s.tenure.Store(t) // No reader may take a domain for up before its startup is known.
@@ -54,7 +55,7 @@ func (s *Service) bringUp(ctx context.Context, t *tenure, domains []string) {
 		t.group.Go(func() { s.runStartup(ctx, startup, domain, turn) })
 		queue, alone := &others, headStart
 		if s.config.Attempts.Suspect(s.installation(domain)) {
-			queue, alone = &suspects, lifecycle.SuspectWait
+			queue, alone = &suspects, crashloop.SuspectWait
 		}
 		*queue = append(*queue, func() {
 			close(turn)
@@ -69,7 +70,7 @@ func (s *Service) bringUp(ctx context.Context, t *tenure, domains []string) {
 }
 
 // runStartup installs a domain in its turn, or as soon as a change makes it begin again.
-func (s *Service) runStartup(ctx context.Context, startup *lifecycle.Startup, domain string, turn <-chan struct{}) {
+func (s *Service) runStartup(ctx context.Context, startup *rollout.Startup, domain string, turn <-chan struct{}) {
 	installer := s.tenure.Load().installer
 	defer installer.Review()
 	var queued sync.Once
@@ -100,12 +101,12 @@ func (s *Service) installFirst(ctx context.Context, domain string) error {
 }
 
 // startup returns the startup of a domain that is still coming up; nil for any other.
-func (s *Service) startup(domain string) *lifecycle.Startup {
+func (s *Service) startup(domain string) *rollout.Startup {
 	found, known := s.tenure.Load().startups.Load(domain)
 	if !known {
 		return nil
 	}
-	startup := found.(*lifecycle.Startup)
+	startup := found.(*rollout.Startup)
 	select {
 	case <-startup.Done():
 		return nil
@@ -115,7 +116,7 @@ func (s *Service) startup(domain string) *lifecycle.Startup {
 }
 
 // within reports whether a startup ends in time.
-func within(ctx context.Context, limit time.Duration, startup *lifecycle.Startup) bool {
+func within(ctx context.Context, limit time.Duration, startup *rollout.Startup) bool {
 	select {
 	case <-startup.Done():
 		return true
@@ -127,7 +128,7 @@ func within(ctx context.Context, limit time.Duration, startup *lifecycle.Startup
 
 // comesUp reports whether a startup ends within Config.Patience. The wait for a silent cluster node does not count: it
 // ends by itself, and no repair of the domain would shorten it.
-func (s *Service) comesUp(ctx context.Context, startup *lifecycle.Startup) bool {
+func (s *Service) comesUp(ctx context.Context, startup *rollout.Startup) bool {
 	for {
 		silent := s.config.Silent()
 		if within(ctx, s.config.Patience, startup) {
@@ -161,7 +162,7 @@ func (s *Service) Attempt(ctx context.Context, domain string, install func() err
 func (s *Service) AwaitDomains(ctx context.Context) error {
 	var failed []error
 	for _, found := range s.tenure.Load().startups.Range {
-		startup := found.(*lifecycle.Startup)
+		startup := found.(*rollout.Startup)
 		select {
 		case <-startup.Done():
 			failed = append(failed, startup.Err())
@@ -194,7 +195,7 @@ func (s *Service) Failure(domain string) error {
 
 // lockBehind takes the lock of a domain that is coming up. Work from before the restart keeps its place ahead of
 // new commands. What may be a repair waits for Config.Patience only, and then ends the wait of that work too.
-func (s *Service) lockBehind(ctx context.Context, startup *lifecycle.Startup, e *record.Execution, domain string, resumed bool) (*lifecycle.Lock, error) {
+func (s *Service) lockBehind(ctx context.Context, startup *rollout.Startup, e *record.Execution, domain string, resumed bool) (*Lock, error) {
 	switch {
 	case resumed:
 	case onlyAdds(e.Statement):

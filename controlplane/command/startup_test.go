@@ -14,7 +14,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/violation"
@@ -29,7 +29,7 @@ type mortal struct {
 	*node
 	Runtime
 	file     string
-	attempts *lifecycle.Attempts
+	attempts *crashloop.Attempts
 	ending   chan struct{}
 	hangs    atomic.Value // "check", "pause" or "prepare"
 	hung     atomic.Int32
@@ -53,7 +53,7 @@ func withMortal(t *testing.T, test func(*testing.T, *mortal)) {
 }
 
 func (m *mortal) configure(c *Config) {
-	m.attempts, _ = lifecycle.OpenAttempts(m.file)
+	m.attempts, _ = crashloop.OpenAttempts(m.file)
 	m.Runtime, m.ending = c.Runtime, make(chan struct{})
 	c.Runtime, c.ContentCheck, c.Attempts, c.Patience = m, m, m.attempts, 5*time.Second
 	c.Silent = m.silent.Load

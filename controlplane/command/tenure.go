@@ -5,7 +5,7 @@ import (
 	"errors"
 	"sync"
 
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/rollout"
 	"nervix/generated/failure"
 )
 
@@ -19,15 +19,15 @@ type tenure struct {
 	end   context.CancelCauseFunc
 	group sync.WaitGroup // grows under Service.mu, or from one of its own goroutines
 
-	installer *lifecycle.Installer
-	startups  sync.Map // of *lifecycle.Startup, by domain
+	installer *rollout.Installer
+	startups  sync.Map // of *rollout.Startup, by domain
 	heard     sync.Map // has the open sessions that have sent a command or attached a transaction
 }
 
 func (s *Service) newTenure() *tenure {
 	t := new(tenure)
 	t.ctx, t.end = context.WithCancelCause(s.ctx)
-	t.installer = lifecycle.NewInstaller(s.config.State, s.installNow, func(domain string) bool {
+	t.installer = rollout.NewInstaller(s.config.State, s.installNow, func(domain string) bool {
 		return s.startup(domain) != nil || s.Down(domain) != nil
 	})
 	return t

@@ -8,7 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -92,7 +92,7 @@ func TestNewLeaderTakesOverDomainsAndFrozenSteps(t *testing.T) {
 		result, err := n.service.Execute(t.Context(), commit)
 		require.NoError(t, err, call)
 		require.Equal(t, "transaction committed: 3 commands", result.Lines[0])
-		lines := lifecycle.ScheduleLines(n.service.View().Domains())
+		lines := inspect.ScheduleLines(n.service.View().Domains())
 		require.Contains(t, lines, "- domain=d kind=relay name=late owner=n2 replicas=- former=n1")
 		for _, line := range lines {
 			require.Contains(t, line, "owner=n2")

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"nervix/controlplane/command"
-	"nervix/controlplane/lifecycle"
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
@@ -258,7 +258,7 @@ func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 	}
 	var list []wire.Domain
 	for _, d := range view.Domains() {
-		list = append(list, wire.Domain{Name: d.Record.Name, Status: lifecycle.Status(view, d.Record), Pace: lifecycle.Pace(d.Record)})
+		list = append(list, wire.Domain{Name: d.Record.Name, Status: inspect.DomainStatus(view, d.Record), Pace: inspect.Pace(d.Record)})
 	}
 	return list, nil
 }

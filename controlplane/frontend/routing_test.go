@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
-	"nervix/controlplane/application"
+	"nervix/controlplane/agent"
 	"nervix/controlplane/client"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
@@ -90,7 +90,7 @@ func assemble(t *testing.T, change func(*command.Config)) (*sessiontest.Server, 
 		Node: "n1", Connectors: connector.Registry{}, Endpoints: endpoints{}, Reporter: notices, Metrics: metrics, DrainTimeout: 5 * time.Second,
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
-	applied := application.New(machine.View, host, metrics, log)
+	applied := agent.New(machine.View, host, metrics, log)
 	config := command.Config{
 		Log: raft, State: machine, Runtime: applied, Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin", Password: "pw", Logger: log,
 		Members: func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: []string{"n1"}} }, Maintenance: time.Hour,

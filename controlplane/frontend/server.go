@@ -5,10 +5,9 @@ import (
 	"time"
 
 	"nervix/controlplane/access/audit"
-	"nervix/controlplane/application"
+	"nervix/controlplane/agent"
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/resource/distribution"
 	"nervix/controlplane/session"
@@ -19,7 +18,7 @@ import (
 // Server opens conversations. It implements session.Handler.
 type Server struct {
 	Commands    *command.Service
-	Application *application.Application
+	Application *agent.Application
 	Notices     *Notices
 	// Audit gets logins and denied reads; it may be nil.
 	Audit *audit.Log
@@ -113,7 +112,7 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 	if err != nil {
 		return nil, err
 	}
-	subject := &inspect.Subject{Domain: found, Graph: graph, Status: lifecycle.Status(view, found.Record), SlowViewers: s.slowViewers(domain)}
+	subject := &inspect.Subject{Domain: found, Graph: graph, Status: inspect.DomainStatus(view, found.Record), SlowViewers: s.slowViewers(domain)}
 	if local := s.Application.Host().Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
 	} else if s.Peers != nil {

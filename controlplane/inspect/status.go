@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"nervix/controlplane/cluster"
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/state"
 	"nervix/generated/message"
 )
@@ -71,8 +70,8 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 	})
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
-		[]string{"[domains]"}, lifecycle.DomainLines(view),
-		[]string{"[schedule]"}, lifecycle.ScheduleLines(readable),
+		[]string{"[domains]"}, DomainLines(view),
+		[]string{"[schedule]"}, ScheduleLines(readable),
 		[]string{"[warnings]"}, orLine(slices.Concat(c.warnings(), c.cordons(view.Cordoned), troubleLines(c.Troubles, mayRead), waits), "- none"))
 }
 

@@ -3,7 +3,6 @@ package transaction
 import (
 	"fmt"
 
-	"nervix/controlplane/lifecycle"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry/target"
 	"nervix/controlplane/scheduler"
@@ -38,7 +37,7 @@ func (s effectStep) VisitStopDomain(*statement.StopDomain) error {
 }
 
 func (s effectStep) lifecycle(to record.Lifecycle, point *statement.StartPoint) error {
-	change, next, err := lifecycle.Plan(s.domain, s.graph, s.schedule, to, point, s.members())
+	change, next, err := planLifecycle(s.domain, s.graph, s.schedule, to, point, s.members())
 	if err != nil {
 		return err
 	}
@@ -48,7 +47,7 @@ func (s effectStep) lifecycle(to record.Lifecycle, point *statement.StartPoint) 
 	}
 	s.found(&step, s.graph, topology.Operation{Number: uint32(s.at + 1)})
 	s.plan.Steps = append(s.plan.Steps, step)
-	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: []string{lifecycle.Text(s.domain.Name, to)}})
+	s.plan.Outcomes = append(s.plan.Outcomes, record.Outcome{Lines: []string{lifecycleText(s.domain.Name, to)}})
 	s.advance(next, s.schedule.Models)
 	return nil
 }

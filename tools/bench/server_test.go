@@ -12,7 +12,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/stretchr/testify/require"
 
-	"nervix/controlplane/application"
+	"nervix/controlplane/agent"
 	"nervix/controlplane/client"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
@@ -90,7 +90,7 @@ func startServer(t testing.TB, graph string) *server {
 		Connectors: connector.Registry{intake.Name: intake.System(table)},
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
-	applied := application.New(machine.View, host, families, log)
+	applied := agent.New(machine.View, host, families, log)
 	commands := command.New(command.Config{
 		Log: raft, State: machine, Runtime: applied, Settings: command.SettingsOf(settings), Logger: log,
 		Members:   func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: []string{"n1"}} },

@@ -35,7 +35,7 @@ var simulators = map[string][]string{
 	"runtime/interconnect":               {"simulate", "simulateOn", "eitherWay"},
 	"controlplane/cluster/rafttransport": {"pair"},
 	"controlplane/cluster/gossip":        {"newWorld"},
-	"controlplane/fleet":                 {"simulate", "eachSeed"},
+	"controlplane/rollout":               {"simulate", "eachSeed"},
 	"runtime/forward":                    {"simulate", "calm"},
 }
 

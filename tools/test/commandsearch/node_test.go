@@ -13,7 +13,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"google.golang.org/grpc/test/bufconn"
 
-	"nervix/controlplane/application"
+	"nervix/controlplane/agent"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
@@ -102,7 +102,7 @@ func (n *node) assemble() {
 		Node: member, Connectors: connector.Registry{intake.Name: intake.System(table)}, Endpoints: endpoints{table},
 		Reporter: notices, Metrics: metrics, DrainTimeout: pauseTimeout, GateTimeout: pauseTimeout,
 	})
-	applied := application.New(n.state.View, n.host, metrics, log)
+	applied := agent.New(n.state.View, n.host, metrics, log)
 	settings := setting.NewServer()
 	settings.TransactionIdleTimeout, settings.CommandRetryValidity, settings.TransactionTombstoneRetention = idleTimeout, retention, retention
 	n.commands = command.New(command.Config{

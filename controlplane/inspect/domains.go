@@ -1,0 +1,71 @@
+package inspect
+
+import (
+	"fmt"
+	"strings"
+
+	"nervix/controlplane/state"
+	"nervix/generated/record"
+)
+
+// DomainStatus names the status of a domain as people read it: Running, Stopped or Paused.
+func DomainStatus(v *state.View, d *record.Domain) string {
+	switch {
+	case d.Status != record.DomainStatusRunning:
+		return "Stopped"
+	case v.Paused(d):
+		return "Paused"
+	}
+	return "Running"
+}
+
+// Pace names the clock of a domain: PACED or UNPACED.
+func Pace(d *record.Domain) string {
+	if d.Pace == nil {
+		return "UNPACED"
+	}
+	return "PACED"
+}
+
+// DomainLines returns the section [domains] of SHOW CLUSTER STATUS.
+func DomainLines(v *state.View) []string {
+	var lines []string
+	for _, d := range v.Domains() {
+		line := fmt.Sprintf("- %s status=%s pace=%s", d.Record.Name, DomainStatus(v, d.Record), Pace(d.Record))
+		if steps := d.Record.Pace; steps != nil {
+			line += fmt.Sprintf(" period=%s skew=%s", steps.Period.Text, steps.Skew.Text)
+		}
+		lines = append(lines, line)
+	}
+	return linesOrNone(lines)
+}
+
+// ScheduleLines returns the section [schedule] of SHOW CLUSTER STATUS.
+func ScheduleLines(domains []*state.Domain) []string {
+	var lines []string
+	for _, d := range domains {
+		if len(d.Record.Nodes) == 0 {
+			lines = append(lines, fmt.Sprintf("- domain=%s nodes=none", d.Record.Name))
+		}
+		for _, n := range d.Record.Nodes {
+			kind := strings.ReplaceAll(strings.ToLower(n.Key.Kind.Text()), " ", "_")
+			line := fmt.Sprintf("- domain=%s kind=%s name=%s owner=%s replicas=%s",
+				d.Record.Name, kind, n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
+			if len(n.Listeners) > 0 {
+				line += " listeners=" + strings.Join(n.Listeners, ",")
+			}
+			if len(n.Former) > 0 {
+				line += " former=" + strings.Join(n.Former, ",")
+			}
+			lines = append(lines, line)
+		}
+	}
+	return linesOrNone(lines)
+}
+
+func linesOrNone(lines []string) []string {
+	if len(lines) == 0 {
+		return []string{"- none"}
+	}
+	return lines
+}

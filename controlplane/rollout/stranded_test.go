@@ -1,0 +1,179 @@
+package rollout_test
+
+import (
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/prometheus/client_golang/prometheus/testutil"
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/metric"
+)
+
+// lose kills a node and waits for its failover, while only one other may take its parts.
+func (w *world) lose(name, heir string) {
+	w.must("CORDON NODE a; CORDON NODE b; CORDON NODE c; UNCORDON NODE " + heir + ";")
+	w.kill(name)
+	elapse(unavailability + 2*time.Second)
+}
+
+func (w *world) troubles(name string) (texts []string) {
+	for _, trouble := range w.nodes[name].app.Host().Troubles("d") {
+		texts = append(texts, trouble.Text)
+	}
+	return texts
+}
+
+func TestSupersededRowDoesNotReturnWithItsOwner(t *testing.T) {
+	// A node that comes back late is the owner again in the first revision that it installs.
+	for _, late := range []bool{false, true} {
+		simulate(t, 1, func(w *world) {
+			startState(w)
+			w.on("b", reader)
+			w.lose("b", "c")
+			require.True(w, w.confirmed("a", "config", row("x", 200)))
+			require.True(w, w.confirmed("a", "in", row("x", 1)))
+			require.Equal(w, []string{row("x", 201)}, w.take())
+
+			w.must("CORDON NODE c; UNCORDON NODE b;")
+			if !late {
+				w.start("b")
+				elapse(time.Second)
+			}
+			w.kill("c")
+			elapse(unavailability + 2*time.Second)
+			if late {
+				w.Cut("a", "b") // the probes find it, but no order does yet
+				w.start("b")
+				elapse(time.Second)
+				w.Heal("a", "b")
+				elapse(10 * time.Second)
+			}
+			require.Equal(w, "b", w.scheduled("latest").Primary)
+			require.True(w, w.confirmed("a", "in", row("x", 2)))
+			require.Empty(w, w.take())
+		})
+	}
+}
+
+func TestInheritedCopyOutlivesARestart(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startState(w)
+		w.on("c", reader)
+		elapse(time.Second) // the copy comes in the background
+		w.lose("b", "c")
+		require.Contains(w, w.reported(), "c: relay 'latest' state loss in domain 'd': it has lost its owner, and begins on node 'c' with the copy that was there")
+		w.kill("c")
+		w.start("c")
+		elapse(time.Second)
+		require.True(w, w.confirmed("a", "in", row("x", 1)))
+		require.Equal(w, []string{row("x", 101)}, w.take())
+	})
+}
+
+func TestStrandedRowsAreCountedAndGoOnWhenTheirPartReturns(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1", "r2") + ingestor("in", acknowledged, "json", "r1", immediate))
+		w.on("b", sums("r1", "WIDTH 3 MESSAGES STEP 3 MESSAGES", "r2"))
+		w.on("a", emitter("r2"))
+		w.must("START;")
+		require.True(w, w.confirmed("a", "in", row("x", 1)) && w.confirmed("a", "in", row("x", 2)))
+		w.lose("b", "c")
+		b := w.start("b")
+		stranded := func() float64 {
+			return testutil.ToFloat64(b.metrics.StrandedRows.With(metric.DomainLabels{Domain: "d"}))
+		}
+		elapse(time.Second)
+		require.Equal(w, []string{"window processor 'sums' in domain 'd' on node 'b' has left 2 retained row(s) on the disk; it has another owner now"}, w.troubles("b"))
+		require.Equal(w, 2.0, stranded())
+
+		w.lose("c", "b")
+		require.True(w, w.confirmed("a", "in", row("x", 4)))
+		elapse(time.Second)
+		require.Equal(w, []any{[]string{row("x", 7)}, []string(nil), 0.0}, []any{w.take(), w.troubles("b"), stranded()})
+		const sums = "window processor 'sums' state loss in domain 'd': "
+		require.Subset(w, w.reported(), []string{
+			"c: " + sums + "it has lost its owner, and begins on node 'c' without its state",
+			"b: " + sums + "it has another owner now; 2 retained row(s) stay on the disk of node 'b'",
+			"b: " + sums + "it has lost its owner, and begins on node 'b' with what it left there earlier, which has 2 retained row(s)",
+		})
+	})
+}
+
+func TestChangeThatWaitsIsATrouble(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		_, resume := backUp(w)
+		var asking sync.WaitGroup
+		asking.Go(func() { w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")) })
+		elapse(5 * time.Second)
+		require.Equal(w, []string{"a change in domain 'd' on node 'a' has waited 5s for rows to leave"}, w.troubles("a"))
+		resume()
+		asking.Wait()
+		require.Empty(w, w.troubles("a"))
+	})
+}
+
+// The node that stops first has no part between the two others.
+func TestRowsArriveWhenAllNodesStopAtOnce(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1", "r2") + ingestor("in", unacknowledged, "json", "r1", immediate))
+		w.on("c", junction("slow", "r1", "r2", "EACH 1h MAX BATCH SIZE 1MiB"))
+		w.on("b", emitter("r2"))
+		w.must("START;")
+		w.post("c", "in", row("x", 1))
+		elapse(time.Second)
+		w.resign()
+		w.nodes["a"].end() // the probes have yet to find that out
+		w.terminate("b")
+		w.terminate("c")
+		require.Equal(w, []string{row("x", 1)}, w.take())
+	})
+}
+
+func TestOwnerWithANewDiskSaysWhatItLacks(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startWindows(w, "json", minutes)
+		elapse(2 * time.Second)
+		w.kill("c")
+		w.start("c")
+		elapse(time.Second)
+		require.Empty(w, w.reported())
+		w.kill("c")
+		w.disks["c"] = vfs.NewCrashableMem()
+		w.start("c")
+		elapse(time.Second)
+		require.Equal(w, []string{
+			"c: window processor 'sums' state loss in domain 'd': node 'c' has nothing of the domain on its disk, so it begins there without its state",
+		}, w.reported())
+	})
+}
+
+// Whoever repairs an outage starts the nodes one by one.
+func TestLeaderAfterAnOutageWaitsForTheLastNode(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startChain(w, acknowledged)
+		w.resign()
+		w.kill("b")
+		w.kill("c")
+		elapse(time.Minute)
+		w.start("b")
+		w.elect("a")
+		elapse(unavailability - time.Second)
+		require.Equal(w, "c", w.scheduled("two").Primary)
+		elapse(2 * time.Second)
+		require.NotEqual(w, "c", w.scheduled("two").Primary)
+	})
+}
+
+func TestNodeThatTakesOrdersMayBecomeAnOwner(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.mu.Lock()
+		w.unprobed = "b"
+		w.mu.Unlock()
+		elapse(time.Second)
+		w.on("b", declarations+latest)
+		require.Equal(w, "b", w.scheduled("latest").Primary)
+	})
+}

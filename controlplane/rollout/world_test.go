@@ -1,0 +1,503 @@
+package rollout_test
+
+import (
+	"context"
+	"fmt"
+	"log/slog"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/prometheus/client_golang/prometheus/testutil"
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/agent"
+	"nervix/controlplane/cluster"
+	"nervix/controlplane/command"
+	"nervix/controlplane/consensus"
+	"nervix/controlplane/registry/registrytest"
+	"nervix/controlplane/rollout"
+	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
+	"nervix/generated/metric"
+	"nervix/generated/record"
+	"nervix/generated/revision"
+	"nervix/generated/setting"
+	"nervix/runtime/connector"
+	"nervix/runtime/execution"
+	"nervix/runtime/forward"
+	"nervix/runtime/interconnect"
+	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
+	"nervix/tools/test/simulation"
+)
+
+const (
+	unavailability = 10 * time.Second
+	drainTimeout   = 30 * time.Second
+)
+
+var names = []string{"a", "b", "c"}
+
+// world is three nodes in a bubble, with the shipped code from commands to tasks on a simulated network. They share
+// one state machine in place of consensus, and the world tells them what their probes would find.
+type world struct {
+	*testing.T
+	*simulation.Network
+	ca      *simulation.Authority
+	machine *state.Machine
+	log     chan struct{} // holds a value while an entry is applied
+	index   uint64
+	term    uint64
+
+	references atomic.Uint64
+
+	leader *node
+	resign func()
+
+	mu    sync.Mutex
+	nodes map[string]*node
+	runs  uint64
+	disks map[string]*vfs.MemFS
+	// processes are all that were started.
+	processes []*node
+	// silent has the nodes that the others do not reach, and the pairs that are apart, with the time since when.
+	silent map[string]time.Time
+	// unprobed is a node of whose process no probe has an answer yet.
+	unprobed string
+	emitted  []string
+	events   []string
+	// stalled is closed when sinks take records again; nil while they do.
+	stalled chan struct{}
+	// delay is what each publication takes, and logDelay each report.
+	delay, logDelay atomic.Int64
+}
+
+// node is one process.
+type node struct {
+	*world
+	name        string
+	incarnation uint64
+	hub         *interconnect.Hub
+	store       *nodestate.Store // nil once it is closed
+	metrics     *metric.Families
+	port        *forward.Port
+	app         *agent.Application
+	fleet       *rollout.Fleet
+	commands    *command.Service
+	current     atomic.Bool
+	sources     sync.Map // of connector.Admission, by ingestor
+}
+
+func simulate(t *testing.T, seed uint64, test func(*world)) {
+	synctest.Test(t, func(t *testing.T) {
+		w := &world{
+			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
+			log: make(chan struct{}, 1), nodes: map[string]*node{}, silent: map[string]time.Time{}, resign: func() {},
+			disks: map[string]*vfs.MemFS{},
+		}
+		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+		var err error
+		w.machine, err = state.Open(vfs.NewMem(), "state")
+		require.NoError(t, err)
+		defer func() {
+			w.resign()
+			for _, name := range names {
+				w.nodes[name].end()
+			}
+			require.NoError(t, w.machine.Close())
+			time.Sleep(time.Minute)
+		}()
+		for _, name := range names {
+			w.disks[name] = vfs.NewCrashableMem()
+			w.start(name)
+		}
+		w.elect("a")
+		w.must("CREATE DOMAIN d;")
+		test(w)
+	})
+}
+
+func elapse(d time.Duration) {
+	time.Sleep(d)
+	synctest.Wait()
+}
+
+// Propose implements command.Log.
+func (w *world) Propose(ctx context.Context, proposal []byte) (consensus.Result, error) {
+	w.log <- struct{}{}
+	defer func() { <-w.log }()
+	w.index++
+	entry := consensus.Entry{Position: consensus.Position{Index: w.index, Term: w.term}, Kind: consensus.EntryCommand, Command: proposal}
+	results, err := w.machine.Apply(context.WithoutCancel(ctx), []consensus.Entry{entry})
+	if err != nil {
+		return consensus.Result{}, err
+	}
+	return consensus.Result{Value: results[0]}, nil
+}
+
+// ReadIndex implements command.Log.
+func (w *world) ReadIndex(context.Context) (consensus.Position, error) {
+	return w.machine.View().Position, nil
+}
+
+func (w *world) start(name string) *node {
+	identity := interconnect.Identity{Cluster: "test", Node: name, Endpoint: name + ":1"}
+	certificate, key := w.ca.Issue(identity.URI(), name)
+	credentials, err := interconnect.NewCredentials(identity, interconnect.Bundle{CA: w.ca.PEM, Certificate: certificate, Key: key}, nil)
+	require.NoError(w, err)
+	listener, err := w.Host(name).Listen("1")
+	require.NoError(w, err)
+	w.runs++
+	n := &node{world: w, name: name, incarnation: w.runs}
+	n.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs))})
+	require.NoError(w, err)
+	n.assemble()
+	n.hub.Start()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for other, peer := range w.nodes {
+		if other != name && peer.store != nil {
+			require.NoError(w, n.hub.Join(interconnect.Target{Node: other, Endpoint: other + ":1", Incarnation: peer.incarnation}))
+			require.NoError(w, peer.hub.Join(interconnect.Target{Node: name, Endpoint: name + ":1", Incarnation: n.incarnation}))
+		}
+	}
+	w.nodes[name], w.processes = n, append(w.processes, n)
+	delete(w.silent, name)
+	return n
+}
+
+func (n *node) assemble() {
+	quiet := slog.New(slog.DiscardHandler)
+	metrics, _ := metric.New(nil)
+	attendance := rollout.NewAttendance(n.name, unavailability, membership, n.peers)
+	var err error
+	n.metrics = metrics
+	n.store, err = nodestate.Open(n.disks[n.name], "nodes", nil)
+	require.NoError(n, err)
+	n.port, err = forward.New(forward.Config{Self: n.name, Hub: n.hub, Nodes: attendance.Others, Metrics: metrics})
+	require.NoError(n, err)
+	peers, err := execution.NewPeers(n.port)
+	require.NoError(n, err)
+	host := execution.NewHost(execution.Config{
+		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store,
+		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
+	})
+	n.app = agent.New(n.machine.View, host, metrics, quiet)
+	n.fleet = rollout.New(rollout.Config{
+		Self: n.name, Hub: n.hub, Attendance: attendance, Application: n.app, Current: func() { n.current.Store(true) }, Logger: quiet,
+		Applied: func(context.Context, uint64) error { return nil },
+	})
+	n.commands = command.New(command.Config{
+		Node: n.name, Log: n.world, State: n.machine, Runtime: n.fleet, Spread: true, Members: attendance.Members, Metrics: metrics, Logger: quiet,
+		Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin", Gather: n.fleet.Gather,
+	})
+	require.NoError(n, n.fleet.Serve(n.commands))
+}
+
+func membership() (m consensus.Membership) {
+	for i, name := range names {
+		m.Members, m.Voters = append(m.Members, consensus.Member{ID: consensus.MemberID(i + 1), Node: name}), append(m.Voters, consensus.MemberID(i+1))
+	}
+	return m
+}
+
+func (n *node) peers() (list []cluster.Peer) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	now := time.Now()
+	for name, other := range n.nodes {
+		p := cluster.Peer{Target: interconnect.Target{Node: name, Incarnation: other.incarnation}, Available: true}
+		p.Health = cluster.Health{Outcome: cluster.Healthy, At: now}
+		for _, end := range []string{name, n.name, name + n.name} {
+			if since, silent := n.silent[end]; silent {
+				p.Health, p.Available = cluster.Health{Outcome: cluster.Failed, At: now, Since: since}, now.Sub(since) < unavailability
+			}
+		}
+		if name == n.unprobed {
+			p.Health, p.Available = cluster.Health{}, false
+		}
+		list = append(list, p)
+	}
+	return list
+}
+
+// elect begins a new term.
+func (w *world) elect(name string) {
+	w.resign()
+	w.log <- struct{}{}
+	w.term++
+	<-w.log
+	touch, err := state.Encode(time.Now().UnixMilli(), &record.Touch{})
+	require.NoError(w, err)
+	_, err = w.Propose(w.Context(), touch)
+	require.NoError(w, err)
+	n, term := w.nodes[name], w.term
+	ctx, cancel := context.WithCancel(context.Background())
+	require.NoError(w, n.commands.Recover(ctx))
+	var leading sync.WaitGroup
+	leading.Go(func() { n.fleet.Lead(ctx, term) })
+	w.leader, w.resign = n, func() {
+		cancel()
+		leading.Wait()
+		n.commands.Resign()
+		n.fleet.Resign()
+	}
+}
+
+// isolate cuts a node off, until the returned function is called.
+func (w *world) isolate(name string) (heal func()) {
+	each := func(do func(a, b string)) {
+		for _, other := range names {
+			do(name, other)
+		}
+	}
+	each(w.Cut)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.silent[name] = time.Now()
+	return func() {
+		each(w.Heal)
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		delete(w.silent, name)
+	}
+}
+
+// separate cuts the line between two nodes, until the returned function is called.
+func (w *world) separate(a, b string) (join func()) {
+	w.Cut(a, b)
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.silent[a+b], w.silent[b+a] = time.Now(), time.Now()
+	return func() {
+		w.Heal(a, b)
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		delete(w.silent, a+b)
+		delete(w.silent, b+a)
+	}
+}
+
+// kill ends a process without a word to the others.
+func (w *world) kill(name string) {
+	w.mu.Lock()
+	w.silent[name] = time.Now()
+	w.mu.Unlock()
+	w.disks[name] = w.disks[name].CrashClone(vfs.CrashCloneCfg{})
+	w.nodes[name].end()
+}
+
+// terminate ends a follower as SIGTERM does.
+func (w *world) terminate(name string) {
+	n := w.nodes[name]
+	limit, cancel := context.WithTimeout(w.Context(), drainTimeout)
+	defer cancel()
+	n.fleet.Leave()
+	n.app.Host().Close(limit)
+	n.end()
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.silent[name] = time.Now()
+}
+
+// lost sums nervix_rows_lost_total over all processes.
+func (w *world) lost() (rows int) {
+	for _, n := range w.processes {
+		for _, loss := range []string{metric.LossStopped, metric.LossEvicted, metric.LossForwarded} {
+			rows += int(testutil.ToFloat64(n.metrics.RowsLostTotal.With(metric.LossLabels{Loss: loss})))
+		}
+	}
+	return rows
+}
+
+func (n *node) end() {
+	now, cancel := context.WithCancel(context.Background())
+	cancel()
+	n.port.Close()
+	n.commands.Close()
+	n.fleet.Close()
+	n.app.Host().Close(now)
+	n.hub.Close()
+	if n.store != nil {
+		require.NoError(n, n.store.Close())
+		n.store = nil
+	}
+}
+
+// try runs statements on the leader, and returns the lines of the last one.
+func (w *world) try(text string) (lines []string, _ error) {
+	leader := w.leader
+	admin, _ := w.machine.View().User("admin")
+	for _, s := range registrytest.Statements(w, text) {
+		result, err := leader.commands.Execute(w.Context(), command.Request{
+			Caller: command.Caller{Session: "s", User: "admin", Credentials: admin.Revision}, Domain: "d", Item: command.Item{Statement: s, Source: text},
+			Reference: w.reference(),
+		})
+		if err != nil {
+			return nil, err
+		}
+		lines = result.Lines
+	}
+	return lines, nil
+}
+
+// reference returns a new one of the time of this bubble. Package uuid would go on from the latest time of any bubble.
+func (w *world) reference() string {
+	now := time.Now().UnixMilli()
+	return fmt.Sprintf("%08x-%04x-7000-8000-%012x", now>>16, now&0xffff, w.references.Add(1))
+}
+
+func (w *world) must(text string) []string {
+	w.Helper()
+	lines, err := w.try(text)
+	require.NoError(w, err, text)
+	return lines
+}
+
+// on runs statements while only one node may take new owners.
+func (w *world) on(name, text string) {
+	w.Helper()
+	for _, verb := range []string{"CORDON", "UNCORDON"} {
+		for _, other := range names {
+			if other != name {
+				w.must(verb + " NODE " + other + ";")
+			}
+		}
+		if verb == "CORDON" {
+			w.must(text)
+		}
+	}
+}
+
+func (w *world) scheduled(name string) record.ScheduledNode {
+	d, err := w.machine.View().Domain("d")
+	require.NoError(w, err)
+	return *scheduler.Find(d.Schedule, d.Record.Nodes[slices.IndexFunc(d.Record.Nodes, func(n record.ScheduledNode) bool { return n.Key.Name == name })].Key)
+}
+
+func (*node) Prepare(*revision.ExecutionRevision) (func(), error) { return func() {}, nil }
+func (*node) Replace(string, *revision.ExecutionRevision)         {}
+
+// Report implements report.Reporter.
+func (n *node) Report(event report.Event) {
+	time.Sleep(time.Duration(n.logDelay.Load()))
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.events = append(n.events, n.name+": "+event.Text())
+}
+
+// source is an endpoint to which the test posts.
+type source struct {
+	*node
+	ingestor string
+	ready    chan struct{}
+}
+
+func (n *node) openSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
+	return source{n, config.Ingestor, make(chan struct{})}, nil
+}
+
+func (s source) Ready() <-chan struct{} { return s.ready }
+
+func (s source) Run(ctx context.Context, admission connector.Admission) error {
+	s.sources.Store(s.ingestor, admission)
+	defer s.sources.CompareAndDelete(s.ingestor, admission)
+	close(s.ready)
+	<-ctx.Done()
+	return nil
+}
+
+// offer posts records to a node, and reports whether they were admitted. The attempt is nil without an ACK mode.
+func (w *world) offer(name, ingestor string, records ...string) (_ connector.Attempt, admitted bool) {
+	w.mu.Lock()
+	n := w.nodes[name]
+	w.mu.Unlock()
+	admission, runs := n.sources.Load(ingestor)
+	if !runs {
+		return nil, false
+	}
+	attempt, err := admission.(connector.Admission).Admit(w.Context(), connector.Payloads{Lines: []byte(strings.Join(records, "\n")), Arrived: time.Now().UnixNano()})
+	return attempt, err == nil
+}
+
+// confirmed posts one record to an ingestor with an ACK mode, and reports whether it succeeded.
+func (w *world) confirmed(name, ingestor, record string) bool {
+	attempt, admitted := w.offer(name, ingestor, record)
+	if !admitted {
+		return false
+	}
+	ctx, cancel := context.WithTimeout(w.Context(), 20*time.Second)
+	defer cancel()
+	if settled, _ := attempt.Wait(ctx, 20*time.Second); !settled {
+		attempt.Abandon(context.DeadlineExceeded)
+	}
+	return attempt.Err(0) == nil
+}
+
+// post is offer for records that must be admitted.
+func (w *world) post(name, ingestor string, records ...string) {
+	w.Helper()
+	_, admitted := w.offer(name, ingestor, records...)
+	require.True(w, admitted)
+}
+
+type sink struct{ *world }
+
+func (n *node) openSink(context.Context, connector.SinkConfig) (connector.Sink, error) {
+	return sink{n.world}, nil
+}
+
+func (sink) Close(context.Context) error { return nil }
+
+func (s sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	s.mu.Lock()
+	stalled := s.stalled
+	s.mu.Unlock()
+	time.Sleep(time.Duration(s.delay.Load()))
+	if stalled != nil {
+		select {
+		case <-stalled:
+		case <-ctx.Done():
+		}
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	for i, m := range messages {
+		if outcomes[i] = ctx.Err(); outcomes[i] == nil {
+			s.emitted = append(s.emitted, string(m.Payload))
+		}
+	}
+}
+
+// stall keeps the sinks from taking records until the returned function is called.
+func (w *world) stall() (resume func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.stalled = make(chan struct{})
+	return func() {
+		w.mu.Lock()
+		defer w.mu.Unlock()
+		close(w.stalled)
+		w.stalled = nil
+	}
+}
+
+// take returns what the sinks have got since the last call.
+func (w *world) take() (records []string) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	records, w.emitted = w.emitted, nil
+	return records
+}
+
+func (w *world) reported() []string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return slices.Clone(w.events)
+}
