@@ -88,7 +88,7 @@ func (s *Snapshot) reached(relays []string) []string {
 	for before := 0; before != len(left); {
 		before = len(left)
 		left = slices.DeleteFunc(left, func(f flow) bool {
-			drained := f.begins(relays) || meet(f.from, reached)
+			drained := f.begins(relays) || overlap(f.from, reached)
 			if drained {
 				reached = append(reached, f.to...)
 			}
@@ -98,13 +98,13 @@ func (s *Snapshot) reached(relays []string) []string {
 	return reached
 }
 
-// meet reports whether two lists have a relay in common.
-func meet(some, others []string) bool {
+// overlap reports whether two lists have a relay in common.
+func overlap(some, others []string) bool {
 	return slices.ContainsFunc(some, func(name string) bool { return slices.Contains(others, name) })
 }
 
 // begins reports whether a node has no inputs and publishes into one of the relays.
-func (f flow) begins(relays []string) bool { return len(f.from) == 0 && meet(f.to, relays) }
+func (f flow) begins(relays []string) bool { return len(f.from) == 0 && overlap(f.to, relays) }
 
 // tasks lists the tasks of those of the chosen nodes that run here.
 func (s *Snapshot) tasks(chosen func(flow) bool) []*node.Task {
@@ -119,7 +119,7 @@ func (s *Snapshot) tasks(chosen func(flow) bool) []*node.Task {
 
 // consumersOf lists the tasks that take from one of the relays.
 func (s *Snapshot) consumersOf(relays ...string) []*node.Task {
-	return s.tasks(func(f flow) bool { return meet(f.from, relays) })
+	return s.tasks(func(f flow) bool { return overlap(f.from, relays) })
 }
 
 // inFlowOrder sorts relays so that each comes after those it is fed from. Relays of a cycle keep

@@ -2,6 +2,7 @@ package execution
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -17,27 +18,14 @@ import (
 
 // pauseAll holds every ingestor and drains the graph. Timers stand still, so that it stays empty until its rebuild.
 func (d *Domain) pauseAll(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
-	held := make([]*node.Ingestor, 0, len(d.ingestors))
-	for _, ingestor := range d.ingestors {
-		held = append(held, ingestor)
-	}
 	defer d.beginDrain(barrier)()
-	release := holdAll(held, metric.HoldDomainPause)
-	tasks := d.snapshot.Load().Tasks
-	thaw := during(tasks, (*node.Task).Freeze)
-	retry := during(tasks, (*node.Task).Keep)
-	proceed, err := hold(ctx, tasks)
-	resume = func() {
-		retry()
-		thaw()
+	release := holdAll(slices.Collect(maps.Values(d.ingestors)), metric.HoldDomainPause)
+	proceed := during(d.snapshot.Load().Tasks, node.Paused)
+	d.drain(ctx, barrier, machine.DrainStatePausing)
+	return func() {
 		proceed()
 		release()
-	}
-	if err != nil {
-		return resume, err
-	}
-	d.drain(ctx, barrier, machine.DrainStatePausing)
-	return resume, ctx.Err()
+	}, ctx.Err()
 }
 
 // entityPause is a set of gates that stay closed until end.
@@ -74,11 +62,12 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 	feeding := d.feeding(current, relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
 	restore := d.divert(forced)
-	defer during(current.consumersOf(current.reached(relays)...), (*node.Task).MakeRoom)()
-	// What nodes retain stays with them: it would meet a gate.
-	proceed := during(current.consumersOf(relays...), (*node.Task).Keep)
-	thaw := during(current.tasks(func(f flow) bool { return meet(f.from, relays) && meet(f.to, relays) }), (*node.Task).Freeze)
-	generate, err := hold(ctx, current.tasks(func(f flow) bool { return f.begins(relays) }))
+	defer during(current.consumersOf(current.reached(relays)...), node.Unblocking)()
+	// What nodes retain stays with them: it would overlap a gate.
+	proceed := during(current.consumersOf(relays...), node.Retaining)
+	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, relays) && overlap(f.to, relays) }), node.Frozen)
+	generators := current.tasks(func(f flow) bool { return f.identity.Kind == revision.NodeKindGenerator && f.begins(relays) })
+	generate := during(generators, node.Suspended)
 	p := &entityPause{relays: relays}
 	p.end = sync.OnceFunc(func() {
 		p.ended.Store(true)
@@ -91,7 +80,8 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 		}
 		release()
 	})
-	if d.paused = p; err != nil {
+	d.paused = p
+	if err := flush(ctx, generators); err != nil {
 		return p.end, err
 	}
 	return p.end, closeGates(ctx, barrier, current, feeding, relays)
@@ -129,21 +119,6 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 		barrier.Wait(ctx, machine.DrainStateGatesClosed, false) // no node goes on while another still drains
 	}
 	return nil
-}
-
-// hold makes generators idle; tasks of other nodes go on.
-func hold(ctx context.Context, tasks []*node.Task) (release func(), err error) {
-	release = func() {
-		for _, task := range tasks {
-			task.Release()
-		}
-	}
-	for _, task := range tasks {
-		if err := task.Hold(ctx); err != nil {
-			return release, err
-		}
-	}
-	return release, nil
 }
 
 // feeding lists the ingestors that publish into one of the relays.

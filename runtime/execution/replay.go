@@ -145,7 +145,7 @@ func (r *Replay) Advance(ctx context.Context, to int64) error {
 func (r *Replay) Finish(ctx context.Context) ([]Leftover, error) {
 	r.begin(ctx, r.config.Start)
 	for _, task := range r.tasks {
-		task.Suspend()
+		task.SetMode(node.Suspended, true)
 	}
 	r.runOut(ctx)
 	var left []Leftover

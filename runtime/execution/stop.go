@@ -26,13 +26,13 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	d.beginDrain(barrier)
 	rebuilt := errors.Is(reason, ErrRebuilt)
 	if rebuilt {
-		during(d.snapshot.Load().Tasks, (*node.Task).Keep)
+		during(d.snapshot.Load().Tasks, node.Retaining)
 	}
 	for identity, emitter := range d.emitters {
 		emitter.Divert(rebuilt && force.has(identity))
 	}
-	// Sources and generators may stand behind rows that wait for state, and are waited for before the drain.
-	during(d.snapshot.Load().Tasks, (*node.Task).MakeRoom)
+	// Sources may stand behind rows that wait for state, and are waited for before the drain.
+	during(d.snapshot.Load().Tasks, node.Stopping)
 	d.closeIntakes(false)
 	// A pause that is engaged would hold what is drained.
 	for name := range d.snapshot.Load().Relays {
@@ -71,14 +71,13 @@ func (d *Domain) drainForGood(ctx context.Context, barrier pause.Barrier) {
 	if s.Revision.Mode != revision.BuildModeRunning {
 		return
 	}
-	_, _ = hold(ctx, s.Tasks) // a generator that cannot be held ends with its task
 	if barrier == pause.Alone {
 		d.depart(ctx)
 		d.withdraw(ctx)
 	}
 	d.drain(ctx, barrier, machine.DrainStateStopping)
 	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
-	during(s.Tasks, (*node.Task).Freeze)
+	during(s.Tasks, node.Frozen)
 	d.drain(ctx, barrier, machine.DrainStateFreezing)
 	d.checkpointers.settle(ctx)
 	d.drain(ctx, barrier, machine.DrainStateSettling)
@@ -107,14 +106,13 @@ func (n nodes) closeSinks(ctx context.Context, force forced) {
 	wait.Wait()
 }
 
-// during switches a mode of tasks on, such as Yield or Freeze, until the returned function is called.
-func during(tasks []*node.Task, treat func(*node.Task, bool)) (resume func()) {
-	for _, task := range tasks {
-		treat(task, true)
-	}
-	return func() {
+// during puts tasks into a mode until the returned function is called.
+func during(tasks []*node.Task, mode node.Mode) (end func()) {
+	set := func(on bool) {
 		for _, task := range tasks {
-			treat(task, false)
+			task.SetMode(mode, on)
 		}
 	}
+	set(true)
+	return func() { set(false) }
 }

@@ -214,7 +214,7 @@ func (t *Task) release(ctx context.Context) {
 func (t *Task) nextStaged(mayRepeat bool) (next stagedBatch, found bool) {
 	o := &t.custody.outbox
 	o.collect()
-	if mayRepeat && len(o.again) > 0 && !t.frozen.Load() && !time.Now().Before(o.due) {
+	if mayRepeat && len(o.again) > 0 && !t.in(Frozen) && !time.Now().Before(o.due) {
 		o.round, o.again = append(o.round, o.again...), nil
 	}
 	switch {
@@ -238,7 +238,7 @@ func (t *Task) nextStaged(mayRepeat bool) (next stagedBatch, found bool) {
 // untilAgain returns the time until results are published again.
 func (t *Task) untilAgain() (wait time.Duration, pending bool) {
 	c := t.custody
-	if c == nil || t.frozen.Load() {
+	if c == nil || t.in(Frozen) {
 		return 0, false
 	}
 	c.mu.Lock()

@@ -31,12 +31,6 @@ type dependencies struct {
 	accounted int64 // bytes of parked
 	// watches are those of the states that rows may wait for.
 	watches []*relay.Watch
-	// yielding tells that nothing may wait: a drain goes on.
-	yielding atomic.Bool
-	// keeping tells that rows wait for the end of a pause, whatever the states.
-	keeping atomic.Bool
-	// roomy tells that publishers must get on although rows wait.
-	roomy atomic.Bool
 	// doubted tells that rows may have been abandoned.
 	doubted atomic.Bool
 	// uncounted tells that what waits does not count as queued.

@@ -8,13 +8,13 @@ import (
 	"nervix/runtime/branch"
 )
 
-// park keeps rows until a state changes. During a drain they fail instead; see Yield.
+// park keeps rows until a state changes. During a drain they fail instead; see Draining.
 func (d *dependencies) park(input int, b *batch.Batch) {
 	switch {
 	case b.Rows == 0:
-	case !d.yielding.Load():
+	case !d.task.in(Draining):
 		d.awaited = true
-	case d.keeping.Load():
+	case d.task.in(Retaining):
 		b = d.task.withoutAwaited(b)
 	default:
 		d.task.giveUp(b, ack.ErrStopped)
@@ -82,7 +82,7 @@ func (d *dependencies) retry(ctx context.Context) {
 	if d == nil {
 		return
 	}
-	if d.yielding.Load() && (d.awaited || !d.keeping.Load()) {
+	if d.task.in(Draining) && (d.awaited || !d.task.in(Retaining)) {
 		d.awaited = false
 		for _, p := range d.release() {
 			d.park(p.Tag, p.Batch)
@@ -91,8 +91,8 @@ func (d *dependencies) retry(ctx context.Context) {
 	if d.doubted.CompareAndSwap(true, false) {
 		d.review()
 	}
-	keeping := d.keeping.Load()
-	if d.count(!keeping && !d.roomy.Load()); keeping {
+	d.count(!d.task.in(Retaining | Unblocking))
+	if d.task.in(Retaining) {
 		return
 	}
 	var fresh []*branch.Key
@@ -122,34 +122,5 @@ func (d *dependencies) drop(keys []*branch.Key) {
 	}
 	for _, p := range d.take(keys) {
 		d.task.giveUp(p.Batch, ack.ErrEvicted)
-	}
-}
-
-// Yield tells a task whether rows may wait for state. While they may not, those that would wait are
-// acknowledged negatively, so that a drain never waits for them. With Keep, those stay that no source awaits.
-func (t *Task) Yield(on bool) {
-	if t.states == nil {
-		return
-	}
-	t.states.yielding.Store(on)
-	t.wakeUp()
-}
-
-// Keep tells a task whether a pause goes on. Meanwhile the rows that wait for state stay where they are and
-// need no room in the queues of the task, so that a successor can take them over.
-func (t *Task) Keep(on bool) {
-	if t.states == nil {
-		return
-	}
-	t.states.keeping.Store(on)
-	t.wakeUp()
-}
-
-// MakeRoom tells a task whether a node upstream is being drained. Meanwhile the rows that wait for state need no
-// room in the queues of the task, so that the drain does not wait for their state.
-func (t *Task) MakeRoom(on bool) {
-	if t.states != nil {
-		t.states.roomy.Store(on)
-		t.wakeUp()
 	}
 }

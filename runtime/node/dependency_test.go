@@ -131,11 +131,11 @@ func TestWaitingEnds(t *testing.T) {
 	d.task.states.stop(ack.ErrStopped)
 	require.Equal(t, ack.ErrEvicted.Error()+", "+ack.ErrStopped.Error(), outcomes(both))
 	waiting := d.feed(0, order{"c", 1})
-	d.task.Yield(true)
+	d.task.SetMode(Draining, true)
 	d.at(d.clock.now)
 	require.Equal(t, ack.ErrStopped.Error(), outcomes(waiting))
 	require.Equal(t, ack.ErrStopped.Error(), outcomes(d.feed(0, order{"c", 1})))
-	d.task.Yield(false)
+	d.task.SetMode(Draining, false)
 	require.Equal(t, "open", outcomes(d.feed(0, order{"c", 1})))
 }
 

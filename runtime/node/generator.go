@@ -27,7 +27,6 @@ type generator struct {
 	watch     *relay.Watch // nil before the first round
 	rounds    timerHeap[*round]
 	byKey     map[*branch.Key]*round
-	suspended atomic.Bool // a pause goes on
 	pressed   atomic.Bool // there is memory pressure
 	flushes   atomic.Bool // pressure began, and what is pending leaves first
 	leave     func()      // ends the control of the budget
@@ -65,7 +64,7 @@ func (g *generator) deadline() (int64, bool) {
 	switch {
 	case g.flushes.Load():
 		return 0, true
-	case g.suspended.Load() || g.pressed.Load() || g.source.State() == nil:
+	case g.task.in(Suspended) || g.pressed.Load() || g.source.State() == nil:
 		return 0, false
 	}
 	if g.watch == nil {
@@ -171,9 +170,4 @@ func (g *generator) Pause() {
 func (g *generator) Resume() {
 	g.pressed.Store(false)
 	g.task.wakeUp()
-}
-
-func (g *generator) suspend(on bool) bool {
-	g.suspended.Store(on)
-	return true
 }

@@ -102,12 +102,13 @@ func TestGeneratorIsHeld(t *testing.T) {
 	d.at(5)
 	d.task.Attach()
 	d.task.Start()
-	require.NoError(t, d.task.Hold(t.Context()))
+	d.task.SetMode(Suspended, true)
+	require.NoError(t, d.task.Flush(t.Context()))
 	require.Equal(t, []string{"a 1"}, d.published(1))
 	require.True(t, d.task.Idle())
 	_, due := d.task.work.deadline()
 	require.False(t, due)
-	d.task.Release()
+	d.task.SetMode(Suspended, false)
 	d.task.Stop(ack.ErrStopped)
 	require.Zero(t, d.env.Tracker.Outstanding())
 }
@@ -203,8 +204,9 @@ func TestHoldThatTimedOutIsReleased(t *testing.T) {
 		synctest.Wait()
 		ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 		defer cancel()
-		require.ErrorIs(t, d.task.Hold(ctx), context.DeadlineExceeded)
-		d.task.Release() // as execution.hold does when it fails
+		d.task.SetMode(Suspended, true)
+		require.ErrorIs(t, d.task.Flush(ctx), context.DeadlineExceeded)
+		d.task.SetMode(Suspended, false) // as a pause does when it fails
 		gate.Open()
 		time.Sleep(10 * time.Second) // a round every 100 ms
 		synctest.Wait()

@@ -26,9 +26,6 @@ type hooks interface {
 	start()
 	// stop settles what is still held; the node does not run any more.
 	stop(err error)
-	// suspend stops or resumes a node that makes rows by itself, and reports whether the node is one.
-	// It is safe for concurrent use.
-	suspend(on bool) bool
 
 	// place moves the columns of an input to where the programs of a processor read them.
 	place(input int, frame *program.Frame)
@@ -84,7 +81,6 @@ type noHooks struct{}
 
 func (noHooks) start()                      {}
 func (noHooks) stop(error)                  {}
-func (noHooks) suspend(bool) bool           { return false }
 func (noHooks) place(int, *program.Frame)   {}
 func (noHooks) poll(context.Context) bool   { return false }
 func (noHooks) unpolled() (int, bool)       { return 0, false }

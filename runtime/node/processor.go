@@ -161,37 +161,8 @@ func (t *Task) fanOut(ctx context.Context, r *rows) {
 	}
 }
 
-// Hold lets a processor that makes rows by itself publish what it has, and keeps it idle until Release.
-// Other tasks go on.
-func (t *Task) Hold(ctx context.Context) error {
-	// The request must not suspend: it may outlast its caller and the Release.
-	if !t.work.suspend(true) {
-		return nil
-	}
-	return t.Call(ctx, func(ctx context.Context) {
-		for out := range t.buffered() {
-			out.flushAll(ctx)
-		}
-		t.measure()
-	})
-}
-
-// Release ends a Hold.
-func (t *Task) Release() {
-	if t.work.suspend(false) {
-		t.wakeUp()
-	}
-}
-
-// Freeze tells a processor whether its timers stand still: no window closes and no correlation ends by time.
-// What a drain has emptied then stays empty. Whatever became due meanwhile happens afterwards.
-func (t *Task) Freeze(on bool) {
-	t.frozen.Store(on)
-	t.wakeUp()
-}
-
 func (p *processor) deadline() (int64, bool) {
-	if p.task.frozen.Load() {
+	if p.task.in(Frozen) {
 		return 0, false
 	}
 	return p.transform.deadline()

@@ -260,9 +260,6 @@ func (t *Task) Empty(ctx context.Context) {
 	}
 }
 
-// Suspend ends the rounds of a generator. Other tasks go on.
-func (t *Task) Suspend() { t.work.suspend(true) }
-
 // outlives reports whether no branch of the task ends while it holds rows for a span.
 func (t *Task) outlives(span int64) bool {
 	return t.branches == nil || t.branches.TTL()/2 >= clock.Add(span, longestProbe.Nanoseconds())

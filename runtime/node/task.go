@@ -82,8 +82,7 @@ type Task struct {
 	dropped  []*branch.Key
 	cancel   context.CancelFunc
 	ended    chan struct{}
-	// frozen keeps the timers of a processor from running.
-	frozen atomic.Bool
+	mode     atomic.Uint32 // a Mode
 	// working is true while a batch is being processed; pending counts buffered rows after it.
 	working        atomic.Bool
 	pending        atomic.Int64

@@ -1,0 +1,38 @@
+package node
+
+// Mode is a set of ways in which a task behaves during a change of its domain. The zero mode is normal operation.
+type Mode uint32
+
+const (
+	// Suspended keeps a generator from making rows. A Flush then leaves it idle.
+	Suspended Mode = 1 << iota
+	// Frozen stops the timers of a processor: no window closes and no correlation ends by time, so what a drain has
+	// emptied stays empty. Whatever became due meanwhile happens afterwards.
+	Frozen
+	// Unblocking lets the rows that wait for materialized state take no room in the queues, so that a drain upstream
+	// does not wait for their state.
+	Unblocking
+	// Retaining is Unblocking, and those rows also stay when their state comes: they would meet a closed gate, and a
+	// successor can take them over.
+	Retaining
+	// Draining fails the rows that would wait for materialized state. With Retaining, those stay that no source awaits.
+	Draining
+
+	// Paused is a task that does nothing of its own accord.
+	Paused = Suspended | Frozen | Retaining
+	// Stopping is a task whose domain has begun to end.
+	Stopping = Suspended | Unblocking
+)
+
+// SetMode adds a mode to those of the task, or takes it away. It does not wait for the task.
+func (t *Task) SetMode(mode Mode, on bool) {
+	if on {
+		t.mode.Or(uint32(mode))
+	} else {
+		t.mode.And(^uint32(mode))
+	}
+	t.wakeUp()
+}
+
+// in reports whether the task is in any of the modes.
+func (t *Task) in(modes Mode) bool { return Mode(t.mode.Load())&modes != 0 }
