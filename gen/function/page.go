@@ -1,6 +1,7 @@
 package function
 
 import (
+	"slices"
 	"strings"
 
 	"nervix/gen/emit"
@@ -8,10 +9,21 @@ import (
 
 // page renders the reference page of all functions.
 func page(catalogue *catalogue) []byte {
-	page := emit.NewPage("Functions", "Function names are case-insensitive. Types match exactly; only a [number literal](casts.md#number-literals) takes the type of its place. In signatures "+
+	page := emit.NewPage("Functions", "Every function of expressions and windows, with its types. Names are case-insensitive. Types match exactly; only a [number literal](casts.md#number-literals) takes the type of its place. In signatures "+
 		"`any`, `scalar`, `num` and `int` stand for any type of the set, one occurrence independent of the other; the letters "+
 		"`T` (any), `S` (scalar), `N` (numeric) and `I` (integer) stand for one type throughout the call. `?` marks a parameter "+
 		"that may be left out, `...` one that may be repeated, `const` one that must be a literal.")
+	page.Text("The manual has [examples](../manual/functions.md). The columns Null and Clauses name the [rules](#null-rules) and " +
+		"[clauses](#clauses) at the end of this page.")
+	for _, group := range sections(catalogue.groups) {
+		page.Heading(2, strings.ReplaceAll(group.name, "_", " "))
+		page.Text(group.doc)
+		var rows [][]string
+		for _, function := range group.functions {
+			rows = append(rows, row(function))
+		}
+		page.Table([]string{"Function", "Signatures", "Null", "Volatility", "Behaviour", "Clauses"}, rows)
+	}
 	page.Heading(2, "Null rules")
 	page.Table([]string{"Rule", "The result may be null"}, [][]string{
 		{"strict", "exactly when an argument is null"},
@@ -41,16 +53,23 @@ func page(catalogue *catalogue) []byte {
 	}
 	page.Table([]string{"Reading", "Meaning"}, rows)
 	page.Table(append([]string{"Clause", "Text"}, scopes...), scopeRows(catalogue))
-	for _, group := range catalogue.groups {
-		page.Heading(2, strings.ReplaceAll(group.name, "_", " "))
-		page.Text(group.doc)
-		rows = nil
-		for _, function := range group.functions {
-			rows = append(rows, row(function))
-		}
-		page.Table([]string{"Function", "Signatures", "Null", "Volatility", "Behaviour", "Clauses"}, rows)
-	}
 	return page.Bytes()
+}
+
+// sections joins the groups of aggregates into the first of them. The spec keeps them apart only because the order
+// of its files numbers the functions.
+func sections(groups []group) (joined []group) {
+	aggregates := func(g group) bool {
+		return !slices.ContainsFunc(g.functions, func(function parsed) bool { return !function.Aggregate })
+	}
+	for _, group := range groups {
+		if first := slices.IndexFunc(joined, aggregates); first >= 0 && aggregates(group) {
+			joined[first].functions = slices.Concat(joined[first].functions, group.functions)
+		} else {
+			joined = append(joined, group)
+		}
+	}
+	return joined
 }
 
 func row(function parsed) []string {

@@ -20,8 +20,10 @@ type contents struct {
 	} `yaml:"groups"`
 }
 
-const introduction = "Every example is complete. Save its files in an empty folder and run its commands: the tests do the same. " +
-	"`nervix-cli apply` gives the same graph to a server. The [reference](../reference/index.md) has the grammar and all functions."
+const introduction = "The pages stand in reading order: the first group gets you going, and the others are there when you need them. " +
+	"Save the files of an example in a clone of the repository and run its commands; the tests do the same. " +
+	"In their output, `…` stands for text that is left out. " +
+	"The [reference](../reference/index.md) has the grammar and all functions, settings, metrics and failures."
 
 // Generate writes generated/manual below the root.
 func Generate(root string) error {

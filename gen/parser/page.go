@@ -16,7 +16,7 @@ import (
 var pageParts = []struct{ title, file, intro string }{
 	{"Statements", "NsplParser.g4", "A request is a list of statements, each ended by `;`; the last mark may be left out. Several statements in one request need a transaction around them. `USE`, `LIST DOMAINS` and `UPLOAD RESOURCE` are [run by the client](clients.md#statements-that-are-the-clients-own); the server refuses their text."},
 	{"Ingestors and emitters", "NsplLink.g4", "What every source and sink offers is on the page of [sources and sinks](connectors.md)."},
-	{"Processing nodes", "NsplNode.g4", "Which fields and scopes the clauses of a node read is on the page of [functions and clauses](functions.md#clauses)."},
+	{"Processors", "NsplNode.g4", "Which fields and scopes the clauses of a step read is on the page of [functions and clauses](functions.md#clauses)."},
 	{"Shared clauses", "NsplShared.g4", ""},
 	{"Expressions", "NsplExpression.g4", "Alternatives stand from the tightest binding to the loosest; every binary level is left-associative. The functions are on [their own page](functions.md). Types never convert by themselves: see `AS`."},
 }
@@ -43,7 +43,7 @@ func page(source string, w *words) ([]byte, error) {
 		"In the rules, upper-case words are keywords, `[ x ]` may be left out, `{ x }` may be repeated or left out, `|` separates "+
 		"alternatives, and words in angle brackets stand for the tokens below. See also: [models](models.md), "+
 		"[functions and clauses](functions.md), [sources and sinks](connectors.md), [failures](failures.md). "+
-		"The [manual](../manual/index.md) has a whole example for each kind of node, and the defaults of its clauses.")
+		"The [manual](../manual/index.md) has a whole example for each kind of step, and the defaults of its clauses.")
 	parts, err := readParts(source)
 	if err != nil {
 		return nil, err

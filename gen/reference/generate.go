@@ -20,9 +20,10 @@ var groups = []struct {
 	title string
 	pages []string
 }{
-	{"The language", []string{"language.md", "models.md", "bounds.md", "functions.md", "casts.md", "connectors.md", "shapes.md", "failures.md"}},
-	{"Operating", []string{"settings-nervix-server.md", "settings-nervix-cli.md", "metrics.md", "machines.md"}},
+	{"The language", []string{"language.md", "functions.md", "casts.md", "connectors.md", "bounds.md", "shapes.md", "failures.md"}},
+	{"Operating", []string{"settings-nervix-server.md", "settings-nervix-cli.md", "metrics.md"}},
 	{"Client libraries", []string{"clients.md"}},
+	{"For developers of Nervix", []string{"models.md", "machines.md"}},
 }
 
 // Generate writes generated/reference/index.md below the root.
@@ -64,13 +65,13 @@ func Head(path string) (title, intro string, err error) {
 	if err != nil {
 		return "", "", err
 	}
-	for line := range strings.Lines(string(text)) {
-		line = strings.TrimSpace(line)
+	for paragraph := range strings.SplitSeq(string(text), "\n\n") {
+		paragraph = strings.Join(strings.Fields(paragraph), " ")
 		switch {
-		case strings.HasPrefix(line, "# "):
-			title = line[2:]
-		case title != "" && line != "":
-			sentence, _, _ := strings.Cut(line, ". ")
+		case strings.HasPrefix(paragraph, "# "):
+			title = paragraph[2:]
+		case title != "" && paragraph != "":
+			sentence, _, _ := strings.Cut(paragraph, ". ")
 			return title, strings.TrimSuffix(sentence, ".") + ".", nil
 		}
 	}

@@ -3,9 +3,11 @@ package reference
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -16,7 +18,7 @@ func pages(t *testing.T) string {
 	require.NoError(t, os.MkdirAll(directory, 0o755))
 	for _, group := range groups {
 		for _, name := range group.pages {
-			text := "<!-- generated -->\n\n# Page " + strings.TrimSuffix(name, ".md") + "\n\nIt is about one. And more.\n"
+			text := "<!-- generated -->\n\n# Page " + strings.TrimSuffix(name, ".md") + "\n\nIt is about\none. And more.\n"
 			require.NoError(t, os.WriteFile(filepath.Join(directory, name), []byte(text), 0o644))
 		}
 	}
@@ -45,51 +47,25 @@ func TestUnknownAndMissingPagesAreFaults(t *testing.T) {
 	require.ErrorContains(t, Generate(root), "shapes.md")
 }
 
-// The committed pages link only to pages and anchors that exist.
+// Every page of the repository links only to files and headings that exist.
 func TestLinksLeadSomewhere(t *testing.T) {
-	directory := filepath.Join("..", "..", "generated", "reference")
-	files, err := filepath.Glob(filepath.Join(directory, "*.md"))
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	anchors, links := map[string]bool{}, 0
-	for _, path := range files {
-		for _, anchor := range anchorsOf(t, path) {
-			anchors[filepath.Base(path)+"#"+anchor] = true
-		}
-		anchors[filepath.Base(path)] = true
-	}
-	for _, path := range files {
-		for _, target := range linksOf(t, path) {
-			links++
-			if strings.HasPrefix(target, "../") && !strings.Contains(target, "#") {
-				_, err := os.Stat(filepath.Join(directory, target))
-				anchors[target] = err == nil
-			}
-			if strings.HasPrefix(target, "#") {
-				target = filepath.Base(path) + target
-			}
-			require.True(t, anchors[target], "%s links to %s, which does not exist", filepath.Base(path), target)
-		}
-	}
-	require.Greater(t, links, 300)
-}
-
-// The README and the manual link only to files and headings that exist.
-func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
-	files, err := filepath.Glob("../../generated/manual/*.md")
-	require.NoError(t, err)
-	require.NotEmpty(t, files)
-	for _, path := range append(files, "../../README.md") {
+	anchors, links := map[string][]string{}, 0
+	for _, path := range allPages(t) {
 		for _, link := range linksOf(t, path) {
+			links++
 			name, anchor, anchored := strings.Cut(link, "#")
-			target := filepath.Join(filepath.Dir(path), name)
-			if name == "" {
-				target = path
+			target := path
+			if name != "" {
+				target = filepath.Join(filepath.Dir(path), name)
 			}
-			require.FileExists(t, target, path)
-			if anchored {
-				require.Contains(t, anchorsOf(t, target), anchor, "%s links to %s", path, link)
+			if _, err := os.Stat(target); !assert.NoError(t, err, "%s links to %s", path, link) || !anchored {
+				continue
 			}
+			if anchors[target] == nil {
+				anchors[target] = anchorsOf(t, target)
+			}
+			assert.True(t, slices.Contains(anchors[target], anchor), "%s links to %s, which has no such heading", path, link)
 		}
 	}
+	require.Greater(t, links, 600)
 }

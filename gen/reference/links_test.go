@@ -1,8 +1,11 @@
 package reference
 
 import (
+	"io/fs"
 	"os"
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -15,6 +18,24 @@ var (
 	linkPattern    = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	unlinked       = regexp.MustCompile("[^a-z0-9 _-]")
 )
+
+// allPages lists the pages of the repository. The sources of the manual count in their published form, which has the index.
+func allPages(t *testing.T) (paths []string) {
+	root := filepath.Join("..", "..")
+	foreign := []string{".git", "bin", "dist", "node_modules", "testdata"}
+	require.NoError(t, filepath.WalkDir(root, func(path string, entry fs.DirEntry, err error) error {
+		switch {
+		case err != nil:
+			return err
+		case entry.IsDir() && (slices.Contains(foreign, entry.Name()) || path == filepath.Join(root, "spec", "manual")):
+			return filepath.SkipDir
+		case filepath.Ext(path) == ".md":
+			paths = append(paths, path)
+		}
+		return nil
+	}))
+	return paths
+}
 
 // anchorsOf lists what links into a page can name: its anchors and its headings.
 func anchorsOf(t *testing.T, path string) []string {

@@ -3,7 +3,8 @@
 package machine
 
 // ArrivalState is a state of the machine arrival: the last batch of one channel, as its receiver
-// keeps it. It is the watermark, the grant and the verdict in one.
+// keeps it. A sender that offers it again learns from this state whether to send the body or what
+// became of it, so no batch is admitted twice.
 //
 // Basis: IC-256, IC-321, IC-335.
 type ArrivalState uint8

@@ -15,7 +15,7 @@
 // sideRelays. No other file names a kind, and a kind without these methods does not compile.
 //
 // Two mechanisms span the kinds. A custody lets saved state take rows over from their sources. A barrier brings the
-// watermark to a window. generated/manual/event-time.md has the rules that users see.
+// watermark to a window. Users read event-time.md and delivery.md of the manual.
 //
 // The package never reads a Model, never decides placement and never builds a graph; package
 // execution installs, swaps and ends nodes. Main types: Environment (what the domain lends to its

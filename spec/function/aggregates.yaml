@@ -1,5 +1,5 @@
 group: aggregates
-doc: Functions over all rows of a window; they stand in SET of a window processor only.
+doc: Functions over all rows of a window, and its bounds; they stand in SET of a window processor only. A row with a null argument, except that of count, fails and counts in [no aggregate of its route](../manual/window.md#nulls).
 functions:
   - {name: count, signatures: ["(any) -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Number of rows in the window, whatever the argument is."}
   - {name: sum, signatures: ["(N) -> N"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sum over the rows; a result beyond the type fails the window, an intermediate sum does not."}

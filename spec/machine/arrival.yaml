@@ -1,5 +1,5 @@
 machine: arrival
-doc: The last batch of one channel, as its receiver keeps it. It is the watermark, the grant and the verdict in one.
+doc: The last batch of one channel, as its receiver keeps it. A sender that offers it again learns from this state whether to send the body or what became of it, so no batch is admitted twice.
 basis: [IC-256, IC-321, IC-335]
 initial: UNKNOWN
 states:

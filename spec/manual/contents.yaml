@@ -1,20 +1,20 @@
-# The pages of the manual, in the order of its index.
+# The pages of the manual, in the order in which they are read.
 groups:
-  - title: Guides
-    pages: [installing, files, server, client, changing, testing, expressions, event-time, limits]
-  - title: Nodes
+  - title: Begin here
+    pages: [installing, ideas, server, files, testing, changing, troubleshooting]
+  - title: The steps of a graph
     pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, emitter]
-  - title: What nodes use
-    pages: [branches, codecs, hash-maps]
-  - title: Brokers
-    pages: [kafka, mqtt, redis]
-  - title: Databases
-    pages: [postgres, mysql]
-  - title: Web
-    pages: [endpoints, http, websockets]
+  - title: What steps use
+    pages: [expressions, functions, branches, codecs, hash-maps]
+  - title: What a graph promises
+    pages: [delivery, event-time, limits]
+  - title: Sources and sinks
+    pages: [endpoints, http, websockets, kafka, nats, mqtt, redis, postgres, mysql]
   - title: Recipes
-    pages: [errors-per-minute, alert-once, enrich, join, dead-letters, fan-out, heartbeat, top-talkers, sessions, late-data]
+    pages: [errors-per-minute, kafka-totals, webhook, alert-once, enrich, join, dead-letters, fan-out, heartbeat, ranking, visits, late-data]
+  - title: The terminal client
+    pages: [client, scripts]
   - title: Operating
-    pages: [operating, store, access, cluster, upgrading, benchmarks]
+    pages: [operating, store, connections, access, cluster, upgrading, benchmarks]
   - title: For developers
     pages: [development]

@@ -23,8 +23,8 @@ var programs = []string{"nervix-cli", "nervix-server"}
 // copied maps installed files to those of the checkout.
 var copied = map[string]string{
 	"share/doc/nervix/LICENSE":          "LICENSE",
-	"share/doc/nervix/INSTALL.md":       "spec/manual/installing.md",
-	"share/doc/nervix/COMPATIBILITY.md": "spec/manual/upgrading.md",
+	"share/doc/nervix/installing.md":    "spec/manual/installing.md",
+	"share/doc/nervix/upgrading.md":     "spec/manual/upgrading.md",
 	"share/nervix/examples/orders.nspl": "tools/demo/orders.nspl",
 }
 

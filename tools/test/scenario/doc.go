@@ -8,7 +8,7 @@
 //
 // web_test.go runs HTTP emitters and WebSocket endpoints. -web-kills lengthens its crash test.
 //
-// pages_test.go runs the blocks of the README and of the manual; spec/manual/development.md has their rules.
+// The files pages*_test.go run the blocks of the README and of the manual; spec/manual/development.md has their rules.
 //
 // A scenario is a testscript file (*.txtar) with these commands beside the built-in ones. All
 // waits are bounded and end with their condition; nothing sleeps. -v shows every step, and a

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/net/certificate/certificatetest"
+	"nervix/tools/harness/launch"
 )
 
 // reader is somebody who follows a page in a folder of their own. Commands run as they stand: the environment and the
@@ -28,6 +29,9 @@ type reader struct {
 	ports     *process
 	defaults  *strings.Replacer
 	terminals []terminal
+	// serving tells that the page has started its server or cluster.
+	serving bool
+	brokers pageBrokers
 	// code is the exit code of the last command, until the page has shown it.
 	code int
 }
@@ -53,14 +57,14 @@ func newReader(t *testing.T) *reader {
 	}
 	r.save(".curlrc", fmt.Sprintf("connect-to = \"::%s\"\n", p.intake))
 	// A reader has a clone, and a certificate of their own.
-	for _, name := range []string{"tools/demo/orders.nspl", "tools/demo/orders_test.yaml"} {
-		r.save(name, textOf(t, name))
+	for _, name := range []string{"access.log", "errors.nspl", "orders.nspl", "orders_test.yaml"} {
+		r.save("tools/demo/"+name, textOf(t, "tools/demo/"+name))
 	}
 	authority, _ := certificatetest.Mounted(t)
 	bundle, err := authority.Issue("orders.example.com")
 	require.NoError(t, err)
-	r.save("certs/tls.crt", string(bundle.Chain))
-	r.save("certs/tls.key", string(bundle.Key))
+	require.NoError(t, os.Mkdir(filepath.Join(folder, "certs"), 0o700))
+	require.NoError(t, bundle.Write(filepath.Join(folder, "certs")))
 	return r
 }
 
@@ -91,14 +95,16 @@ func (r *reader) enter(command, shown string) {
 		r.t.Skip("curl is not installed")
 	}
 	switch {
-	case command == "nervix-server":
-		r.open(command, shown)
-		require.Eventually(r.t, func() bool {
-			status, _, _ := fetch(r.t.Context(), "http://"+r.ports.observability+"/readyz")
-			return status == http.StatusOK
-		}, patience, glance, "the server is not ready")
+	case strings.HasPrefix(command, "nervix-server"):
+		r.serve(command, shown, r.ports.observability)
+	case strings.HasPrefix(command, "nervix-cli cluster run "):
+		r.serve(command, shown, r.moveCluster(strings.Fields(command)[3])...)
 	case strings.Contains(command, " subscribe "):
-		require.NoError(r.t, r.ports.subscribed(func() error { r.open(command, shown); return nil }))
+		require.NoError(r.t, r.ports.subscribed(func() error { r.open(strings.TrimSuffix(command, " &"), shown); return nil }))
+	case strings.HasPrefix(command, "kcat "):
+		r.compare(r.t, command, shown, r.kcat(command))
+	case strings.HasPrefix(command, "nats "):
+		r.nats(command, shown)
 	default:
 		ctx, cancel := context.WithTimeout(r.t.Context(), patience)
 		defer cancel()
@@ -109,6 +115,42 @@ func (r *reader) enter(command, shown string) {
 	}
 }
 
+// serve starts servers, and waits until each of these observability addresses says that its server is ready.
+func (r *reader) serve(command, shown string, observed ...string) {
+	r.open(command, shown)
+	r.serving = true
+	for _, address := range observed {
+		require.Eventually(r.t, func() bool {
+			status, _, _ := fetch(r.t.Context(), "http://"+address+"/readyz")
+			return status == http.StatusOK
+		}, patience, glance, "the server is not ready")
+	}
+}
+
+// moveCluster gives the nodes of a folder free ports, the first those of the page. It returns their observability addresses.
+func (r *reader) moveCluster(folder string) (observed []string) {
+	files, err := filepath.Glob(filepath.Join(r.folder, folder, "*", "server.env"))
+	require.NoError(r.t, err)
+	moved := map[string]string{
+		"127.0.0.1:47391": r.ports.session, "127.0.0.1:8080": r.ports.intake,
+		"127.0.0.1:8443": r.ports.secure, "127.0.0.1:47392": r.ports.observability,
+	}
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		require.NoError(r.t, err)
+		settings := regexp.MustCompile(`127\.0\.0\.1:\d+`).ReplaceAllStringFunc(string(text), func(address string) string {
+			if moved[address] == "" {
+				moved[address], err = launch.FreeAddress()
+				require.NoError(r.t, err)
+			}
+			return moved[address]
+		})
+		require.NoError(r.t, os.WriteFile(file, []byte(settings), 0o600))
+		observed = append(observed, regexp.MustCompile(`NERVIX_OBSERVABILITY_LISTEN=(\S+)`).FindStringSubmatch(settings)[1])
+	}
+	return observed
+}
+
 func (r *reader) shell(ctx context.Context, command string) *exec.Cmd {
 	shell := exec.CommandContext(ctx, "sh", "-c", command)
 	shell.Dir, shell.Env, shell.WaitDelay = r.folder, r.environment, endPatience
@@ -117,19 +159,29 @@ func (r *reader) shell(ctx context.Context, command string) *exec.Cmd {
 
 // open starts a command that runs until the test ends. Its standard error is a log, which pages do not show.
 func (r *reader) open(command, shown string) {
-	output := filepath.Join(r.folder, fmt.Sprintf("terminal-%d", len(r.terminals)))
+	output := r.newTerminal(command, shown)
 	shell := r.shell(r.t.Context(), fmt.Sprintf("exec %s > %s", command, filepath.Base(output)))
+	if strings.Contains(command, " cluster run ") {
+		// A kill would leave its servers behind.
+		shell.Cancel = func() error { return shell.Process.Signal(os.Interrupt) }
+	}
 	var log strings.Builder
 	shell.Stderr = &log
 	require.NoError(r.t, shell.Start())
 	r.t.Cleanup(func() {
-		// The end of the test's context has killed it.
+		// The end of the test's context has stopped it.
 		_ = shell.Wait()
 		if r.t.Failed() {
 			r.t.Logf("$ %s\n%s", command, &log)
 		}
 	})
+}
+
+// newTerminal returns the file for the output of a command that goes on.
+func (r *reader) newTerminal(command, shown string) string {
+	output := filepath.Join(r.folder, fmt.Sprintf("terminal-%d", len(r.terminals)))
 	r.terminals = append(r.terminals, terminal{command, shown, output})
+	return output
 }
 
 // awaitTerminals waits until the commands that go on have written what the page shows.

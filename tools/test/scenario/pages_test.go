@@ -1,23 +1,20 @@
 package scenario
 
 import (
+	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
 // repository is the root of the module.
 const repository = "../../.."
-
-// fragmentary are the pages whose blocks are no whole examples.
-var fragmentary = []string{
-	"access", "benchmarks", "client", "cluster", "endpoints", "event-time", "files", "installing", "kafka", "limits", "store", "testing", "upgrading",
-}
 
 // block is a fenced block of a page.
 type block struct {
@@ -31,6 +28,12 @@ var (
 	makePattern    = regexp.MustCompile(`^make ([a-z-]+)( [A-Z]+=\S+)*$`)
 	mentionPattern = regexp.MustCompile("`make ([a-z-]+)")
 	metricPattern  = regexp.MustCompile("`nervix_[a-z_]+`")
+	// setupPattern matches the commands that a test must not run, because they change the machine or a module.
+	setupPattern = regexp.MustCompile(`^(export PATH=|git clone |go mod |systemctl |systemd-sysusers$|docker )`)
+	// examplePattern finds commands and statements, which a picture must not hide from the test.
+	examplePattern    = regexp.MustCompile(`(?m)^\$ |^[A-Z]+ .*;$`)
+	valuesPattern     = regexp.MustCompile(`(?m)^\| Expression \| Gives \|.*\n.*\n((?:\|.*\n)+)`)
+	expressionPattern = regexp.MustCompile("^\\| `([^`]+)` \\| `([^`]+)` \\|")
 )
 
 func textOf(t *testing.T, path string) string {
@@ -58,9 +61,7 @@ func TestPages(t *testing.T) {
 	require.NotEmpty(t, sources)
 	paths := []string{"README.md"}
 	for _, source := range sources {
-		if name := filepath.Base(source); !slices.Contains(fragmentary, strings.TrimSuffix(name, ".md")) {
-			paths = append(paths, "generated/manual/"+name)
-		}
+		paths = append(paths, "generated/manual/"+filepath.Base(source))
 	}
 	for _, path := range paths {
 		t.Run(filepath.Base(path), func(t *testing.T) {
@@ -78,40 +79,77 @@ func follow(t *testing.T, page string) {
 		require.True(t, strings.Contains(textOf(t, "generated/reference/metrics.md"), metric), "there is no metric %s", metric)
 	}
 	r := newReader(t)
-	var graphs []block
+	r.startBrokers(page)
+	var graphs []string
 	for _, b := range blocksOf(t, page) {
 		switch {
 		case b.language == "console":
 			r.console(b.text)
+		case b.language == "output":
+			r.terminals[len(r.terminals)-1].shown += b.text
+			r.awaitTerminals()
 		case b.language == "sh":
-			requireBuildSteps(t, b.text)
+			requireSetup(t, b.text)
+		case strings.HasPrefix(b.file, "tools/"):
+			require.Equal(t, textOf(t, b.file), b.text, "the page shows a file of the repository")
 		case b.file != "":
-			r.save(b.file, b.text)
-			if filepath.Ext(b.file) == ".nspl" {
-				graphs = append(graphs, b)
+			r.save(b.file, r.withOwnBrokers(b))
+			if filepath.Ext(b.file) == ".nspl" && !strings.Contains(page, "$ nervix-cli apply "+b.file) {
+				graphs = append(graphs, b.file)
 			}
+		case b.language == "text":
+			require.NotRegexp(t, examplePattern, b.text, "an example belongs in a block that is run")
 		default:
-			t.Fatalf("the block is neither a named file, nor console, nor sh:\n%s", b.text)
+			t.Fatalf("the block is neither a named file, nor console, output, sh or text:\n%s", b.text)
 		}
 	}
 	r.awaitTerminals()
+	for _, table := range valuesPattern.FindAllStringSubmatch(page, -1) {
+		r.evaluate(table[1])
+	}
 	for _, graph := range graphs {
-		require.False(t, strings.Contains(graph.text, "CREATE CLIENT") && strings.Contains(graph.text, "START;"),
-			"%s would connect to a broker that the test does not own", graph.file)
-		r.console("$ nervix-server\n…\n$ nervix-cli apply " + graph.file + " --yes\n…\n")
+		if !r.serving {
+			r.console("$ nervix-server\n…\n")
+		}
+		r.console("$ nervix-cli apply " + graph + " --yes\n…\n")
 	}
 }
 
-// requireBuildSteps checks the commands that a test cannot run, because they build or test the repository itself.
-func requireBuildSteps(t *testing.T, text string) {
+// evaluate computes the expressions of a table in one run, and compares each with the JSON beside it.
+func (r *reader) evaluate(table string) {
+	r.save("one.jsonl", `{"unused":0}`)
+	command := r.shell(r.t.Context(), `exec nervix-cli run one.jsonl "$@"`)
+	command.Args = append(command.Args, "sh")
+	var rows [][]string
+	for line := range strings.Lines(table) {
+		row := expressionPattern.FindStringSubmatch(line)
+		require.NotNil(r.t, row, "the line has no expression with a value: %s", line)
+		command.Args = append(command.Args, "--set", fmt.Sprintf("v%d = %s", len(rows), row[1]))
+		rows = append(rows, row)
+	}
+	output, err := command.CombinedOutput()
+	require.NoError(r.t, err, "%s", output)
+	var values map[string]json.RawMessage
+	require.NoError(r.t, json.Unmarshal(output, &values), "%s", output)
+	for i, row := range rows {
+		value, present := values[fmt.Sprintf("v%d", i)]
+		if !present {
+			value = []byte("null")
+		}
+		assert.Equal(r.t, row[2], string(value), row[1])
+	}
+}
+
+// requireSetup checks the commands that a test cannot run, because they build, test or install the programs.
+func requireSetup(t *testing.T, text string) {
 	for line := range strings.Lines(text) {
 		line, _, _ = strings.Cut(line, "#")
-		for step := range strings.SplitSeq(strings.TrimSpace(line), " && ") {
-			if step == "git clone ADDRESS nervix" || step == "cd nervix" {
+		for command := range strings.SplitSeq(strings.TrimSpace(line), " && ") {
+			if setupPattern.MatchString(command) {
 				continue
 			}
-			found := makePattern.FindStringSubmatch(step)
-			require.NotNil(t, found, "%q belongs in a console block, where it is run", step)
+			found := makePattern.FindStringSubmatch(command)
+			require.NotNil(t, found, "%q belongs in a console block, where it is run", command)
 			requireTarget(t, found[1])
 		}
 	}
@@ -119,12 +157,6 @@ func requireBuildSteps(t *testing.T, text string) {
 
 func requireTarget(t *testing.T, target string) {
 	require.True(t, strings.Contains(textOf(t, "Makefile"), "\n"+target+":"), "the Makefile has no target %s", target)
-}
-
-// The README runs the file.
-func TestPageOnTestingShowsTheTestOfTheDemo(t *testing.T) {
-	example := blocksOf(t, textOf(t, "generated/manual/testing.md"))[0]
-	require.Equal(t, textOf(t, "tools/demo/orders_test.yaml"), example.text)
 }
 
 func TestShownOutputIsComparedWhole(t *testing.T) {
