@@ -4,7 +4,7 @@
 //	make bench               # everything, about 20 minutes
 //	make bench SCALE=20      # a twentieth of the records
 //	make bench BASE=COMMIT   # the working tree against a commit
-//	peers -bin DIR [-scale N] [-runs N] [-only REGEXP] [-readme FILE] [-noise PERCENT]
+//	peers -bin DIR [-scale N] [-runs N] [-only REGEXP] [-noise PERCENT]
 //
 // One record is {"id":int,"value":"80 to 120 characters","tenant":"t0 to t999","amount":float,
 // "ts":"RFC 3339"}, 190 bytes with its newline; half of the values contain an x. The rows of the

@@ -2,9 +2,6 @@ package main
 
 import (
 	"bufio"
-	"bytes"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -73,16 +70,4 @@ func TestTable(t *testing.T) {
 
 	b.results = b.results[2:3]
 	require.Contains(t, b.table(), "| **3.00** | 17.68 | **5.9** |", "nothing tells how the machines compare")
-}
-
-func TestReplaceTable(t *testing.T) {
-	path := filepath.Join(t.TempDir(), "README.md")
-	text := []byte("before\n" + string(tableStart) + "old\n" + string(tableEnd) + "\nafter\n")
-	require.NoError(t, os.WriteFile(path, text, 0o600))
-	require.NoError(t, replaceTable(path, "new"))
-	got, err := os.ReadFile(path)
-	require.NoError(t, err)
-	require.Equal(t, "before\n"+string(tableStart)+"\nnew\n"+string(tableEnd)+"\nafter\n", string(got))
-	require.NoError(t, os.WriteFile(path, bytes.TrimSuffix(text, []byte("-->\nafter\n")), 0o600))
-	require.Error(t, replaceTable(path, "new"))
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"fmt"
 	"os"
 	"runtime"
@@ -128,20 +127,4 @@ func machine() string {
 		}
 	}
 	return fmt.Sprintf("%d cores (%s)%s", runtime.NumCPU(), model, memory)
-}
-
-var tableStart, tableEnd = []byte("<!-- benchmark table -->\n"), []byte("<!-- end of benchmark table -->")
-
-// replaceTable writes the report between the markers of a file.
-func replaceTable(path, table string) error {
-	text, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	before, rest, found := bytes.Cut(text, tableStart)
-	_, after, ended := bytes.Cut(rest, tableEnd)
-	if !found || !ended {
-		return fmt.Errorf("%s has no place for the table: %s", path, bytes.TrimSpace(tableStart))
-	}
-	return os.WriteFile(path, slices.Concat(before, tableStart, []byte("\n"+table+"\n"), tableEnd, after), 0o644)
 }
