@@ -82,6 +82,8 @@ check: ## Formatting, vet, static analysis, known vulnerabilities, import rules,
 compat: build ## Show that what was stored with a release, and written against one, goes on working
 	go build -trimpath -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
 	$(BIN)/compat -bin $(BIN)
+	go test -vet=off -run '^TestRollingUpgrade$$' ./tools/test/scenario -binaries $(abspath $(BIN)) \
+	  -released $(abspath $(BIN))/releases/$$(git rev-parse $$(tail -n 1 tools/test/compat/releases.txt))/bin
 
 SCALE ?= 1
 BASE ?=

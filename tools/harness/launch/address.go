@@ -14,6 +14,8 @@ const (
 	ports     = 12000
 	// firstLastingPort begins the ports below those.
 	firstLastingPort = 11000
+	// storedPorts begins a hundred that are left out, because the stores of tools/test/compat name them.
+	storedPorts = 25900
 )
 
 // given are the ports that this process has handed out, so that one stays free while no server
@@ -37,7 +39,7 @@ func freeAddress(first, count int) (string, error) {
 	defer given.mu.Unlock()
 	for range 1000 {
 		port := first + rand.IntN(count)
-		if given.ports[port] {
+		if given.ports[port] || port/100 == storedPorts/100 {
 			continue
 		}
 		listener, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))

@@ -109,7 +109,7 @@ func (c *Cluster) Add(ctx context.Context) (*Node, error) {
 
 func (c *Cluster) newNode() (_ *Node, err error) {
 	name := fmt.Sprintf("node-%d", len(c.Nodes)+1)
-	n := &Node{Name: name, Folder: filepath.Join(c.Directory, name), cluster: c}
+	n := &Node{Name: name, Folder: filepath.Join(c.Directory, name), Binaries: c.config.Binaries, cluster: c}
 	for _, address := range []*string{&n.Endpoint, &n.Session, &n.HTTP, &n.HTTPS, &n.Observability} {
 		if *address, err = launch.LastingAddress(); err != nil {
 			return nil, err

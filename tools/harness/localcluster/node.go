@@ -27,6 +27,8 @@ var greeting = regexp.MustCompile(`^(\n|  [ a-zA-Z]|Next: |nervix-server .* is r
 // Node is a server whose store and ports outlive its runs.
 type Node struct {
 	Name, Folder string
+	// Binaries is the directory of the nervix-server that the next run starts; at first that of the Config.
+	Binaries string
 	// Endpoint, Session, HTTP, HTTPS and Observability are the addresses of its listeners.
 	Endpoint, Session, HTTP, HTTPS, Observability string
 
@@ -65,7 +67,7 @@ func (n *Node) Start() error {
 	}
 	// The process has its own descriptor of the file.
 	defer log.Close()
-	command := exec.Command(filepath.Join(n.cluster.config.Binaries, "nervix-server"))
+	command := exec.Command(filepath.Join(n.Binaries, "nervix-server"))
 	command.Dir, command.Stdout, command.Stderr = n.Folder, log, log
 	inherited := slices.DeleteFunc(command.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "NERVIX_") })
 	// Go's own resolver is the one that is shipped, and tests rely on the names that it never asks for.

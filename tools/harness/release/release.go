@@ -90,7 +90,7 @@ func run(ctx context.Context, directory, name string, arguments ...string) (stri
 	command.Stderr = &complaint
 	output, err := command.Output()
 	if err != nil {
-		return "", fmt.Errorf("%s %s: %w\n%s", name, strings.Join(arguments, " "), err, complaint.Bytes())
+		return "", fmt.Errorf("%s %s: %w\n%s%s", name, strings.Join(arguments, " "), err, output, complaint.Bytes())
 	}
 	return string(output), nil
 }

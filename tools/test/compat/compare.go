@@ -1,12 +1,12 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"nervix/tools/harness/release"
 	"nervix/tools/test/compat/store"
@@ -26,7 +26,7 @@ func compare(ctx context.Context, r *report, commit string, today *release.Tree)
 	}
 	c := &comparison{report: r, commit: commit, released: released, today: today}
 	var failed error // what cannot be compared hides no difference elsewhere
-	for _, part := range []func(context.Context) error{c.sessions, c.flags, c.metrics, c.exports, c.store} {
+	for _, part := range []func(context.Context) error{c.sessions, c.flags, c.metrics, c.exports, c.stores} {
 		failed = errors.Join(failed, part(ctx))
 	}
 	return failed
@@ -104,21 +104,38 @@ func (c *comparison) exports(ctx context.Context) error {
 	return nil
 }
 
-// store opens what the release wrote.
-func (c *comparison) store(ctx context.Context) error {
-	data := filepath.Join(c.today.Source, "tools", "test", "compat", "testdata")
-	want, err := os.ReadFile(filepath.Join(data, "store-expected.txt"))
+// stores opens what the release wrote: the store of a single server, and those of a cluster if it had one.
+func (c *comparison) stores(ctx context.Context) error {
+	folder, err := filepath.Abs(filepath.Join(c.today.Source, "tools", "test", "compat", "testdata", c.commit))
 	if err != nil {
 		return err
 	}
-	archive := filepath.Join(data, "store-"+c.commit+".tar.gz")
-	if _, err := os.Stat(archive); err != nil {
-		return fmt.Errorf("a release keeps a store that it wrote; make it with store.sh: %w", err)
+	archives, _ := filepath.Glob(filepath.Join(folder, "*.tar.gz")) // the pattern is sound
+	if len(archives) == 0 {
+		return fmt.Errorf("a release keeps the stores that it wrote, and %s has none", folder)
 	}
-	var got bytes.Buffer
-	if err := store.Check(ctx, c.today.Programs, archive, &got); err != nil {
-		return err
+	for _, archive := range archives {
+		kind := strings.TrimSuffix(filepath.Base(archive), ".tar.gz")
+		want, err := os.ReadFile(filepath.Join(folder, kind+"-expected.txt"))
+		if err != nil {
+			return err
+		}
+		got, err := c.open(ctx, kind, archive)
+		if err != nil {
+			return err
+		}
+		c.same(kind+" store of "+c.commit, []step{{archive, lines(string(want))}}, []step{{archive, lines(got)}})
 	}
-	c.same("store of "+c.commit, []step{{archive, lines(string(want))}}, []step{{archive, lines(got.String())}})
 	return nil
+}
+
+// open returns what a store tells. The script beside it asks; package store does for the first release.
+func (c *comparison) open(ctx context.Context, kind, archive string) (string, error) {
+	script := filepath.Join(filepath.Dir(archive), "check.sh")
+	if _, err := os.Stat(script); err == nil {
+		return c.today.Run(ctx, script, c.today.Programs, ".", kind, archive)
+	}
+	var told strings.Builder
+	err := store.Check(ctx, c.today.Programs, archive, &told)
+	return told.String(), err
 }

@@ -2,7 +2,7 @@
 // flags, routes, metrics or stores goes on with the product of today.
 //
 //	make compat                       every release of releases.txt
-//	compat -bin DIR -store ARCHIVE    open a copy of a packed store, and print what is in it
+//	compat -bin DIR -store ARCHIVE    open a copy of the first release's store, and print what is in it
 //
 // It builds each release from its commit, in a cache below the folder of the programs, and compares:
 //
@@ -11,7 +11,9 @@
 //     code must be the same. So must be what package customer prints, a program that was written against
 //     the released packages and is compiled with both products;
 //   - flags, metrics and the exported API: nothing may vanish or change its type; more is welcome;
-//   - the store: what the release wrote opens whole (package store).
+//   - stores: what the release wrote opens whole and goes on (testdata/COMMIT).
+//
+// make compat then upgrades a running cluster of the latest release: TestRollingUpgrade of tools/test/scenario.
 //
 // A deliberate difference stands in corrections.txt with its reason. compat judges nothing else: a script
 // shows what an ordinary user does, not every corner.

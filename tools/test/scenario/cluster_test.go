@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"encoding/pem"
@@ -60,7 +61,7 @@ func startCluster(t *testing.T, config localcluster.Config) *running {
 		t.Skip("starts server processes")
 	}
 	t.Parallel()
-	config.Binaries = binaries
+	config.Binaries = cmp.Or(config.Binaries, binaries)
 	c := &running{Cluster: localcluster.Start(t, config), t: t, domain: "served"}
 	c.allow(3 * patience)
 	c.run("CREATE DOMAIN served;", servedGraph, "START;")

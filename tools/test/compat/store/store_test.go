@@ -22,10 +22,10 @@ func TestReleasedStores(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts server processes")
 	}
-	archives, err := filepath.Glob("../testdata/store-*.tar.gz")
+	archives, err := filepath.Glob("../testdata/8225780/*.tar.gz")
 	require.NoError(t, err)
 	require.NotEmpty(t, archives)
-	want, err := os.ReadFile("../testdata/store-expected.txt")
+	want, err := os.ReadFile("../testdata/8225780/single-expected.txt")
 	require.NoError(t, err)
 	programs := build(t)
 	for _, archive := range archives {

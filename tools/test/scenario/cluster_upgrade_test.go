@@ -1,0 +1,75 @@
+package scenario
+
+import (
+	"flag"
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/tools/harness/localcluster"
+)
+
+var released = flag.String("released", "", "directory of the programs of the latest release; empty skips TestRollingUpgrade")
+
+// TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
+// and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while.
+func TestRollingUpgrade(t *testing.T) {
+	if *released == "" {
+		t.Skip("needs the latest release: make compat")
+	}
+	config := lasting
+	config.Binaries = *released
+	c := startCluster(t, config)
+	// Every node takes a row before the upgrade, and after each of its three steps.
+	const counted = 12
+	totals := newOutlet(t)
+	c.on(c.Nodes[1], totals.client(), createRelay("totals"), fmt.Sprintf(
+		"CREATE WINDOW PROCESSOR total FROM rows WIDTH %d MESSAGES STEP %[1]d MESSAGES UNBRANCHED TO totals SET id = sum(input.id) ON MESSAGE ERROR LOG;", counted))
+	c.on(c.Nodes[0], clauses.Replace("CREATE EMITTER totals FROM totals $POST $FLUSH ON GENERAL ERROR LOG;"))
+	posted := 0
+	count := func() {
+		for _, n := range c.Nodes {
+			// One bit for each row, so that the total tells which is missing.
+			c.posts(n, "/rows", string(oneRow(1<<posted)), http.StatusOK)
+			posted++
+		}
+	}
+	count()
+	load := c.in(t, "through").startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2]).startRows(c.Nodes, c.Nodes)
+
+	// A leader that stops hands over to the first of the others, so the first two nodes must differ in each mixture.
+	for upgraded, n := range []*localcluster.Node{c.Nodes[0], c.Nodes[2], c.Nodes[1]} {
+		n.Binaries = binaries
+		c.restart(n)
+		load.flows()
+		if upgraded < 2 {
+			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
+			c.electOtherBuild()
+			load.flows()
+			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
+		}
+		count()
+	}
+
+	missing, _ := load.end()
+	require.Empty(t, missing, "missing of %d rows", load.last.Load())
+	c.run("STOP;")
+	require.Equal(t, map[int]int{1<<counted - 1: 1}, line{c, totals}.arrived())
+}
+
+func leading(leader *localcluster.Node) string {
+	if leader.Binaries == binaries {
+		return "today_leads"
+	}
+	return "release_leads"
+}
+
+// electOtherBuild restarts leaders until one of the other build has won.
+func (c *running) electOtherBuild() {
+	leader := c.settle()
+	for former := leader.Binaries; leader.Binaries == former; leader = c.settle() {
+		c.restart(leader)
+	}
+}
