@@ -12,6 +12,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/execution"
+	"nervix/runtime/execution/holdings"
 	"nervix/runtime/relay"
 	"nervix/runtime/summary"
 )
@@ -101,7 +102,7 @@ type sum struct {
 }
 
 // add adds the edges of one direction.
-func (f flows) add(traffic []execution.Traffic, sent bool) {
+func (f flows) add(traffic []holdings.Traffic, sent bool) {
 	for _, t := range traffic {
 		if t.Sent != sent {
 			continue

@@ -266,3 +266,12 @@ func (r *Registry) Expire(now int64) ([]Eviction, time.Duration) {
 	// Every call walks over the pinned branches, so many of them make the calls rarer.
 	return evictions, max(wait, pinned*time.Microsecond)
 }
+
+// KeysOf lists the branches that have ended.
+func KeysOf(evictions []Eviction) []*Key {
+	keys := make([]*Key, len(evictions))
+	for i := range evictions {
+		keys[i] = evictions[i].Key
+	}
+	return keys
+}

@@ -23,7 +23,7 @@ func TestRestoringNeedsNoSnapshot(t *testing.T) {
 
 	b := disk.crash().start()
 	slot := b.host.slot("shop")
-	d, err := build(t.Context(), &b.host.config, passive(r), slot.kept, slot.subscriptions)
+	d, err := build(t.Context(), &b.host.config, passive(r), slot.held, slot.subscriptions)
 	require.NoError(t, err)
 	d.revision = r
 	hidden := d.snapshot.Swap(nil)

@@ -95,10 +95,7 @@ func (d *Domain) evicted(gone []branch.Eviction) {
 	if len(gone) == 0 {
 		return
 	}
-	keys := make([]*branch.Key, len(gone))
-	for i, eviction := range gone {
-		keys[i] = eviction.Key
-	}
+	keys := branch.KeysOf(gone)
 	d.countEvictions(gone)
 	current := d.snapshot.Load()
 	for _, r := range current.Relays {

@@ -4,8 +4,8 @@
 // revision in full, swaps the affected nodes of a running one behind closed relay gates, or ends
 // it, and publishes one coherent routing snapshot with a single pointer operation. A revision is
 // prepared first and activated afterwards, so that no source delivers into a graph that is not
-// complete. A stopped domain keeps its definitions for inspection and runs nothing. What DESCRIBE sums
-// up belongs to the domain and outlives its executions.
+// complete. A stopped domain keeps its definitions for inspection and runs nothing. State that outlives
+// a task belongs to package holdings.
 //
 // Every wait has a bound and an owner that can end it:
 //

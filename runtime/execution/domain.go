@@ -14,11 +14,13 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
+	"nervix/runtime/execution/holdings"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
 )
 
 // Domain is the execution of one domain on this node. Its structure changes under the host's
@@ -29,7 +31,7 @@ type Domain struct {
 	layout   *layout                     // of the revision that is being installed, or was last; guarded like it
 	clock    clock.Clock
 	tracker  *ack.Tracker
-	kept     *keptState // outlives the domain
+	held     *holdings.Holdings // outlive the domain
 	snapshot atomic.Pointer[Snapshot]
 
 	nodes
@@ -43,7 +45,6 @@ type Domain struct {
 	upkeep        sync.WaitGroup
 	rescan        chan struct{} // branches may have been declared
 	watches       []func()      // what ends the watched series
-	checkpointers checkpointers
 	failures      *report.Tally // what the nodes report to under Config.Gather
 }
 
@@ -73,11 +74,10 @@ type Snapshot struct {
 	Tasks []*node.Task
 	byID  map[revision.Identity]status
 	// summaries are those of the domain, also of former executions.
-	summaries *summaries
-	// resting counts the rows in the state of nodes that do not run.
-	resting map[revision.Identity]int
-	// stranded is failovers.stranded.
-	stranded map[revision.Identity]int
+	summaries *holdings.Summaries
+	// inMemory counts the rows in the state of steps, and leftOnDisk those of steps that have another owner now.
+	inMemory   map[nodestate.Place]int
+	leftOnDisk map[revision.Identity]int
 
 	env      *node.Environment
 	layout   *layout
@@ -100,16 +100,13 @@ func (d *Domain) Snapshot() *Snapshot { return d.snapshot.Load() }
 func (d *Domain) Outstanding() int { return d.tracker.Outstanding() }
 
 // build binds a revision. Nothing runs yet; with an error everything opened is closed again.
-func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, kept *keptState, viewers *subscriptions) (*Domain, error) {
+func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, held *holdings.Holdings, viewers *subscriptions) (*Domain, error) {
 	d := &Domain{
-		config: config, revision: desired, clock: kept.clockOf(desired.Clock), tracker: newTracker(config, desired.Domain), kept: kept,
-		nodes: newNodes(), rescan: make(chan struct{}, 1), checkpointers: checkpointers{},
+		config: config, revision: desired, clock: held.Clock(desired.Clock, config.Wall), tracker: newTracker(config, desired.Domain), held: held,
+		nodes: newNodes(), rescan: make(chan struct{}, 1),
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
 	d.views.port, d.views.outlets, d.views.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
-	if kept.summaries == nil {
-		kept.summaries = kept.saved.summaries()
-	}
 	env, err := d.environment(desired, nil)
 	if err != nil {
 		return nil, err
@@ -125,11 +122,12 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		}
 		d.install(env, made)
 	} else {
-		d.kept.load(env, d.layout)
+		held.Load(env, d.layout.runs)
 	}
-	d.kept.passRetained(d.nodes)
-	d.kept.prune(desired)
-	d.kept.followOwners(env, d.layout)
+	held.PassRows(func(step revision.Identity) *node.Task {
+		found, _ := d.status(step)
+		return found.task
+	})
 	d.publishSnapshot(env)
 	return d, nil
 }
@@ -138,12 +136,13 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 // name, are taken over.
 func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snapshot) (*node.Environment, error) {
 	d.layout = newLayout(d.config.Peers, desired)
+	summaries := d.held.Summaries()
 	env := &node.Environment{
 		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.evicted,
-		Flow: d.kept.summaries.flow, Replayed: d.config.replayed,
-		Offsets: d.kept.offsetsOf, Backlogs: d.kept.backlogsOf(desired),
+		Flow: summaries.Flow, Replayed: d.config.replayed,
+		Offsets: d.held.Offsets, Backlogs: d.held.Backlogs(desired, d.layout.runs),
 	}
 	if d.config.Gather {
 		env.Reporter = d.failures
@@ -155,7 +154,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 			registry = previous.Branches[plan.Name]
 		}
 		if registry == nil {
-			registry = d.kept.registry(plan, &desired.Schemas[plan.Schema])
+			registry = d.held.Branches(plan, &desired.Schemas[plan.Schema])
 		}
 		env.Branches = append(env.Branches, registry)
 	}
@@ -170,9 +169,9 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		}
 		if existing == nil {
 			existing = relay.New(plan.Name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
-			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, d.kept.summaries.depth(plan.Name), d.kept.summaries.branches(plan.Name))
+			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, summaries.Depth(plan.Name), summaries.Branches(plan.Name))
 		}
-		existing.Materialize(d.kept.materialized(desired, plan, env.Branches, d.layout))
+		existing.Materialize(d.held.Relay(env, plan, d.layout.keepsState(plan.Name)))
 		env.Relays = append(env.Relays, existing)
 	}
 	for i := range desired.HashMaps {
@@ -212,7 +211,7 @@ func (d *Domain) install(env *node.Environment, made nodes) {
 			d.ingestors[identity] = n
 		}
 		if n := made.processors[identity]; n != nil {
-			d.kept.restore(env, n, &env.Revision.Nodes[i])
+			d.held.Restore(env, n, &env.Revision.Nodes[i])
 			d.processors[identity] = n
 		}
 		if n := made.emitters[identity]; n != nil {
@@ -221,10 +220,12 @@ func (d *Domain) install(env *node.Environment, made nodes) {
 	}
 }
 
-// publishSnapshot replaces the routing state with one pointer operation.
+// publishSnapshot brings the holdings to a revision, and replaces the routing state with one pointer operation.
 func (d *Domain) publishSnapshot(env *node.Environment) {
+	d.held.Prune(env.Revision, d.layout.runs)
+	d.held.FollowOwners(env, d.layout.placed, d.layout.runs)
 	s := &Snapshot{
-		Host: env.Host, Revision: env.Revision, summaries: d.kept.summaries, Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
+		Host: env.Host, Revision: env.Revision, summaries: d.held.Summaries(), Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
 		Lookups: map[string]*node.Lookup{}, byID: map[revision.Identity]status{}, env: env, layout: d.layout,
 	}
 	for i := range env.Revision.Relays {
@@ -246,7 +247,7 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
 	s.carriers, s.mirrors = d.carry(env, s.layout, previous.carriers), s.mirror(previous.mirrors)
 	node.Link(slices.Concat(s.Tasks, s.carriers.all()))
-	s.resting, s.stranded = d.kept.restingRows(), d.kept.failovers.stranded
+	s.inMemory, s.leftOnDisk = d.held.Rows(), d.held.LeftOnDisk()
 	d.watch(d.snapshot.Swap(s), s)
 }
 
@@ -265,7 +266,7 @@ func (n nodes) status(identity revision.Identity) (status, bool) {
 
 // start runs the tasks and the upkeep; sources wait for activate.
 func (d *Domain) start() {
-	d.keepSaved(d.snapshot.Load())
+	d.held.StartSaving(d.revision, d.layout.runs)
 	d.run(d.snapshot.Load().Tasks)
 	if d.revision.Mode != revision.BuildModeRunning {
 		return

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -13,6 +14,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
@@ -66,6 +68,12 @@ type Config struct {
 	replayed bool
 }
 
+func (c *Config) holdings(domain string) *holdings.Holdings {
+	return holdings.New(holdings.Config{
+		Domain: domain, Node: c.Node, Store: c.Store, SaveInterval: c.SaveInterval, Budget: c.Budget, Metrics: c.Metrics, Reporter: c.Reporter,
+	})
+}
+
 // Host owns the domains that are installed on this node.
 type Host struct {
 	config Config
@@ -84,7 +92,7 @@ type slot struct {
 	domain  string
 	turn    chan struct{} // holds a value while a change runs
 	current *Domain       // nil until the first revision is applied
-	kept    *keptState
+	held    *holdings.Holdings
 	force   forced // of the revision that is being applied
 
 	subscriptions *subscriptions
@@ -99,7 +107,7 @@ func NewHost(config Config) *Host {
 		config.BranchScan = branchScan
 	}
 	if config.SaveInterval <= 0 {
-		config.SaveInterval = saveInterval
+		config.SaveInterval = time.Second
 	}
 	if config.Peers == nil {
 		config.Peers = noPeers(config.Node)
@@ -125,7 +133,7 @@ func (h *Host) slot(domain string) *slot {
 	defer h.mu.Unlock()
 	if h.slots[domain] == nil {
 		h.slots[domain] = &slot{
-			domain: domain, turn: make(chan struct{}, 1), kept: newKeptState(saved{&h.config, domain}),
+			domain: domain, turn: make(chan struct{}, 1), held: h.config.holdings(domain),
 			subscriptions: newSubscriptions(h.config.Metrics),
 		}
 	}
@@ -219,7 +227,7 @@ func (h *Host) prepare(ctx context.Context, barrier pause.Barrier, s *slot, desi
 	if err != nil {
 		return Outcome{}, (&failure.CertificateInstallation{Node: h.config.Node, Domain: desired.Domain}).WithCause(err)
 	}
-	defer s.kept.announce(presented)()
+	defer s.held.Announce(presented, newLayout(h.config.Peers, presented).runs)()
 	outcome, err := h.apply(ctx, barrier, s, desired, delta)
 	if err == nil {
 		install()
@@ -282,11 +290,9 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 	outcast := s.current.outcast(desired)
 	outcome := h.end(ctx, barrier, s, desired.Mode != revision.BuildModeRunning)
 	if outcast {
-		for name := range s.kept.relays {
-			s.kept.forgetRelay(name) // it has missed rows, and may have some that no owner has
-		}
+		s.held.DiscardRelays() // they have missed rows, and may have some that no owner has
 	}
-	d, err := build(ctx, &h.config, desired, s.kept, s.subscriptions)
+	d, err := build(ctx, &h.config, desired, s.held, s.subscriptions)
 	if err != nil {
 		forgetDomain(&h.config, desired.Domain)
 		return outcome, (&failure.BuildFailed{Domain: desired.Domain}).WithCause(err)
@@ -300,9 +306,7 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 func (h *Host) teardown(ctx context.Context, barrier pause.Barrier, s *slot) Outcome {
 	outcome := h.end(ctx, barrier, s, true)
 	s.subscriptions.close()
-	s.kept.forgetAll()
-	s.kept = newKeptState(s.kept.saved)
-	s.kept.saved.purge()
+	s.held.Remove()
 	return outcome
 }
 
@@ -367,7 +371,7 @@ func (h *Host) Close(ctx context.Context) int {
 			defer func() { <-s.turn }()
 			outcome := h.end(ctx, pause.Alone, s, true)
 			s.subscriptions.close()
-			s.kept.forgetAll()
+			s.held.Close()
 			mu.Lock()
 			defer mu.Unlock()
 			abandoned += outcome.Abandoned
@@ -381,3 +385,25 @@ func (h *Host) Close(ctx context.Context) int {
 
 // errRelayMissing is a defect of the plan, found before anything is installed.
 var errRelayMissing = errors.New("the revision names a relay that it does not hold")
+
+// Claim removes from the disk what a dropped namesake has left of a domain that is not installed; see stepstate.Store.Claim.
+func (h *Host) Claim(domain string, born, now uint64) error {
+	if h.config.Store == nil {
+		return nil
+	}
+	return h.config.Store.Claim(domain, born, now)
+}
+
+// Forget removes the saved state and offsets of steps of a domain that is not installed.
+func (h *Host) Forget(domain string, steps []revision.Identity) error {
+	if h.config.Store == nil {
+		return nil
+	}
+	places, err := h.config.Store.Places(domain)
+	for _, identity := range steps {
+		if place := holdings.PlaceOf(domain, identity); err == nil && slices.Contains(places, place) {
+			err = h.config.Store.Purge(place)
+		}
+	}
+	return err
+}

@@ -7,6 +7,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
+	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
 )
 
@@ -25,7 +26,7 @@ type Inspection struct {
 	Assignment *connector.Assignment
 	// Traffic sums up the edges of the node, received ones first, by relay. It is complete also for a
 	// node that is not installed.
-	Traffic []Traffic
+	Traffic []holdings.Traffic
 	// Queued counts batches in the inboxes, Pending rows in the route buffers.
 	Queued, Pending int
 	// Retained counts the rows in the state of the node, also in a stopped domain, and Late the late rows of windows.
@@ -37,7 +38,7 @@ type Inspection struct {
 
 // Inspect returns the local state of a node; false when the node is not installed here.
 func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
-	inspection := Inspection{Traffic: s.summaries.traffic(identity, s.Host), Retained: s.Retained(identity)}
+	inspection := Inspection{Traffic: s.summaries.Traffic(identity, s.Host), Retained: s.Retained(identity)}
 	found, exists := s.byID[identity]
 	if !exists {
 		return inspection, false
@@ -60,7 +61,7 @@ func (s *Snapshot) Retained(identity revision.Identity) int {
 	if found, running := s.byID[identity]; running {
 		return found.task.Retains()
 	}
-	return s.resting[identity]
+	return s.inMemory[holdings.PlaceOf(s.Revision.Domain, identity)]
 }
 
 // State returns the materialized rows of a relay, in the order of their branches, with sensitive columns

@@ -11,6 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/pause"
+	"nervix/runtime/store/nodestate"
 )
 
 // shelf lends versions of one resource and counts what is taken.
@@ -80,10 +81,12 @@ func TestHashMapsOutliveExecutions(t *testing.T) {
 	require.NoError(t, prepare(tabled(revision.BuildModeRunning, "two"), &revision.Rebuild{}))
 	require.Equal(t, "b <masked>", lookup("b"))
 
+	table := nodestate.Place{Domain: "shop", Kind: "hash map", Name: "zones"}
+	require.Contains(t, b.host.slot("shop").held.Rows(), table)
 	dropped := tabled(revision.BuildModeRunning, "none")
 	dropped.HashMaps = nil
 	require.NoError(t, prepare(dropped, &revision.Dynamic{}))
 	require.Nil(t, b.host.Domain("shop").Snapshot().Lookup("zones", "b"))
-	require.Empty(t, b.host.slot("shop").kept.tables)
+	require.NotContains(t, b.host.slot("shop").held.Rows(), table)
 	require.Empty(t, b.measured("nervix_messages_total"))
 }

@@ -78,11 +78,6 @@ func (l *layout) keepsState(relay string) bool {
 	return l.owns(relay) || slices.ContainsFunc(l.flows, func(f flow) bool { return slices.Contains(f.states, relay) && l.runs(f.identity) })
 }
 
-// keepsSaved reports whether what this node has saved under the name of a node belongs to that node.
-func (l *layout) keepsSaved(planned *revision.Node) bool {
-	return l.runs(planned.Identity) || slices.Contains(planned.Placement.Former, l.self)
-}
-
 // outcast reports whether the cluster has taken this node for lost since the present revision, and given away a part
 // that it runs. That part may have come back meanwhile. The domain may be nil.
 func (d *Domain) outcast(desired *revision.ExecutionRevision) bool {

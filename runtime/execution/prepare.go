@@ -3,6 +3,7 @@ package execution
 import (
 	"context"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
 )
@@ -40,4 +41,17 @@ func (p preparation) VisitEmitter(plan *revision.Emitter) error {
 		p.into.emitters[p.planned.Identity] = made
 	}
 	return err
+}
+
+// lookup returns the hash map of the previous snapshot when its table is still that of the plan, or a
+// new one.
+func (d *Domain) lookup(env *node.Environment, plan *revision.HashMap, previous *Snapshot) (*node.Lookup, error) {
+	table, err := d.held.Table(env, plan)
+	if err != nil {
+		return nil, (&failure.BuildStep{Step: "resource", Subject: "hash map '" + plan.Name + "'"}).WithCause(err)
+	}
+	if previous != nil && previous.Lookups[plan.Name] != nil && previous.Lookups[plan.Name].Table == table {
+		return previous.Lookups[plan.Name], nil
+	}
+	return node.NewLookup(env, plan.Name, table), nil
 }

@@ -7,6 +7,7 @@ import (
 	"nervix/generated/checkpoint"
 	"nervix/generated/message"
 	"nervix/generated/revision"
+	"nervix/runtime/execution/holdings"
 	"nervix/runtime/report"
 	"nervix/runtime/summary"
 )
@@ -54,7 +55,7 @@ func (i *Inspection) Add(identity revision.Identity, host string, readings []mes
 				continue // the same build has encoded it
 			}
 			if flow, err := summary.RestoreFlow(saved); err == nil {
-				i.Traffic = append(i.Traffic, Traffic{Relay: edge.Relay, Sent: edge.Sent, Flow: flow, Host: host})
+				i.Traffic = append(i.Traffic, holdings.Traffic{Relay: edge.Relay, Sent: edge.Sent, Flow: flow, Host: host})
 			}
 		}
 	}
@@ -79,7 +80,7 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 	return list
 }
 
-// Troubles returns what holds a domain up on this cluster node, and the rows that are stranded here.
+// Troubles returns what holds a domain up on this cluster node, and the rows that steps have left on its disk.
 func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	d := h.Domain(domain)
 	if d == nil {
@@ -100,7 +101,7 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	if lasted := h.pauses.Draining(domain); lasted >= longWait {
 		add("a change", "has waited "+lasted.Round(time.Second).String()+" for rows to leave")
 	}
-	for identity, rows := range s.stranded {
+	for identity, rows := range s.leftOnDisk {
 		if rows > 0 {
 			add(report.Name(identity), fmt.Sprintf("has left %d retained row(s) on the disk; it has another owner now", rows))
 		}

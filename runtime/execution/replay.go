@@ -86,7 +86,7 @@ func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config 
 		Connectors: r.connectors(&offline), Content: config.Content, Reporter: replayReporter{r}, Metrics: families,
 		DrainTimeout: time.Hour, Wall: r.clock.Wall(), Peers: noPeers(""), replayed: true,
 	}
-	if r.domain, err = build(ctx, host, &offline, newKeptState(saved{host, desired.Domain}), newSubscriptions(families)); err != nil {
+	if r.domain, err = build(ctx, host, &offline, host.holdings(desired.Domain), newSubscriptions(families)); err != nil {
 		return nil, err
 	}
 	snapshot := r.domain.Snapshot()

@@ -38,9 +38,7 @@ func (d *disk) crash() *disk { return &disk{d.t, d.fs.CrashClone(vfs.CrashCloneC
 // save writes what has changed.
 func (b *bench) save() {
 	b.t.Helper()
-	for _, checkpointer := range b.host.Domain("shop").checkpointers {
-		require.NoError(b.t, checkpointer.Save(b.t.Context()))
-	}
+	require.NoError(b.t, b.host.Domain("shop").held.Save(b.t.Context(), func(*nodestate.Checkpointer) bool { return true }))
 }
 
 func unique(mode revision.AckMode) *revision.ExecutionRevision {
@@ -187,7 +185,7 @@ func TestReusedBranchStartsEmpty(t *testing.T) {
 	b.feed(`{"tenant":"b","amount":2}`)
 	b.taken(r.Nodes[2].Identity, 2)
 	// The inventory is saved, the end of the window is not.
-	require.NoError(t, b.host.Domain("shop").checkpointers[nodestate.Place{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}].Save(t.Context()))
+	require.NoError(t, b.host.Domain("shop").held.Save(t.Context(), func(c *nodestate.Checkpointer) bool { return c.Place.Kind == "branch" }))
 
 	after := d.crash().start()
 	after.run(sums(2))
@@ -251,7 +249,7 @@ func TestDroppedStateIsPurged(t *testing.T) {
 	b.move(1, dropped, &revision.EntitySwap{Removed: []revision.Identity{r.Nodes[2].Identity}, GateRelays: []string{"in", "out"}})
 	places, err = b.host.config.Store.Places("shop")
 	require.NoError(t, err)
-	require.ElementsMatch(t, []nodestate.Place{{Domain: "shop", Kind: kindBranch, Name: "by_tenant"}, {Domain: "shop", Kind: "summaries", Name: "all"}}, places)
+	require.ElementsMatch(t, []nodestate.Place{{Domain: "shop", Kind: "branch", Name: "by_tenant"}, {Domain: "shop", Kind: "summaries", Name: "all"}}, places)
 	_, err = b.host.Prepare(t.Context(), pause.Alone, dropped, &revision.ExecutionDelta{PredecessorDigest: []byte{2}, Change: &revision.Teardown{}})
 	require.NoError(t, err)
 	places, err = b.host.config.Store.Places("shop")

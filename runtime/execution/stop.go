@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
+	"nervix/runtime/store/nodestate"
 )
 
 // stop closes the intake, drains and ends every task. It returns the number of source groups that
@@ -52,13 +53,15 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	tasks := slices.Concat(d.snapshot.Load().Tasks, d.running.all())
 	node.Halt(tasks)
 	if rebuilt {
-		d.kept.keepRetained(tasks)
+		d.held.KeepRows(tasks)
 	}
 	for _, task := range tasks {
 		task.Stop(ack.ErrStopped)
 	}
-	d.checkpointers.stop(drain)
-	d.kept.keep(d)
+	d.held.StopSaving(drain)
+	for _, task := range d.processors {
+		d.held.Keep(task)
+	}
 	d.closeSinks(drain, force)
 	d.tracker.Abandon(ack.ErrStopped)
 	forgetDomain(d.config, d.revision.Domain)
@@ -79,7 +82,7 @@ func (d *Domain) drainForGood(ctx context.Context, barrier pause.Barrier) {
 	// Sources and subscribers take time to end. What a timer emitted meanwhile would end with the tasks.
 	during(s.Tasks, node.Frozen)
 	d.drain(ctx, barrier, machine.DrainStateFreezing)
-	d.checkpointers.settle(ctx)
+	_ = d.held.Save(ctx, func(c *nodestate.Checkpointer) bool { return c.Part.Urgent() != nil }) // what sources wait for
 	d.drain(ctx, barrier, machine.DrainStateSettling)
 	d.withdraw(ctx)
 }

@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 )
@@ -84,11 +85,9 @@ func (d *Domain) onlyListenersDiffer(planned *revision.Node) bool {
 // complete makes the revision of an environment the current one.
 func (d *Domain) complete(env *node.Environment) {
 	d.revision = env.Revision
-	d.kept.prune(env.Revision)
-	d.kept.followOwners(env, d.layout)
 	d.publishSnapshot(env)
 	d.subscriptions.follow(d)
-	d.keepSaved(d.snapshot.Load())
+	d.held.StartSaving(d.revision, d.layout.runs)
 	select {
 	case d.rescan <- struct{}{}:
 	default:
@@ -156,8 +155,7 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 		return err
 	}
 	for _, purged := range change.Purges {
-		d.checkpointers.stopNode(ctx, desired.Domain, purged)
-		d.kept.purge(purged)
+		d.held.Purge(ctx, purged)
 	}
 	d.install(env, made)
 	d.complete(env)
@@ -199,9 +197,9 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		found.task.Stop(ack.ErrStopped)
 		// State that sources wait for keeps its checkpointer: rows may succeed downstream before the successor runs.
 		if !found.task.SavesAfterStop() {
-			d.checkpointers.stopNode(ctx, d.revision.Domain, identity)
+			d.held.StopSavingAt(ctx, holdings.PlaceOf(d.revision.Domain, identity))
 		}
-		d.kept.keepNode(identity, found.task)
+		d.held.Keep(found.task)
 		if emitter := d.emitters[identity]; emitter != nil {
 			force.closeSink(ctx, emitter)
 			handed.Undelivered = emitter.Undelivered()

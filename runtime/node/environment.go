@@ -87,11 +87,15 @@ func (e *Environment) Relay(name string) *relay.Relay {
 // Shape returns what the rows of a relay look like between cluster nodes.
 func (e *Environment) Shape(name string) forward.Shape {
 	at := slices.IndexFunc(e.Revision.Relays, func(r revision.Relay) bool { return r.Name == name })
-	shape := forward.Shape{Schema: e.Relays[at].Schema, Evicted: e.Evicted}
-	if contract := e.Revision.Relays[at].Branch; contract.Branched {
-		shape.Branches = e.Branches[contract.Branch]
+	return forward.Shape{Schema: e.Relays[at].Schema, Evicted: e.Evicted, Branches: e.Registry(e.Revision.Relays[at].Branch)}
+}
+
+// Registry returns the concrete branches of a contract; nil when unbranched.
+func (e *Environment) Registry(contract revision.BranchContract) *branch.Registry {
+	if !contract.Branched {
+		return nil
 	}
-	return shape
+	return e.Branches[contract.Branch]
 }
 
 // Schema returns a shape of the revision.

@@ -35,13 +35,14 @@ func (t *Task) lose(rows int, err error) {
 	} else {
 		t.lost += rows
 	}
-	t.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
+	report.CountLost(t.env.Metrics, loss, rows)
 }
 
 // loseUndelivered counts rows that a relay did not take. A task that outlives their consumer tells of them at once.
 func (t *Task) loseUndelivered(ctx context.Context, rows int, err error) {
 	before := t.lost
-	if t.lose(rows, err); ctx.Err() == nil {
+	t.lose(rows, err)
+	if ctx.Err() == nil {
 		t.tellLoss(t.lost-before, "ended with the node that they waited for", err)
 		t.lost = before
 	}
@@ -69,10 +70,8 @@ func (t *Task) discarded(rows int, cause error) {
 	if errors.Is(cause, ack.ErrEvicted) {
 		loss, reason = metric.LossEvicted, "their branch has expired or was evicted"
 	}
-	t.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
-	t.env.Metrics.RetainedRowsDiscardedTotal.With(metric.LossLabels{Loss: loss}).Add(float64(rows))
-	t.env.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.StateLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: rows,
+	report.Lost(t.env.Metrics, t.env.Reporter, loss, report.Event{
+		Kind: report.StateLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: rows,
 		Code: codeOf(cause), Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
 	})
 }

@@ -97,7 +97,7 @@ func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.A
 // countLost makes the series at the first loss, as for every other kind of loss.
 func (o *Outlet) countLost(rows int) {
 	if rows > 0 {
-		o.Task.env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossForwarded}).Add(float64(rows))
+		report.CountLost(o.Task.env.Metrics, metric.LossForwarded, rows)
 	}
 }
 

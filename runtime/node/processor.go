@@ -46,9 +46,7 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	task.work = b.work
 	b.work.transform = revision.VisitProcessorOperation[transform](plan.Operation, b)
 	b.work.keySchema = b.keyIf(b.readsKey)
-	if planned.Branch.Branched {
-		task.key, task.branches = b.key, env.Branches[planned.Branch.Branch]
-	}
+	task.key, task.branches = b.key, env.Registry(planned.Branch)
 	if b.work.savedPart() != nil {
 		task.meaning = meaningOf(planned)
 		task.keep(newCustody())

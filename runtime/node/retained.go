@@ -118,10 +118,7 @@ func (t *Task) inputShapes() []inputShape {
 	shapes := make([]inputShape, len(t.inputs))
 	for i, in := range t.inputs {
 		plan := &t.env.Revision.Relays[slices.Index(t.env.Relays, in.relay)]
-		shapes[i] = inputShape{relay: plan.Name, schema: t.env.Schema(plan.Schema)}
-		if plan.Branch.Branched {
-			shapes[i].branches = t.env.Branches[plan.Branch.Branch]
-		}
+		shapes[i] = inputShape{relay: plan.Name, schema: t.env.Schema(plan.Schema), branches: t.env.Registry(plan.Branch)}
 	}
 	return shapes
 }

@@ -179,12 +179,13 @@ func (r *Restoring) Shape() nodestate.Shape {
 	return shape
 }
 
-// Add applies one section.
-func (r *Restoring) Add(from nodestate.Section) {
+// Add applies one section. It never fails.
+func (r *Restoring) Add(from nodestate.Section) error {
 	r.transform.add(from)
 	for _, table := range from.Named {
 		r.custody.add(table)
 	}
+	return nil
 }
 
 // State returns what was restored; live holds the living branches by incarnation.

@@ -16,6 +16,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
+	"nervix/runtime/report"
 )
 
 // socketRecords bounds the messages of a socket that are admitted at once, and those that wait for that.
@@ -115,7 +116,7 @@ func (c *stream) run() {
 		lost++
 	}
 	if lost += unread; lost > 0 && !c.confirms {
-		c.server.options.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossStopped}).Add(float64(lost))
+		report.CountLost(c.server.options.Metrics, metric.LossStopped, lost)
 		c.log(slog.LevelWarn, "messages of a WebSocket were received and never admitted", slog.Int("messages", lost))
 	}
 }

@@ -1,4 +1,4 @@
-package execution
+package holdings
 
 import (
 	"cmp"
@@ -20,27 +20,28 @@ import (
 	"nervix/runtime/summary"
 )
 
-// Traffic is one edge of a node.
+// Traffic is one edge of a step.
 type Traffic struct {
 	// Relay is metric.None for the edge of an external system.
 	Relay string
 	Sent  bool
 	Flow  *summary.Flow
-	// Host is the cluster node of the edge.
+	// Host is the node of the edge.
 	Host string
 }
 
-// series names one summary: an edge of a node, or the queues of a relay, which have no other relay.
+// series names one summary: an edge of a step, or the queues of a relay, which have no other relay.
 type series struct {
 	node  revision.Identity
 	relay string
 	sent  bool
 }
 
-// summaries are what DESCRIBE sums up of a domain on this node. Like the totals that they hold they
-// outlive executions, changes of their node and, through the store, the process; they end with the
-// node, or with the relay at the other end.
-type summaries struct {
+// Summaries are what DESCRIBE sums up of a domain on this node. Like the totals that they hold they
+// outlive executions, changes of their step and, through the store, the process; they end with the
+// step, or with the relay at the other end.
+type Summaries struct {
+	inMemory
 	mu     sync.Mutex
 	flows  map[series]*summary.Flow
 	depths map[string]*summary.Distribution // of the queues of a relay
@@ -53,12 +54,12 @@ type summaries struct {
 	gone  []series
 }
 
-func newSummaries() *summaries {
-	return &summaries{flows: map[series]*summary.Flow{}, depths: map[string]*summary.Distribution{}, single: map[string]*relay.Depths{}, saved: map[series]uint64{}}
+func newSummaries() *Summaries {
+	return &Summaries{flows: map[series]*summary.Flow{}, depths: map[string]*summary.Distribution{}, single: map[string]*relay.Depths{}, saved: map[series]uint64{}}
 }
 
-// flow returns the summary of an edge.
-func (s *summaries) flow(node revision.Identity, relay string, sent bool) *summary.Flow {
+// Flow returns the summary of an edge.
+func (s *Summaries) Flow(node revision.Identity, relay string, sent bool) *summary.Flow {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	of := series{node, relay, sent}
@@ -68,8 +69,8 @@ func (s *summaries) flow(node revision.Identity, relay string, sent bool) *summa
 	return s.flows[of]
 }
 
-// depth returns the summary of the queues of a relay.
-func (s *summaries) depth(relay string) *summary.Distribution {
+// Depth returns the summary of the queues of a relay.
+func (s *Summaries) Depth(relay string) *summary.Distribution {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.depths[relay] == nil {
@@ -78,8 +79,8 @@ func (s *summaries) depth(relay string) *summary.Distribution {
 	return s.depths[relay]
 }
 
-// branches returns the depths of the branches of a relay.
-func (s *summaries) branches(name string) *relay.Depths {
+// Branches returns the depths of the branches of a relay.
+func (s *Summaries) Branches(name string) *relay.Depths {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.single[name] == nil {
@@ -88,8 +89,8 @@ func (s *summaries) branches(name string) *relay.Depths {
 	return s.single[name]
 }
 
-// traffic lists the edges of a node where something has passed.
-func (s *summaries) traffic(node revision.Identity, host string) []Traffic {
+// Traffic lists the edges of a step where something has passed.
+func (s *Summaries) Traffic(node revision.Identity, host string) []Traffic {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var list []Traffic
@@ -108,10 +109,7 @@ func (s *summaries) traffic(node revision.Identity, host string) []Traffic {
 }
 
 // prune forgets what a revision does not hold.
-func (s *summaries) prune(desired *revision.ExecutionRevision) {
-	if s == nil {
-		return
-	}
+func (s *Summaries) prune(desired *revision.ExecutionRevision) {
 	nodes, relays := map[revision.Identity]bool{}, map[string]bool{metric.None: true}
 	for i := range desired.Nodes {
 		nodes[desired.Nodes[i].Identity] = true
@@ -140,7 +138,7 @@ func (s *summaries) prune(desired *revision.ExecutionRevision) {
 }
 
 // end notes that a captured summary is not to be restored.
-func (s *summaries) end(of series) {
+func (s *Summaries) end(of series) {
 	if _, captured := s.saved[of]; captured {
 		delete(s.saved, of)
 		s.gone = append(s.gone, of)
@@ -151,17 +149,19 @@ func queues(relay string) series {
 	return series{node: revision.Identity{Kind: revision.NodeKindRelay, Name: relay}}
 }
 
+func (s *Summaries) part() nodestate.Part { return s }
+
 // Urgent never delivers: what a crash loses is at most as old as the interval.
-func (s *summaries) Urgent() <-chan struct{} { return nil }
+func (s *Summaries) Urgent() <-chan struct{} { return nil }
 
 // Kept has nothing to begin: the first capture is complete.
-func (s *summaries) Kept() {}
+func (s *Summaries) Kept() {}
 
 // Released has nothing to end.
-func (s *summaries) Released() {}
+func (s *Summaries) Released() {}
 
 // Capture returns the summaries that changed since the previous call.
-func (s *summaries) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
+func (s *Summaries) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	var list []checkpoint.Series
@@ -221,20 +221,24 @@ func seriesTable(list []checkpoint.Series) (nodestate.Table, error) {
 	return nodestate.Table{Schema: summariesShape.Rows, Columns: []arrow.Array{rows.NewArray()}}, nil
 }
 
-func (s saved) summariesPlace() nodestate.Place { return s.place("summaries", "all") }
+func (h *Holdings) summariesPlace() nodestate.Place { return h.place(kindSummaries, "all") }
 
-// summaries returns the saved summaries of the domain.
-func (s saved) summaries() *summaries {
-	made := newSummaries()
-	if s.load(s.summariesPlace(), summariesMeaning, summariesShape, s.restore(made)) {
-		return made
+// Summaries returns those of the domain.
+func (h *Holdings) Summaries() *Summaries {
+	place := h.summariesPlace()
+	if h.entries[place] == nil {
+		made := newSummaries()
+		if !h.load(place, summariesMeaning, summariesShape, h.restoreSummaries(made)) {
+			made = newSummaries()
+		}
+		h.entries[place] = made
 	}
-	return newSummaries()
+	return h.entries[place].(*Summaries)
 }
 
-// restore takes over sections of stored summaries. An entry that cannot be read is reported and left
+// restoreSummaries takes over sections of stored summaries. An entry that cannot be read is reported and left
 // out.
-func (s saved) restore(into *summaries) func(nodestate.Section) error {
+func (h *Holdings) restoreSummaries(into *Summaries) func(nodestate.Section) error {
 	entry := 0
 	return func(section nodestate.Section) error {
 		if section.Rows.Rows() == 0 {
@@ -246,7 +250,7 @@ func (s saved) restore(into *summaries) func(nodestate.Section) error {
 			entry++
 			from, to := rows.ValueOffsets(row)
 			if err := into.restore(bytes[from:to]); err != nil {
-				s.report(new(failure.CorruptRecord{Record: s.summariesPlace().String(), Reason: "entry " + strconv.Itoa(entry)}).WithCause(err))
+				h.report(new(failure.CorruptRecord{Record: h.summariesPlace().String(), Reason: "entry " + strconv.Itoa(entry)}).WithCause(err))
 			}
 		}
 		return nil
@@ -254,7 +258,7 @@ func (s saved) restore(into *summaries) func(nodestate.Section) error {
 }
 
 // restore takes over one stored entry.
-func (s *summaries) restore(encoded []byte) error {
+func (s *Summaries) restore(encoded []byte) error {
 	stored, err := checkpoint.DecodeSeries(encoded)
 	if err != nil {
 		return err

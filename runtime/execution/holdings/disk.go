@@ -1,0 +1,174 @@
+package holdings
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
+)
+
+// meaningOf returns the fingerprint that the control plane gives to a state.
+func meaningOf(m *revision.StateMeaning) nodestate.Meaning {
+	if m == nil {
+		return nodestate.Meaning{}
+	}
+	return nodestate.Meaning{Text: m.Text, Released: m.Released}
+}
+
+// load applies the state on disk and reports whether all of it was. Damaged state is reported and purged, place by place.
+func (h *Holdings) load(place nodestate.Place, meaning nodestate.Meaning, shape nodestate.Shape, apply func(nodestate.Section) error) bool {
+	if h.config.Store == nil {
+		return false
+	}
+	found, err := h.config.Store.Load(place, meaning, shape, apply)
+	h.dropUnreadable(place, err)
+	return found
+}
+
+// dropUnreadable reports the failure of a load, if there is one, and purges the place.
+func (h *Holdings) dropUnreadable(place nodestate.Place, err error) {
+	if err != nil {
+		h.report(err)
+		h.report(h.config.Store.Purge(place))
+	}
+}
+
+// report tells of a failure of the disk, unless it is nil.
+func (h *Holdings) report(err error) {
+	if err == nil {
+		return
+	}
+	event := report.Event{
+		Time: time.Now(), Severity: report.Failure, Kind: report.InternalError, Domain: h.config.Domain, Code: "internal", Message: err.Error(),
+	}
+	var typed failure.Failure
+	if errors.As(err, &typed) {
+		event.Code = string(typed.Code())
+	}
+	if errors.Is(err, failure.CodeForeignState) {
+		event.Severity, event.Kind = report.Warning, report.StateLoss
+	}
+	h.config.Reporter.Report(event)
+}
+
+// Remove forgets everything of a domain that is gone, in memory and on disk.
+func (h *Holdings) Remove() {
+	h.Close()
+	if h.config.Store != nil {
+		h.report(h.config.Store.PurgeDomain(h.config.Domain))
+	}
+}
+
+// StartSaving brings the checkpointers to a revision, and purges from the disk what that has no place for. A stopped
+// domain writes its summaries alone.
+func (h *Holdings) StartSaving(desired *revision.ExecutionRevision, runs Runs) {
+	if h.config.Store == nil {
+		return
+	}
+	places := h.plan(desired, runs)
+	partAt := func(place nodestate.Place) nodestate.Part {
+		if e := h.entries[place]; e != nil && places[place].onDisk {
+			return e.part()
+		}
+		return nil
+	}
+	// What a leaving checkpointer saves is purged or replaced below, so no busy task is waited for.
+	atOnce, cancel := context.WithCancel(context.Background())
+	cancel()
+	for place, checkpointer := range h.checkpointers {
+		if partAt(place) != checkpointer.Part || !places[place].meaning.Equal(checkpointer.Meaning) {
+			h.StopSavingAt(atOnce, place)
+		}
+	}
+	found, err := h.config.Store.Places(h.config.Domain)
+	h.report(err)
+	for _, place := range found {
+		if !places[place].onDisk {
+			h.report(h.config.Store.Purge(place))
+		}
+	}
+	// The checkpointers of branches come before those that depend on them.
+	for _, place := range slices.SortedFunc(maps.Keys(places), func(a, b nodestate.Place) int { return strings.Compare(places[a].branch, places[b].branch) }) {
+		writes := desired.Mode == revision.BuildModeRunning || place.Kind == kindSummaries
+		if part := partAt(place); writes && part != nil && h.checkpointers[place] == nil {
+			h.checkpointers[place] = h.config.Store.Keep(nodestate.Config{
+				Place: place, Meaning: places[place].meaning, Part: part, Interval: h.config.SaveInterval,
+				Saved: h.observer(place), First: h.savesBranches(places[place].branch),
+			})
+		}
+	}
+}
+
+// savesBranches returns a function that makes new branches durable; nil for state without branches. A restart drops the
+// rows of unknown ones.
+func (h *Holdings) savesBranches(name string) func(context.Context) error {
+	place := h.place(kindBranch, name)
+	held, branched := h.entries[place].(branches)
+	if !branched {
+		return nil
+	}
+	checkpointer := h.checkpointers[place]
+	return func(ctx context.Context) error {
+		if held.registry.Durable() {
+			return nil
+		}
+		return checkpointer.Save(ctx)
+	}
+}
+
+// observer reports the first of failed writes in a row, and measures all writes but those of the summaries.
+func (h *Holdings) observer(place nodestate.Place) func(elapsed time.Duration, bytes int, err error) {
+	metrics, failing := h.config.Metrics, false
+	return func(elapsed time.Duration, bytes int, err error) {
+		if place.Kind != kindSummaries {
+			outcome := metric.OutcomeSuccess
+			if err != nil {
+				outcome = metric.OutcomeFailure
+			}
+			metrics.StateSaveSeconds.With(metric.DomainLabels{Domain: place.Domain}).Observe(elapsed.Seconds())
+			metrics.StateSavedBytesTotal.With(metric.DomainLabels{Domain: place.Domain}).Add(float64(bytes))
+			metrics.StateSavesTotal.With(metric.DomainOutcomeLabels{Domain: place.Domain, Outcome: outcome}).Inc()
+		}
+		if !failing {
+			h.report(err)
+		}
+		failing = err != nil
+	}
+}
+
+// Save makes the chosen places durable now. Its failures have been reported.
+func (h *Holdings) Save(ctx context.Context, chosen func(*nodestate.Checkpointer) bool) (err error) {
+	for _, checkpointer := range h.checkpointers {
+		if chosen(checkpointer) {
+			err = errors.Join(err, checkpointer.Save(ctx))
+		}
+	}
+	return err
+}
+
+// StopSaving ends all checkpointers, side by side, with everything saved.
+func (h *Holdings) StopSaving(ctx context.Context) {
+	var wait sync.WaitGroup
+	for _, checkpointer := range h.checkpointers {
+		wait.Go(func() { _ = checkpointer.Stop(ctx) }) // reported
+	}
+	wait.Wait()
+	clear(h.checkpointers)
+}
+
+// StopSavingAt ends the checkpointer of a place, if it has one, with everything saved.
+func (h *Holdings) StopSavingAt(ctx context.Context, place nodestate.Place) {
+	if checkpointer := h.checkpointers[place]; checkpointer != nil {
+		_ = checkpointer.Stop(ctx) // reported
+		delete(h.checkpointers, place)
+	}
+}

@@ -1,0 +1,172 @@
+package holdings
+
+import (
+	"strings"
+	"time"
+
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/budget"
+	"nervix/runtime/clock"
+	"nervix/runtime/node"
+	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
+)
+
+// Config is what the holdings of a domain work with.
+type Config struct {
+	Domain, Node string
+	// Store is nil where state lives in memory alone.
+	Store        *nodestate.Store
+	SaveInterval time.Duration
+	Budget       *budget.Budget
+	Metrics      *metric.Families
+	Reporter     report.Reporter
+}
+
+// Runs reports whether a step runs on this node.
+type Runs func(step revision.Identity) bool
+
+// Holdings are the state of one domain on this node.
+type Holdings struct {
+	config        Config
+	entries       map[nodestate.Place]entry
+	checkpointers map[nodestate.Place]*nodestate.Checkpointer
+	failovers     failovers
+	clock         *clock.Paced // of the current START; nil unless the domain is paced
+}
+
+// entry is one state in memory. It is restored when it is first asked for.
+type entry interface {
+	// part returns what captures the state for the disk; nil while there is nothing to write.
+	part() nodestate.Part
+	// size returns its bytes, and the rows that a step retains in it.
+	size() node.Size
+	// discard ends it, and reports the rows that are lost with it.
+	discard()
+}
+
+// inMemory is an entry that is never captured. The others embed it too.
+type inMemory struct{ account *budget.Account }
+
+func (inMemory) part() nodestate.Part { return nil }
+func (e inMemory) size() node.Size    { return node.Size{Bytes: e.account.Bytes()} }
+func (e inMemory) discard()           { e.account.Close() }
+
+// New returns holdings with nothing in memory.
+func New(config Config) *Holdings {
+	return &Holdings{config: config, entries: map[nodestate.Place]entry{}, checkpointers: map[nodestate.Place]*nodestate.Checkpointer{}}
+}
+
+// Kinds of places beside those of steps. Only the first three are ever on disk.
+const (
+	kindBranch    = "branch"
+	kindRelay     = "relay"
+	kindSummaries = "summaries"
+	kindTable     = "hash map"
+	kindBacklog   = "backlog"
+	kindRows      = "rows of " // and the kind of their step
+)
+
+func (h *Holdings) place(kind, name string) nodestate.Place {
+	return nodestate.Place{Domain: h.config.Domain, Kind: kind, Name: name}
+}
+
+// PlaceOf returns the place of the state or the offsets of a step.
+func PlaceOf(domain string, step revision.Identity) nodestate.Place {
+	return nodestate.Place{Domain: domain, Kind: strings.ToLower(strings.ReplaceAll(step.Kind.String(), "_", " ")), Name: step.Name}
+}
+
+// count opens the account of an entry.
+func (h *Holdings) count(kind, name string, bytes int64) inMemory {
+	account := h.config.Budget.Open(metric.HoldingState, h.config.Domain, kind+" "+name)
+	account.Set(bytes)
+	return inMemory{account}
+}
+
+// discard ends the entry at a place, if there is one.
+func (h *Holdings) discard(place nodestate.Place) {
+	if e := h.entries[place]; e != nil {
+		e.discard()
+		delete(h.entries, place)
+	}
+}
+
+// planned is what a revision wants at a place.
+type planned struct {
+	onDisk  bool
+	meaning nodestate.Meaning
+	// branch names the branches whose incarnations the state refers to; empty for none.
+	branch string
+}
+
+// plan lists the places of a revision.
+func (h *Holdings) plan(desired *revision.ExecutionRevision, runs Runs) map[nodestate.Place]planned {
+	places := map[nodestate.Place]planned{h.summariesPlace(): {onDisk: true, meaning: summariesMeaning}}
+	branchOf := func(contract revision.BranchContract) string {
+		if !contract.Branched {
+			return ""
+		}
+		return desired.Branches[contract.Branch].Name
+	}
+	for i := range desired.Nodes {
+		step := &desired.Nodes[i]
+		onDisk := (runs(step.Identity) || h.hasOwned(step)) && hasState(desired, step)
+		places[PlaceOf(h.config.Domain, step.Identity)] = planned{onDisk, meaningOf(step.State), branchOf(step.Branch)}
+	}
+	for i := range desired.Relays {
+		plan, place := &desired.Relays[i], h.place(kindRelay, desired.Relays[i].Name)
+		places[place] = planned{h.entries[place] != nil, relayMeaning(desired, plan), branchOf(plan.Branch)}
+	}
+	for _, plan := range desired.Branches {
+		places[h.place(kindBranch, plan.Name)] = planned{onDisk: true, meaning: meaningOf(plan.State)}
+	}
+	for _, plan := range desired.HashMaps {
+		places[h.place(kindTable, plan.Name)] = planned{}
+	}
+	for _, ingestor := range backlogged(desired, runs) {
+		places[h.place(kindBacklog, ingestor.Name)] = planned{}
+	}
+	return places
+}
+
+// Prune discards what a revision has no place for. The tasks that left it have ended.
+func (h *Holdings) Prune(desired *revision.ExecutionRevision, runs Runs) {
+	places := h.plan(desired, runs)
+	for place := range h.entries {
+		if _, stays := places[place]; !stays {
+			h.discard(place)
+		}
+	}
+	h.Summaries().prune(desired)
+}
+
+// Rows returns the number of rows that steps retain at each place.
+func (h *Holdings) Rows() map[nodestate.Place]int {
+	rows := map[nodestate.Place]int{}
+	for place, e := range h.entries {
+		rows[place] = e.size().Rows
+	}
+	return rows
+}
+
+// Close empties the memory. What is on disk stays, so the state of steps is not reported as lost.
+func (h *Holdings) Close() {
+	for place := range h.entries {
+		h.take(place)
+		h.discard(place)
+	}
+	h.failovers, h.clock = failovers{}, nil
+}
+
+// Clock returns the clock of a paced domain, and the same one for as long as its mapping stands. Others run on the wall.
+func (h *Holdings) Clock(mapping *revision.Clock, wall clock.Wall) clock.Clock {
+	if mapping == nil {
+		h.clock = nil
+		return wall
+	}
+	if h.clock == nil || !h.clock.Mapping().Equal(mapping) {
+		h.clock = clock.NewPaced(mapping)
+	}
+	return h.clock
+}

@@ -1,0 +1,141 @@
+package holdings
+
+import (
+	"nervix/generated/revision"
+	"nervix/runtime/branch"
+	"nervix/runtime/columnar"
+	"nervix/runtime/node"
+	"nervix/runtime/store/nodestate"
+)
+
+// branches are the concrete branches of one declaration.
+type branches struct {
+	inMemory
+	schema   revision.Schema
+	registry *branch.Registry
+}
+
+func (e branches) part() nodestate.Part { return e.registry }
+func (e branches) discard()             { e.registry.Uncount() }
+
+// Branches returns the concrete branches of a declaration. Other bounds count at once; another key ends all of them.
+func (h *Holdings) Branches(plan *revision.Branch, schema *revision.Schema) *branch.Registry {
+	place := h.place(kindBranch, plan.Name)
+	renew := func() *branch.Registry {
+		h.discard(place)
+		made := branches{h.count("BRANCH", plan.Name, 0), *schema, branch.NewRegistry(plan, schema)}
+		made.registry.Account, h.entries[place] = made.account, made
+		return made.registry
+	}
+	held, exists := h.entries[place].(branches)
+	if !exists {
+		if made := renew(); h.load(place, meaningOf(plan.State), made.Shape(), made.Restore) {
+			return made
+		}
+		return renew()
+	}
+	if !held.schema.Equal(schema) {
+		held.registry.End()
+		return renew()
+	}
+	// The state of steps notices ended branches by itself.
+	gone := branch.KeysOf(held.registry.SetBounds(plan))
+	for _, e := range h.entries {
+		if rows, is := e.(*materialized); is {
+			rows.state.Drop(gone)
+		}
+	}
+	return held.registry
+}
+
+// lives returns the branches that are alive by incarnation; nil when unbranched.
+func lives(registry *branch.Registry) map[uint64]*branch.Key {
+	if registry == nil {
+		return map[uint64]*branch.Key{0: nil}
+	}
+	return registry.Live()
+}
+
+// generation is a span in which the materialized rows of a relay count. START begins one, and so does a failover: rows
+// from before it may have been replaced on another node. Only a copy in memory lives through one failover.
+type generation struct{ start, failovers uint64 }
+
+func generationOf(desired *revision.ExecutionRevision, relay string) generation {
+	g := generation{start: desired.StartVersion}
+	for i := range desired.Nodes {
+		if step := &desired.Nodes[i]; step.Identity == (revision.Identity{Kind: revision.NodeKindRelay, Name: relay}) {
+			g.failovers = step.Placement.Failovers
+		}
+	}
+	return g
+}
+
+// stored returns the form on disk. No start version reaches 2^40.
+func (g generation) stored() uint64 { return g.start + g.failovers<<40 }
+
+// relayMeaning binds the rows of a relay to their generation.
+func relayMeaning(desired *revision.ExecutionRevision, plan *revision.Relay) nodestate.Meaning {
+	meaning := meaningOf(plan.State)
+	meaning.Run = new(generationOf(desired, plan.Name).stored())
+	return meaning
+}
+
+// materialized are the rows of a relay, of one generation.
+type materialized struct {
+	inMemory
+	schema     revision.Schema
+	registry   *branch.Registry // nil when unbranched
+	generation generation
+	// inherited tells that a whole copy has lived through the last failover.
+	inherited bool
+	state     *relay.State
+	saved     *relay.Saved
+}
+
+func (e *materialized) part() nodestate.Part { return e.saved }
+func (e *materialized) discard()             { e.state.Uncount() }
+
+// Relay returns the materialized rows of a relay; nil unless it has some and they are needed on this node. A stopped
+// domain keeps them, and the next start empties them.
+func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed bool) *relay.State {
+	place, desired := h.place(kindRelay, plan.Name), env.Revision
+	if !plan.Materialized || !needed {
+		h.discard(place)
+		return nil
+	}
+	schema, registry, now := env.Schema(plan.Schema), env.Registry(plan.Branch), generationOf(desired, plan.Name)
+	if held, exists := h.entries[place].(*materialized); exists && held.registry == registry && held.schema.Equal(schema) {
+		switch {
+		case desired.Mode == revision.BuildModePassive || held.generation == now:
+			return held.state
+		case now == generation{held.generation.start, held.generation.failovers + 1}:
+			held.generation, held.inherited = now, !held.state.Lacks()
+			return held.state
+		}
+	}
+	renew := func() *materialized {
+		h.discard(place)
+		made := &materialized{inMemory: h.count(revision.NodeKindRelay.String(), plan.Name, 0), schema: *schema, registry: registry, generation: now, state: relay.NewState()}
+		made.state.Account, h.entries[place] = made.account, made
+		made.saved = relay.NewSaved(made.state, columnar.ArrowSchema(schema))
+		return made
+	}
+	made, live := renew(), lives(registry)
+	restore := func(section nodestate.Section) error {
+		made.saved.Restore(live, section)
+		return nil
+	}
+	if h.load(place, relayMeaning(desired, plan), made.saved.Shape(), restore) {
+		return made.state
+	}
+	return renew().state
+}
+
+// DiscardRelays empties the materialized rows in memory.
+func (h *Holdings) DiscardRelays() {
+	for place := range h.entries {
+		if place.Kind == kindRelay {
+			h.discard(place)
+		}
+	}
+}

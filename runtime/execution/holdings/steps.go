@@ -1,0 +1,169 @@
+package holdings
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"nervix/generated/failure"
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/node"
+	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
+)
+
+// running is the state of a processor while its task owns it.
+type running struct {
+	inMemory
+	task *node.Task
+}
+
+func (e running) part() nodestate.Part { return e.task.Saved() }
+func (e running) size() node.Size      { return node.Size{Rows: e.task.Retains()} }
+
+// stopped is the state of a processor between two tasks.
+type stopped struct {
+	inMemory
+	state *node.State
+	lost  func(node.Size)
+}
+
+func (e stopped) size() node.Size { return e.state.Size() }
+
+func (e stopped) discard() {
+	e.state.Discard(e.lost)
+	e.account.Close()
+}
+
+// hold makes a state that of a stopped step, unless it is nil.
+func (h *Holdings) hold(step revision.Identity, state *node.State) {
+	if state != nil {
+		place := PlaceOf(h.config.Domain, step)
+		h.take(place)
+		h.entries[place] = stopped{h.count(step.Kind.String(), step.Name, state.Size().Bytes), state, func(size node.Size) { h.lost(step, size) }}
+	}
+}
+
+// take removes the state of a stopped step from memory without ending it; nil when there is none.
+func (h *Holdings) take(place nodestate.Place) *node.State {
+	held, exists := h.entries[place].(stopped)
+	if exists {
+		held.account.Close()
+		delete(h.entries, place)
+	}
+	return held.state
+}
+
+// stateOf takes the state of a step from memory, or else from the disk; nil when there is none.
+func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.State {
+	place := PlaceOf(h.config.Domain, step.Identity)
+	if state := h.take(place); state != nil {
+		return state
+	}
+	restoring := node.NewRestoring(env.Revision, step)
+	if restoring == nil || h.config.Store == nil {
+		return nil
+	}
+	found, err := h.config.Store.Load(place, meaningOf(step.State), restoring.Shape(), restoring.Add)
+	if errors.Is(err, failure.CodeForeignState) {
+		// The place stays as it is until the step runs and replaces it.
+		rest := node.NewSalvaging()
+		if found, _ := h.config.Store.Salvage(place, rest.Shape(), rest.Add); found {
+			if state := rest.State(nil); state.Size().Rows > 0 {
+				h.report(err)
+				return state
+			}
+		}
+	}
+	h.dropUnreadable(place, err)
+	if !found {
+		return nil
+	}
+	return restoring.State(lives(env.Registry(step.Branch)))
+}
+
+// Restore gives a new task the state of its predecessor, as far as that means the same to it.
+func (h *Holdings) Restore(env *node.Environment, task *node.Task, step *revision.Node) {
+	if state := h.stateOf(env, step); state != nil {
+		h.lost(step.Identity, state.PassTo(task))
+	}
+	if task.Saved() != nil {
+		h.entries[PlaceOf(h.config.Domain, step.Identity)] = running{task: task}
+	}
+}
+
+// Keep takes over the state of a stopped task.
+func (h *Holdings) Keep(task *node.Task) { h.hold(task.Identity(), task.TakeState()) }
+
+// Load brings the state of a stopped domain into memory, so that a change can tell what it discards.
+func (h *Holdings) Load(env *node.Environment, runs Runs) {
+	for i := range env.Revision.Nodes {
+		step := &env.Revision.Nodes[i]
+		if !runs(step.Identity) {
+			continue
+		}
+		if held, exists := h.entries[PlaceOf(h.config.Domain, step.Identity)].(stopped); exists {
+			held.lost(held.state.Follow(step))
+		} else {
+			h.hold(step.Identity, h.stateOf(env, step))
+		}
+	}
+}
+
+// Purge empties the state of a stopped step because of a change.
+func (h *Holdings) Purge(ctx context.Context, step revision.Identity) {
+	place := PlaceOf(h.config.Domain, step)
+	h.StopSavingAt(ctx, place)
+	if held, exists := h.entries[place].(stopped); exists {
+		held.lost(held.state.Purge())
+	}
+}
+
+// lost counts and reports the rows that a change has ended. It is safe for concurrent use.
+func (h *Holdings) lost(step revision.Identity, size node.Size) {
+	if size.Rows == 0 {
+		return
+	}
+	message := fmt.Sprintf("a change dropped %d retained row(s)", size.Rows)
+	if size.Windows > 0 {
+		message = fmt.Sprintf("a change dropped %d open window(s) with %d row(s)", size.Windows, size.Rows)
+	}
+	report.Lost(h.config.Metrics, h.config.Reporter, metric.LossStopped, report.Event{
+		Kind: report.StateLoss, Domain: h.config.Domain, Node: step, Rows: size.Rows, Message: message,
+	})
+}
+
+// waiting are the rows that waited in a step for state or a sink, between two executions of a running domain.
+type waiting struct {
+	inMemory
+	step revision.Identity
+	rows *node.Retained
+}
+
+func (e waiting) discard() { e.passTo(nil) }
+
+func (e waiting) passTo(successor *node.Task) {
+	e.rows.PassTo(successor)
+	e.account.Close()
+}
+
+// KeepRows takes over the rows that wait in halted tasks.
+func (h *Holdings) KeepRows(tasks []*node.Task) {
+	for _, task := range tasks {
+		if rows, step := task.TakeRetained(), task.Identity(); rows != nil {
+			kind := step.Kind.String()
+			h.entries[h.place(kindRows+kind, step.Name)] = waiting{h.count(kind, step.Name, rows.Bytes()), step, rows}
+		}
+	}
+}
+
+// PassRows gives those rows to the successors of their steps. Those without one are lost.
+func (h *Holdings) PassRows(successor func(revision.Identity) *node.Task) {
+	for place, e := range h.entries {
+		if held, is := e.(waiting); is {
+			held.passTo(successor(held.step))
+			delete(h.entries, place)
+		}
+	}
+}

@@ -1,0 +1,32 @@
+package holdings
+
+import (
+	"nervix/generated/revision"
+	"nervix/runtime/lookup"
+	"nervix/runtime/node"
+)
+
+// table is the content of a hash map, which is read again only when what it binds changes.
+type table struct {
+	inMemory
+	*lookup.Table
+}
+
+// Table returns the content of a hash map.
+func (h *Holdings) Table(env *node.Environment, plan *revision.HashMap) (*lookup.Table, error) {
+	place := h.place(kindTable, plan.Name)
+	identity, err := lookup.Identity(env.Revision, plan)
+	if err != nil {
+		return nil, err
+	}
+	if held, exists := h.entries[place].(table); exists && held.Identity() == identity {
+		return held.Table, nil
+	}
+	loaded, err := lookup.Load(env.Revision, plan, env.Content)
+	if err != nil {
+		return nil, err
+	}
+	h.discard(place)
+	h.entries[place] = table{h.count(revision.NodeKindLookup.String(), plan.Name, loaded.Bytes()), loaded}
+	return loaded, nil
+}
