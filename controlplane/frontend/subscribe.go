@@ -14,7 +14,7 @@ import (
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/runtime/batch"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/report"
 )
 
@@ -26,7 +26,7 @@ type subscription struct {
 	dropping            bool
 	lost                uint64 // rows that the relay has dropped so far
 	to                  *session.Subscription
-	delivery            *execution.Subscription
+	delivery            *subscriptions.Subscription
 	// opened is closed once the session knows the subscription, or gave up on it.
 	opened chan struct{}
 }
@@ -47,7 +47,7 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 		dropping: s.Delivery == statement.DeliveryDropping, opened: make(chan struct{}),
 	}
 	host := c.server.Application.Host()
-	made.delivery, err = host.Subscribe(execution.Request{
+	made.delivery, err = host.Subscribe(subscriptions.Request{
 		Domain: domain, Relay: s.Relay, Where: made.predicate, SampleRate: s.SampleRate, Dropping: made.dropping,
 		OneRun: c.peer.OneRun, Reshaped: made.reshaped, Overrun: made.overrun,
 	}, made)
@@ -86,7 +86,7 @@ func (s *subscription) predicate(shape *revision.Schema) (*revision.Filter, erro
 		return nil, err
 	}
 	if committed := planner.RelaySchema(graph, s.relay); committed == nil || !committed.Equal(shape) {
-		return nil, execution.ErrOtherSchema
+		return nil, subscriptions.ErrOtherSchema
 	}
 	where, err := planner.Subscription(graph, s.relay, s.request.Where)
 	if err != nil {
@@ -110,7 +110,7 @@ func (s *subscription) overrun() {
 	c.server.Notices.Report(report.Event{
 		Time: c.server.now(), Severity: report.Warning, Kind: report.SlowSubscriber, Code: "subscription_overrun", Domain: s.domain,
 		Message: fmt.Sprintf("subscription '%s' of user '%s' at %s held relay '%s' for %s; from now on it loses the rows that it cannot take",
-			s.name, c.peer.User, c.peer.Address, s.relay, execution.HoldLimit),
+			s.name, c.peer.User, c.peer.Address, s.relay, subscriptions.HoldLimit),
 	})
 }
 
@@ -166,8 +166,8 @@ func (c *conversation) unsubscribe(s *statement.DeleteSubscription) ([]string, e
 // end stops the delivery and tells the client.
 func (s *subscription) end() { s.delivery.Close() }
 
-// Deliver implements execution.Subscriber.
-func (s *subscription) Deliver(ctx context.Context, rows execution.Rows) error {
+// Deliver implements subscriptions.Subscriber.
+func (s *subscription) Deliver(ctx context.Context, rows subscriptions.Rows) error {
 	<-s.opened
 	if s.to == nil {
 		return &failure.SessionClosed{}
@@ -192,7 +192,7 @@ func (s *subscription) reportLost() {
 	}
 }
 
-// Ended implements execution.Subscriber.
+// Ended implements subscriptions.Subscriber.
 func (s *subscription) Ended(reason error) {
 	<-s.opened
 	s.conversation.forget(s)
@@ -232,10 +232,10 @@ var ends = []struct {
 	reason error
 	end    wire.SubscriptionEnd
 }{
-	{execution.ErrDeleted, wire.SubscriptionEndDeleted},
-	{execution.ErrDomainStopped, wire.SubscriptionEndDomainStopped},
-	{execution.ErrRebuilt, wire.SubscriptionEndSchemaChanged},
-	{execution.ErrRelayDropped, wire.SubscriptionEndRelayDropped},
+	{subscriptions.ErrDeleted, wire.SubscriptionEndDeleted},
+	{subscriptions.ErrDomainStopped, wire.SubscriptionEndDomainStopped},
+	{subscriptions.ErrRebuilt, wire.SubscriptionEndSchemaChanged},
+	{subscriptions.ErrRelayDropped, wire.SubscriptionEndRelayDropped},
 }
 
 // runs groups consecutive rows of one branch; nil when the rows are unbranched.

@@ -8,13 +8,13 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/subscriptions"
 )
 
 // viewer counts the rows of a subscription.
 type viewer struct{ rows atomic.Int64 }
 
-func (v *viewer) Deliver(_ context.Context, rows execution.Rows) error {
+func (v *viewer) Deliver(_ context.Context, rows subscriptions.Rows) error {
 	v.rows.Add(rows.Record.NumRows())
 	return nil
 }
@@ -41,7 +41,7 @@ func TestSubscriptionsOnEveryNodeGetTheRows(t *testing.T) {
 				subscribe := func(relay string) {
 					for _, node := range names {
 						viewers = append(viewers, &viewer{})
-						_, err := w.nodes[node].app.Host().Subscribe(execution.Request{Domain: "d", Relay: relay}, viewers[len(viewers)-1])
+						_, err := w.nodes[node].app.Host().Subscribe(subscriptions.Request{Domain: "d", Relay: relay}, viewers[len(viewers)-1])
 						require.NoError(w, err)
 					}
 				}

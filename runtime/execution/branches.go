@@ -35,7 +35,7 @@ func (d *Domain) expireBranches(ctx context.Context) {
 		for _, registry := range current.Branches {
 			now := d.clock.Now()
 			gone, next := d.expire(ctx, current, registry, now)
-			d.evicted(gone)
+			d.Evicted(gone)
 			if next > 0 {
 				wait = min(wait, d.clock.Until(clock.Add(now, int64(next))))
 			}
@@ -90,8 +90,8 @@ func (d *Domain) ingestions(ctx context.Context, s *Snapshot, name string, keys 
 	return times, complete
 }
 
-// evicted tells every node to forget branches.
-func (d *Domain) evicted(gone []branch.Eviction) {
+// Evicted tells every node to forget branches.
+func (d *Domain) Evicted(gone []branch.Eviction) {
 	if len(gone) == 0 {
 		return
 	}

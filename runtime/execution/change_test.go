@@ -13,6 +13,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/pause"
 )
 
@@ -332,16 +333,16 @@ func TestSubscriptionToVanishingRelayEnds(t *testing.T) {
 	b := newBench(t)
 	b.run(b.passing("pass"))
 	to := &receiver{ended: make(chan error, 1)}
-	_, refused := b.host.Subscribe(Request{Domain: "shop", Relay: "out"}, to)
+	_, refused := b.host.Subscribe(subscriptions.Request{Domain: "shop", Relay: "out"}, to)
 	require.NoError(t, refused)
 	next := b.passing("pass")
 	removed := []revision.Identity{next.Nodes[1].Identity, next.Nodes[2].Identity}
 	next.Nodes, next.Relays = next.Nodes[:1], next.Relays[:1]
 	_, err := b.apply(next, &revision.EntitySwap{Removed: removed, GateRelays: []string{"in", "out"}})
 	require.NoError(t, err)
-	_, refused = b.host.Subscribe(Request{Domain: "shop", Relay: "out"}, to)
+	_, refused = b.host.Subscribe(subscriptions.Request{Domain: "shop", Relay: "out"}, to)
 	require.ErrorIs(t, refused, failure.CodeSubscriptionInactive)
-	require.ErrorIs(t, <-to.ended, ErrRelayDropped)
+	require.ErrorIs(t, <-to.ended, subscriptions.ErrRelayDropped)
 }
 
 // A branch that is declared while the domain runs expires by its own TTL.

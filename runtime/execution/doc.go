@@ -25,10 +25,6 @@
 // A drain must empty the graph of all hosts. They run the same phases and wait at a pause.Barrier (drain.go). A failover only
 // adds tasks to the hosts that live, so it pauses nothing.
 //
-// # Replays
-//
-// A Replay runs a revision on recorded input instead, on one goroutine and by the time of the records.
-//
 // The package plans nothing and reads no Model: a revision states every decision. Main types:
-// Host, Domain, Snapshot, Subscription, Replay.
+// Host, Domain, Snapshot.
 package execution

@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/execution/holdings"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
@@ -40,7 +41,7 @@ type Domain struct {
 	views         views
 	draining      atomic.Pointer[pause.Barrier] // nil while no drain runs
 	paused        *entityPause                  // the latest one; nil before the first
-	subscriptions *subscriptions                // outlive the domain
+	subscriptions *subscriptions.List           // outlive the domain
 	cancel        context.CancelFunc
 	upkeep        sync.WaitGroup
 	rescan        chan struct{} // branches may have been declared
@@ -99,8 +100,19 @@ func (d *Domain) Snapshot() *Snapshot { return d.snapshot.Load() }
 // Outstanding is the number of source groups whose records are not settled.
 func (d *Domain) Outstanding() int { return d.tracker.Outstanding() }
 
+// Ingestor returns an ingestor that runs here; nil for any other name.
+func (s *Snapshot) Ingestor(name string) *node.Ingestor {
+	return s.byID[revision.Identity{Kind: revision.NodeKindIngestor, Name: name}].ingestor
+}
+
+// Offline builds a revision outside of any host. Nothing of it runs: the caller steps its tasks.
+func Offline(ctx context.Context, desired *revision.ExecutionRevision, config Config) (*Domain, error) {
+	config.Peers, config.replayed = noPeers(config.Node), true
+	return build(ctx, &config, desired, config.holdings(desired.Domain), subscriptions.NewList(config.Metrics))
+}
+
 // build binds a revision. Nothing runs yet; with an error everything opened is closed again.
-func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, held *holdings.Holdings, viewers *subscriptions) (*Domain, error) {
+func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, held *holdings.Holdings, viewers *subscriptions.List) (*Domain, error) {
 	d := &Domain{
 		config: config, revision: desired, clock: held.Clock(desired.Clock, config.Wall), tracker: newTracker(config, desired.Domain), held: held,
 		nodes: newNodes(), rescan: make(chan struct{}, 1),
@@ -140,9 +152,9 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	env := &node.Environment{
 		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
-		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.evicted,
+		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.Evicted,
 		Flow: summaries.Flow, Replayed: d.config.replayed,
-		Offsets: d.held.Offsets, Backlogs: d.held.Backlogs(desired, d.layout.runs),
+		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs),
 	}
 	if d.config.Gather {
 		env.Reporter = d.failures

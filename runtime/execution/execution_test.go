@@ -10,6 +10,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/pause"
 )
 
@@ -209,8 +210,8 @@ func TestSubscriptionMasksAndHoldsBack(t *testing.T) {
 	r := b.with(base(), "pass", &revision.Junction{}, revision.Route{Relay: 1, Construction: inherit(0, 1), Flush: immediate, OnError: logged})
 	r.Schemas[0].Fields[0].Sensitive = true
 	b.run(r)
-	got := make(chan Rows)
-	s, err := b.host.Subscribe(Request{Domain: "shop", Relay: "out"}, &receiver{rows: got, ended: make(chan error, 1)})
+	got := make(chan subscriptions.Rows)
+	s, err := b.host.Subscribe(subscriptions.Request{Domain: "shop", Relay: "out"}, &receiver{rows: got, ended: make(chan error, 1)})
 	require.NoError(t, err)
 	b.feed(`{"tenant":"a","amount":1}`)
 	rows := <-got
@@ -221,11 +222,11 @@ func TestSubscriptionMasksAndHoldsBack(t *testing.T) {
 }
 
 type receiver struct {
-	rows  chan Rows
+	rows  chan subscriptions.Rows
 	ended chan error
 }
 
-func (r *receiver) Deliver(ctx context.Context, rows Rows) error {
+func (r *receiver) Deliver(ctx context.Context, rows subscriptions.Rows) error {
 	select {
 	case r.rows <- rows:
 		return nil

@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/holdings"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
@@ -95,7 +96,7 @@ type slot struct {
 	held    *holdings.Holdings
 	force   forced // of the revision that is being applied
 
-	subscriptions *subscriptions
+	subscriptions *subscriptions.List
 }
 
 // NewHost makes a host without domains.
@@ -134,7 +135,7 @@ func (h *Host) slot(domain string) *slot {
 	if h.slots[domain] == nil {
 		h.slots[domain] = &slot{
 			domain: domain, turn: make(chan struct{}, 1), held: h.config.holdings(domain),
-			subscriptions: newSubscriptions(h.config.Metrics),
+			subscriptions: subscriptions.NewList(h.config.Metrics),
 		}
 	}
 	return h.slots[domain]
@@ -297,7 +298,7 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 		forgetDomain(&h.config, desired.Domain)
 		return outcome, (&failure.BuildFailed{Domain: desired.Domain}).WithCause(err)
 	}
-	d.subscriptions.follow(d)
+	d.moveSubscriptions()
 	h.publish(s, d)
 	d.start()
 	return outcome, nil
@@ -305,7 +306,7 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 
 func (h *Host) teardown(ctx context.Context, barrier pause.Barrier, s *slot) Outcome {
 	outcome := h.end(ctx, barrier, s, true)
-	s.subscriptions.close()
+	s.subscriptions.Close()
 	s.held.Remove()
 	return outcome
 }
@@ -323,9 +324,9 @@ func (h *Host) end(ctx context.Context, barrier pause.Barrier, s *slot, withdraw
 	if s.current == nil {
 		return Outcome{}
 	}
-	reason := ErrRebuilt
+	reason := subscriptions.ErrRebuilt
 	if withdraw {
-		reason = ErrDomainStopped
+		reason = subscriptions.ErrDomainStopped
 		h.config.Endpoints.Replace(s.current.revision.Domain, nil)
 	}
 	abandoned := s.current.stop(ctx, barrier, h.config.DrainTimeout, reason, s.force)
@@ -370,7 +371,7 @@ func (h *Host) Close(ctx context.Context) int {
 			s.turn <- struct{}{}
 			defer func() { <-s.turn }()
 			outcome := h.end(ctx, pause.Alone, s, true)
-			s.subscriptions.close()
+			s.subscriptions.Close()
 			s.held.Close()
 			mu.Lock()
 			defer mu.Unlock()

@@ -96,3 +96,12 @@ func (s *Snapshot) Lookup(name, key string) arrow.RecordBatch {
 	}
 	return columnar.NewMask(found.Table.Schema()).Record(columns, 1)
 }
+
+func relaySchema(r *revision.ExecutionRevision, name string) *revision.Schema {
+	for i := range r.Relays {
+		if r.Relays[i].Name == name {
+			return &r.Schemas[r.Relays[i].Schema]
+		}
+	}
+	return &revision.Schema{}
+}

@@ -170,6 +170,6 @@ func TestBranchesAreCounted(t *testing.T) {
 		return held["state BRANCH by_tenant"] == one["state BRANCH by_tenant"] && held["state RELAY in"] == one["state RELAY in"]
 	})
 	d := b.host.Domain("shop")
-	d.evicted([]branch.Eviction{{Key: d.Snapshot().Branches["by_tenant"].Find(`{"tenant":"b"}`), Reason: metric.ReasonTTL}})
+	d.Evicted([]branch.Eviction{{Key: d.Snapshot().Branches["by_tenant"].Find(`{"tenant":"b"}`), Reason: metric.ReasonTTL}})
 	b.holds("no row", func(held map[string]int64) bool { return held["state RELAY in"] == 0 })
 }

@@ -99,8 +99,8 @@ func (p *Peers) progress(_ context.Context, _ interconnect.Peer, question *messa
 	}
 	answer := &message.Progresses{Domain: question.Domain}
 	for _, asked := range question.Sources {
-		if found, runs := d.Snapshot().byID[revision.Identity{Kind: revision.NodeKindIngestor, Name: asked.Ingestor}]; runs {
-			answer.Sources = append(answer.Sources, found.task.Progress().Answer(asked))
+		if ingestor := d.Snapshot().Ingestor(asked.Ingestor); ingestor != nil {
+			answer.Sources = append(answer.Sources, ingestor.Progress().Answer(asked))
 		}
 	}
 	return answer, nil

@@ -11,6 +11,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/store/nodestate"
@@ -23,9 +24,9 @@ import (
 func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.Duration, reason error, force forced) int {
 	drain, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	d.subscriptions.stopping.Store(true)
+	d.subscriptions.BeginStop()
 	d.beginDrain(barrier)
-	rebuilt := errors.Is(reason, ErrRebuilt)
+	rebuilt := errors.Is(reason, subscriptions.ErrRebuilt)
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, node.Retaining)
 	}
@@ -48,7 +49,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	d.upkeep.Wait()
 	d.failures.Flush() // while subscribers of one run still listen
 	defer d.failures.Flush()
-	d.subscriptions.finish(drain, reason)
+	d.subscriptions.Finish(drain, reason)
 	d.views.close()
 	tasks := slices.Concat(d.snapshot.Load().Tasks, d.running.all())
 	node.Halt(tasks)

@@ -86,7 +86,7 @@ func (d *Domain) onlyListenersDiffer(planned *revision.Node) bool {
 func (d *Domain) complete(env *node.Environment) {
 	d.revision = env.Revision
 	d.publishSnapshot(env)
-	d.subscriptions.follow(d)
+	d.moveSubscriptions()
 	d.held.StartSaving(d.revision, d.layout.runs)
 	select {
 	case d.rescan <- struct{}{}:

@@ -56,8 +56,8 @@ type Environment struct {
 	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow
 	// Evicted receives the concrete branches that ended to make room. It must not block.
 	Evicted func([]branch.Eviction)
-	// Offsets gives what keeps the positions of an ingestor whose domain owns them.
-	Offsets func(ingestor revision.Identity) connector.OffsetStore
+	// Offsets keep the positions of the ingestors whose domain owns them.
+	Offsets map[revision.Identity]connector.OffsetStore
 	// Backlogs are those of the ingestors whose systems deliver nothing twice.
 	Backlogs map[revision.Identity]*connector.Backlog
 }

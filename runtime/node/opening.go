@@ -70,9 +70,7 @@ func makeSource(ctx context.Context, env *Environment, identity revision.Identit
 	if err != nil {
 		return nil, err
 	}
-	if use.OwnsOffsets {
-		config.Offsets = env.Offsets(identity)
-	}
+	config.Offsets = env.Offsets[identity]
 	return env.Connectors.Source(ctx, use.Name, config)
 }
 

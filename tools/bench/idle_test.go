@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
@@ -41,7 +42,7 @@ func (p *pipe) Run(ctx context.Context, admission connector.Admission) error {
 // arrivals tells when rows were delivered.
 type arrivals chan time.Time
 
-func (a arrivals) Deliver(context.Context, execution.Rows) error {
+func (a arrivals) Deliver(context.Context, subscriptions.Rows) error {
 	a <- time.Now()
 	return nil
 }
@@ -86,7 +87,7 @@ func BenchmarkIdleHop(b *testing.B) {
 	host, source := startHost(b, hop)
 	seen := map[string]arrivals{"received": make(arrivals, 1), "passed": make(arrivals, 1)}
 	for relay, to := range seen {
-		_, err := host.Subscribe(execution.Request{Domain: "shop", Relay: relay}, to)
+		_, err := host.Subscribe(subscriptions.Request{Domain: "shop", Relay: relay}, to)
 		require.NoError(b, err)
 	}
 	line := records(1, 1)

@@ -22,7 +22,7 @@ import (
 	"nervix/runtime/codec/format"
 	"nervix/runtime/codec/json"
 	"nervix/runtime/connector"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/offline"
 	"nervix/runtime/report"
 )
 
@@ -47,7 +47,7 @@ type run struct {
 	*Suite
 	test   *Test
 	plan   *replay.Plan
-	replay *execution.Replay
+	replay *offline.Replay
 	// outputs are those that the test compares, by the names that it uses.
 	outputs     map[string]*output
 	failures    []replay.Failure
@@ -90,7 +90,7 @@ func (r *run) run(ctx context.Context, graph *replay.Graph) (err error) {
 	if err != nil {
 		return err
 	}
-	if r.replay, err = execution.NewReplay(ctx, r.plan.Revision, config); err != nil {
+	if r.replay, err = offline.NewReplay(ctx, r.plan.Revision, config); err != nil {
 		return err
 	}
 	defer r.replay.Close()
@@ -108,8 +108,8 @@ func (r *run) run(ctx context.Context, graph *replay.Graph) (err error) {
 }
 
 // watch returns the configuration that collects all outputs which steps compare.
-func (r *run) watch(steps []Step) (execution.ReplayConfig, error) {
-	config := execution.ReplayConfig{
+func (r *run) watch(steps []Step) (offline.Config, error) {
+	config := offline.Config{
 		Content: r.plan.Content, Start: start, Report: func(event report.Event) { r.failures = append(r.failures, replay.FailureOf(event)) },
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
 	}
@@ -131,7 +131,7 @@ func (r *run) watch(steps []Step) (execution.ReplayConfig, error) {
 	return config, nil
 }
 
-func (r *run) collect(exit replay.Exit, config *execution.ReplayConfig) (*output, error) {
+func (r *run) collect(exit replay.Exit, config *offline.Config) (*output, error) {
 	out := &output{label: exit.Label()}
 	if exit.Table == nil {
 		if wire, is := exit.Codec.Wire.(*revision.FieldWire); is && wire.Format == revision.FieldFormatJson {
@@ -177,7 +177,7 @@ func (r *run) step(ctx context.Context, step *Step) error {
 	if err != nil {
 		return err
 	}
-	var feeds []execution.Feed
+	var feeds []offline.Feed
 	for _, in := range named(&step.In) {
 		for _, entry := range r.plan.Entries(in.name) {
 			if timed {

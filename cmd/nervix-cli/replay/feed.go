@@ -11,17 +11,17 @@ import (
 	"nervix/runtime/codec"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/connector"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/offline"
 	"nervix/runtime/store/content"
 )
 
 // Feed returns the feed of an entry. refused gets the records that cannot be read.
-func (e *Entry) Feed(cut datafile.Cutter, refused func(error)) execution.Feed {
+func (e *Entry) Feed(cut datafile.Cutter, refused func(error)) offline.Feed {
 	topic, offset := "", int64(0)
 	if source, is := e.Plan.Source.(*revision.KafkaSource); is {
 		topic = source.Topic
 	}
-	return execution.Feed{Ingestor: e.Ingestor, Time: e.Time, Refused: refused, Next: func() (connector.Payloads, bool, error) {
+	return offline.Feed{Ingestor: e.Ingestor, Time: e.Time, Refused: refused, Next: func() (connector.Payloads, bool, error) {
 		piece, err := cut()
 		for _, refusal := range piece.Refused {
 			refused(refusal)

@@ -17,7 +17,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/offline"
 )
 
 // Graph is the domain that a script leaves selected.
@@ -100,7 +100,7 @@ func (g *Graph) build(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	replay, err := execution.NewReplay(ctx, planned, execution.ReplayConfig{Content: g.content})
+	replay, err := offline.NewReplay(ctx, planned, offline.Config{Content: g.content})
 	if err == nil {
 		replay.Close()
 	}

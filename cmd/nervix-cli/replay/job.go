@@ -14,7 +14,7 @@ import (
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/offline"
 	"nervix/runtime/report"
 )
 
@@ -26,7 +26,7 @@ type Job struct {
 	Standard io.Writer
 	// Format is that of the outputs; empty goes by their names.
 	Format datafile.Format
-	// Time is that of Selection, and Start that of execution.ReplayConfig.
+	// Time is that of Selection, and Start that of offline.Config.
 	Time  string
 	Start int64
 	// Sample is the number of records from which the columns of a table are inferred.
@@ -69,7 +69,7 @@ func FailureOf(event report.Event) Failure {
 type running struct {
 	*Job
 	plan    *Plan
-	config  execution.ReplayConfig
+	config  offline.Config
 	outputs []*datafile.Output
 	// unwritten counts the rows of the ends that no output names, by their labels.
 	unwritten map[string]*int
@@ -85,7 +85,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	if r.plan, err = graph.Plan(selection); err != nil {
 		return err
 	}
-	r.config = execution.ReplayConfig{
+	r.config = offline.Config{
 		Content: r.plan.Content, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
 	}
@@ -101,7 +101,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	if err := r.openOutputs(); err != nil {
 		return err
 	}
-	replay, err := execution.NewReplay(ctx, r.plan.Revision, r.config)
+	replay, err := offline.NewReplay(ctx, r.plan.Revision, r.config)
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (j *Job) Empty() error {
 	return nil
 }
 
-func (r *running) feeds() (feeds []execution.Feed, err error) {
+func (r *running) feeds() (feeds []offline.Feed, err error) {
 	for _, input := range r.Inputs {
 		for i, entry := range r.plan.Entries(input.Name) {
 			in := input.Input
@@ -250,7 +250,7 @@ func both[T any](first, second func(T) error) func(T) error {
 }
 
 // conclude tells of rows that are in no output.
-func (r *running) conclude(left []execution.Leftover, feeds []execution.Feed) {
+func (r *running) conclude(left []offline.Leftover, feeds []offline.Feed) {
 	for _, end := range r.plan.Ends() {
 		if count := *r.unwritten[end.Label()]; count > 0 {
 			r.Remark(fmt.Sprintf("%d row(s) reached %s, which no --out names", count, end.Label()))
@@ -264,7 +264,7 @@ func (r *running) conclude(left []execution.Leftover, feeds []execution.Feed) {
 			r.Remark(fmt.Sprintf("%s still holds %d row(s) that wait for materialized state", report.Name(node.Node), node.Waiting))
 		}
 	}
-	if !slices.ContainsFunc(feeds, func(feed execution.Feed) bool { return feed.Time != nil }) && measuresTime(r.plan.Revision) {
+	if !slices.ContainsFunc(feeds, func(feed offline.Feed) bool { return feed.Time != nil }) && measuresTime(r.plan.Revision) {
 		r.Remark("all records arrived at the same instant, because no field tells their time; --time FIELD names one")
 	}
 }

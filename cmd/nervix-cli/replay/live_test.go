@@ -22,6 +22,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/execution/offline"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
@@ -236,13 +237,13 @@ func live(t *testing.T, plan *Plan, records []timed) (lines []string) {
 }
 
 // played feeds the records in pieces of a size.
-func played(ctx context.Context, t require.TestingT, plan *Plan, records []timed, size int) (*execution.Replay, *seen) {
+func played(ctx context.Context, t require.TestingT, plan *Plan, records []timed, size int) (*offline.Replay, *seen) {
 	s := &seen{}
-	replay, err := execution.NewReplay(ctx, plan.Revision, execution.ReplayConfig{Report: s.Report, Emitters: map[string]func([]connector.Message) error{
+	replay, err := offline.NewReplay(ctx, plan.Revision, offline.Config{Report: s.Report, Emitters: map[string]func([]connector.Message) error{
 		"results": func(messages []connector.Message) error { s.Publish(ctx, messages, nil); return nil },
 	}})
 	require.NoError(t, err)
-	var feeds []execution.Feed
+	var feeds []offline.Feed
 	for _, name := range ingestors {
 		left := slices.DeleteFunc(slices.Clone(records), func(r timed) bool { return r.ingestor != name })
 		cut := func() (datafile.Piece, error) {
@@ -314,7 +315,7 @@ func TestAReplayGivesWhatALiveRunGives(t *testing.T) {
 }
 
 // finished plays a record for each time, all of one branch, and ends the input.
-func finished(t *testing.T, graph string, times ...time.Time) ([]string, []execution.Leftover) {
+func finished(t *testing.T, graph string, times ...time.Time) ([]string, []offline.Leftover) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	var records []timed

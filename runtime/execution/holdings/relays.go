@@ -5,6 +5,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node"
+	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -60,10 +61,10 @@ func lives(registry *branch.Registry) map[uint64]*branch.Key {
 // from before it may have been replaced on another node. Only a copy in memory lives through one failover.
 type generation struct{ start, failovers uint64 }
 
-func generationOf(desired *revision.ExecutionRevision, relay string) generation {
+func generationOf(desired *revision.ExecutionRevision, name string) generation {
 	g := generation{start: desired.StartVersion}
 	for i := range desired.Nodes {
-		if step := &desired.Nodes[i]; step.Identity == (revision.Identity{Kind: revision.NodeKindRelay, Name: relay}) {
+		if step := &desired.Nodes[i]; step.Identity == (revision.Identity{Kind: revision.NodeKindRelay, Name: name}) {
 			g.failovers = step.Placement.Failovers
 		}
 	}

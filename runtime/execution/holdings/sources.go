@@ -41,13 +41,21 @@ func (e *offsets) Save(next *checkpoint.Offsets) error {
 	return e.store.SaveOffsets(e.place, next)
 }
 
-// Offsets returns what keeps the positions of an ingestor.
-func (h *Holdings) Offsets(ingestor revision.Identity) connector.OffsetStore {
-	place := PlaceOf(h.config.Domain, ingestor)
-	if h.entries[place] == nil {
-		h.entries[place] = &offsets{store: h.config.Store, place: place}
+// Offsets returns what keeps the positions of the ingestors that run here, where the domain owns them.
+func (h *Holdings) Offsets(desired *revision.ExecutionRevision, runs Runs) map[revision.Identity]connector.OffsetStore {
+	stores := map[revision.Identity]connector.OffsetStore{}
+	for i := range desired.Nodes {
+		step := &desired.Nodes[i]
+		if step.Identity.Kind != revision.NodeKindIngestor || !runs(step.Identity) || !hasState(desired, step) {
+			continue
+		}
+		place := PlaceOf(h.config.Domain, step.Identity)
+		if h.entries[place] == nil {
+			h.entries[place] = &offsets{store: h.config.Store, place: place}
+		}
+		stores[step.Identity] = h.entries[place].(*offsets)
 	}
-	return h.entries[place].(*offsets)
+	return stores
 }
 
 // backlog passes records from one source of an ingestor to the next, over an exchange or a rebuild.

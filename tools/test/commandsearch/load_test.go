@@ -9,7 +9,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector/intake"
-	"nervix/runtime/execution"
+	"nervix/runtime/execution/subscriptions"
 )
 
 // feed sends records during the first seconds, in which most requests are made.
@@ -36,13 +36,13 @@ func (n *node) post(domain string) bool {
 
 // jam holds the records of a domain back for longer than a pause may take.
 func (n *node) jam(domain string) {
-	n.watch(domain, 20, func(ctx context.Context, _ execution.Rows) { sleep(ctx, time.Minute) })
+	n.watch(domain, 20, func(ctx context.Context, _ subscriptions.Rows) { sleep(ctx, time.Minute) })
 }
 
 // probe sends one record and counts the stamps of its copies.
 func (n *node) probe(domain string) map[string]int {
 	stamps := map[string]int{}
-	n.watch(domain, 1, func(_ context.Context, rows execution.Rows) {
+	n.watch(domain, 1, func(_ context.Context, rows subscriptions.Rows) {
 		for row := range int(rows.Record.NumRows()) {
 			stamps[strings.Clone(rows.Record.Column(0).ValueStr(row))]++
 		}
@@ -52,7 +52,7 @@ func (n *node) probe(domain string) map[string]int {
 
 // watch sends records and subscribes to their results for a while, if the domain runs.
 func (n *node) watch(domain string, records int, deliver subscriber) {
-	subscription, err := n.host.Subscribe(execution.Request{Domain: domain, Relay: "results", OneRun: true}, deliver)
+	subscription, err := n.host.Subscribe(subscriptions.Request{Domain: domain, Relay: "results", OneRun: true}, deliver)
 	if err != nil {
 		return
 	}
@@ -64,9 +64,9 @@ func (n *node) watch(domain string, records int, deliver subscriber) {
 	time.Sleep(5 * pauseTimeout)
 }
 
-type subscriber func(context.Context, execution.Rows)
+type subscriber func(context.Context, subscriptions.Rows)
 
-func (s subscriber) Deliver(ctx context.Context, rows execution.Rows) error {
+func (s subscriber) Deliver(ctx context.Context, rows subscriptions.Rows) error {
 	s(ctx, rows)
 	return nil
 }

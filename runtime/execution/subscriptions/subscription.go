@@ -1,10 +1,9 @@
-package execution
+package subscriptions
 
 import (
 	"context"
 	"errors"
 	"sync/atomic"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -65,8 +64,8 @@ type Request struct {
 type Subscription struct {
 	request Request
 	to      Subscriber
-	list    *subscriptions
-	// unwatch tells the other cluster nodes that the subscription has ended.
+	list    *List
+	// unwatch tells the other nodes that the subscription has ended.
 	unwatch func()
 	// overrun tells that the relay waits for this subscriber no more.
 	overrun atomic.Bool
@@ -74,22 +73,6 @@ type Subscription struct {
 	delivery atomic.Pointer[delivery]
 	// shape is the latest schema of the relay, guarded by the lock of the list.
 	shape *revision.Schema
-}
-
-// watchLimit bounds the wait for the other cluster nodes to learn of a subscription.
-const watchLimit = 5 * time.Second
-
-// Subscribe attaches a subscriber to a relay. Rows come whenever the domain runs.
-func (h *Host) Subscribe(request Request, to Subscriber) (*Subscription, error) {
-	s := &Subscription{request: request, to: to, list: h.slot(request.Domain).subscriptions}
-	ctx, cancel := context.WithTimeout(h.overdue, watchLimit)
-	defer cancel()
-	s.unwatch = h.config.Peers.port.Watch(ctx, request.Domain, request.Relay)
-	if err := s.list.add(s); err != nil {
-		s.unwatch()
-		return nil, err
-	}
-	return s, nil
 }
 
 // Close ends the subscription and waits for it.
@@ -107,9 +90,8 @@ func (s *Subscription) Dropped() uint64 {
 func (s *Subscription) Overrun() bool { return s.overrun.Load() }
 
 // follow moves the subscription to its relay in an execution.
-func (s *Subscription) follow(domain *Domain) error {
-	snapshot := domain.Snapshot()
-	source := domain.views.of(snapshot, s.request.Relay)
+func (s *Subscription) follow(run *Run) error {
+	source, shape := run.Relay(s.request.Relay)
 	if source == nil {
 		return ErrRelayDropped
 	}
@@ -117,7 +99,6 @@ func (s *Subscription) follow(domain *Domain) error {
 		return nil
 	}
 	s.detach()
-	shape := relaySchema(snapshot.Revision, s.request.Relay)
 	where, err := s.predicate(shape)
 	if errors.Is(err, ErrOtherSchema) {
 		return nil
@@ -129,8 +110,8 @@ func (s *Subscription) follow(domain *Domain) error {
 		s.request.Reshaped()
 	}
 	s.shape = shape
-	if snapshot.Revision.Mode == revision.BuildModeRunning {
-		s.attach(domain, source, where)
+	if run.Running {
+		s.attach(run, source, where)
 	}
 	return nil
 }
@@ -144,13 +125,4 @@ func (s *Subscription) predicate(shape *revision.Schema) (*program.Filter, error
 		return nil, err
 	}
 	return program.CompileFilter("the predicate of a subscription", where, program.Schemas{Input: shape}, program.OperationSourceWhere)
-}
-
-func relaySchema(r *revision.ExecutionRevision, name string) *revision.Schema {
-	for i := range r.Relays {
-		if r.Relays[i].Name == name {
-			return &r.Schemas[r.Relays[i].Schema]
-		}
-	}
-	return &revision.Schema{}
 }

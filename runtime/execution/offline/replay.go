@@ -1,4 +1,4 @@
-package execution
+package offline
 
 import (
 	"cmp"
@@ -17,16 +17,17 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/codec/document"
 	"nervix/runtime/connector"
+	"nervix/runtime/execution"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 	"nervix/runtime/store/content"
 )
 
-// ReplayConfig is what a replay runs with. All functions are called on the goroutine of its owner.
-type ReplayConfig struct {
+// Config is what a replay runs with. All functions are called on the goroutine of its owner.
+type Config struct {
 	Content content.Library
-	// Report gets the failures of rows and nodes.
+	// Report gets the failures of rows and steps.
 	Report func(report.Event)
 	// Relays get the batches of relays, and Emitters the messages of emitters, by name. An error ends the replay.
 	Relays   map[string]func(*batch.Batch) error
@@ -41,8 +42,8 @@ type ReplayConfig struct {
 // equal output. Its clock jumps from one record or deadline to the next, and stands still while the graph works.
 // No relay is bounded, because nobody could make room: the graph is emptied after each group of records instead.
 type Replay struct {
-	config ReplayConfig
-	domain *Domain
+	config Config
+	domain *execution.Domain
 	tasks  []*node.Task
 	clock  *clock.Manual
 	taps   []tap
@@ -63,7 +64,7 @@ type tap struct {
 	take  func(*batch.Batch) error
 }
 
-// Leftover counts the rows that a node still holds at the end of a replay.
+// Leftover counts the rows that a step still holds at the end of a replay.
 type Leftover struct {
 	Node revision.Identity
 	// Retained rows lie in windows that are not full. Waiting ones never got their materialized state.
@@ -71,22 +72,22 @@ type Leftover struct {
 }
 
 // NewReplay builds a running revision. It uses no client: sources deliver what Play reads, and sinks what Emitters take.
-func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config ReplayConfig) (*Replay, error) {
+func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config Config) (*Replay, error) {
 	families, err := metric.New(prometheus.NewRegistry())
 	if err != nil {
 		return nil, err
 	}
 	r := &Replay{config: config, clock: clock.NewManual(math.MinInt64), expiries: make([]int64, len(desired.Branches))}
-	offline := *desired
-	offline.Clock, offline.Clients = nil, make([]revision.Client, len(desired.Clients))
-	for i := range offline.Clients {
-		offline.Clients[i].Name = desired.Clients[i].Name
+	local := *desired
+	local.Clock, local.Clients = nil, make([]revision.Client, len(desired.Clients))
+	for i := range local.Clients {
+		local.Clients[i].Name = desired.Clients[i].Name
 	}
-	host := &Config{
-		Connectors: r.connectors(&offline), Content: config.Content, Reporter: replayReporter{r}, Metrics: families,
-		DrainTimeout: time.Hour, Wall: r.clock.Wall(), Peers: noPeers(""), replayed: true,
-	}
-	if r.domain, err = build(ctx, host, &offline, host.holdings(desired.Domain), newSubscriptions(families)); err != nil {
+	r.domain, err = execution.Offline(ctx, &local, execution.Config{
+		Connectors: r.connectors(&local), Content: config.Content, Reporter: replayReporter{r}, Metrics: families,
+		DrainTimeout: time.Hour, Wall: r.clock.Wall(),
+	})
+	if err != nil {
 		return nil, err
 	}
 	snapshot := r.domain.Snapshot()
@@ -193,15 +194,13 @@ func (r *Replay) empty(ctx context.Context) {
 	}
 }
 
-// Close gives up what the nodes still hold.
+// Close gives up what the steps still hold.
 func (r *Replay) Close() {
-	if r.muted = true; r.begun {
+	r.muted = true
+	if r.begun {
 		for _, task := range r.tasks {
 			task.Stop(ack.ErrStopped)
 		}
-	}
-	for _, end := range r.domain.watches {
-		end()
 	}
 }
 
@@ -254,7 +253,7 @@ func (r *Replay) expire(ctx context.Context) {
 		gone, wait := snapshot.Branches[snapshot.Revision.Branches[i].Name].Expire(now)
 		r.expiries[i] = clock.Add(now, int64(max(wait, time.Millisecond)))
 		if len(gone) > 0 {
-			r.domain.evicted(gone)
+			r.domain.Evicted(gone)
 			r.settle(ctx)
 		}
 	}
@@ -270,7 +269,7 @@ func (r replayReporter) Report(event report.Event) {
 
 // connectors stands in for every system of a revision.
 func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Registry {
-	offline := connector.System{
+	local := connector.System{
 		// The source of an ingestor is never run.
 		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return nil, nil },
 		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
@@ -285,9 +284,9 @@ func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Regis
 	for i := range desired.Nodes {
 		switch plan := desired.Nodes[i].Plan.(type) {
 		case *revision.Ingestor:
-			systems[driver.UseSource(plan.Source).Name] = offline
+			systems[driver.UseSource(plan.Source).Name] = local
 		case *revision.Emitter:
-			systems[driver.UseSink(plan.Sink).Name] = offline
+			systems[driver.UseSink(plan.Sink).Name] = local
 		}
 	}
 	return systems
@@ -314,7 +313,8 @@ type replaySink struct {
 }
 
 func (s replaySink) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
-	if clear(outcomes); s.take != nil && s.replay.err == nil {
+	clear(outcomes)
+	if s.take != nil && s.replay.err == nil {
 		s.replay.err = s.take(messages)
 	}
 }

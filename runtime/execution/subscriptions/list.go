@@ -1,4 +1,4 @@
-package execution
+package subscriptions
 
 import (
 	"context"
@@ -10,10 +10,23 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/budget"
+	"nervix/runtime/clock"
+	"nervix/runtime/relay"
 )
 
-// subscriptions are those of one domain. They outlive its executions.
-type subscriptions struct {
+// Run is what an execution of a domain lends to its subscriptions.
+type Run struct {
+	Running bool
+	Clock   clock.Clock
+	Budget  *budget.Budget
+	// Relay returns what a subscription attaches to, and its schema; nil when there is no such relay.
+	Relay func(name string) (*relay.Relay, *revision.Schema)
+}
+
+// List has the subscriptions of one domain. They outlive its executions.
+type List struct {
 	metrics *metric.Families
 	// stopping is true while an execution drains to its end.
 	stopping atomic.Bool
@@ -22,14 +35,17 @@ type subscriptions struct {
 	mu   sync.Mutex
 	live map[*Subscription]struct{}
 	// current is nil between two executions.
-	current *Domain
+	current *Run
 }
 
-func newSubscriptions(metrics *metric.Families) *subscriptions {
-	return &subscriptions{metrics: metrics, live: map[*Subscription]struct{}{}}
+// NewList returns an empty list.
+func NewList(metrics *metric.Families) *List {
+	return &List{metrics: metrics, live: map[*Subscription]struct{}{}}
 }
 
-func (l *subscriptions) add(s *Subscription) error {
+// Add attaches a subscriber. unwatch is called when the subscription ends or is refused.
+func (l *List) Add(request Request, to Subscriber, unwatch func()) (*Subscription, error) {
+	s := &Subscription{request: request, to: to, list: l, unwatch: unwatch}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var err error
@@ -40,15 +56,16 @@ func (l *subscriptions) add(s *Subscription) error {
 		err = &failure.SubscriptionInactive{Relay: s.request.Relay, Domain: s.request.Domain}
 	}
 	if err != nil {
-		return err
+		unwatch()
+		return nil, err
 	}
 	l.live[s] = struct{}{}
 	l.measure()
-	return nil
+	return s, nil
 }
 
 // remove ends a subscription unless it has ended.
-func (l *subscriptions) remove(s *Subscription, reason error) {
+func (l *List) remove(s *Subscription, reason error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if _, lives := l.live[s]; lives {
@@ -58,7 +75,7 @@ func (l *subscriptions) remove(s *Subscription, reason error) {
 }
 
 // end tells the subscriber after its last rows; the lock is held.
-func (l *subscriptions) end(s *Subscription, reason error) {
+func (l *List) end(s *Subscription, reason error) {
 	delete(l.live, s)
 	s.detach()
 	s.unwatch()
@@ -66,7 +83,7 @@ func (l *subscriptions) end(s *Subscription, reason error) {
 }
 
 // measure sets the gauges anew, since the series of a domain end with each execution; the lock is held.
-func (l *subscriptions) measure(gone ...*Subscription) {
+func (l *List) measure(gone ...*Subscription) {
 	counts := map[metric.SubscriptionLabels]float64{}
 	for _, s := range gone {
 		counts[s.labels()] = 0
@@ -83,23 +100,26 @@ func (s *Subscription) labels() metric.SubscriptionLabels {
 	return metric.SubscriptionLabels{Domain: s.request.Domain, Relay: s.request.Relay}
 }
 
-// follow moves all subscriptions to the relays of an execution, before its new tasks publish. It ends those
+// Follow moves all subscriptions to the relays of an execution, before its new tasks publish. It ends those
 // whose relay is gone or whose predicate no longer compiles.
-func (l *subscriptions) follow(d *Domain) {
+func (l *List) Follow(run *Run) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.current = d
+	l.current = run
 	for s := range l.live {
-		if err := s.follow(d); err != nil {
+		if err := s.follow(run); err != nil {
 			l.end(s, err)
 		}
 	}
 	l.measure()
 }
 
-// finish lets all deliveries end with what is queued for them and waits for them; when the context
-// ends, they hurry. Nothing is published any more. Subscriptions of one run end with the reason.
-func (l *subscriptions) finish(ctx context.Context, reason error) {
+// BeginStop shortens the wait for stalled subscribers until Finish.
+func (l *List) BeginStop() { l.stopping.Store(true) }
+
+// Finish lets all deliveries end with what is queued for them and waits for them; when the context
+// ends, they wait no more. Nothing is published any more. Subscriptions of one run end with the reason.
+func (l *List) Finish(ctx context.Context, reason error) {
 	l.mu.Lock()
 	l.current = nil
 	live := slices.Collect(maps.Keys(l.live))
@@ -107,7 +127,7 @@ func (l *subscriptions) finish(ctx context.Context, reason error) {
 	for _, s := range live {
 		if d := s.delivery.Load(); d != nil {
 			d.finish()
-			stop := context.AfterFunc(ctx, d.hurry)
+			stop := context.AfterFunc(ctx, d.skipWait)
 			<-d.ended
 			stop()
 		}
@@ -118,8 +138,8 @@ func (l *subscriptions) finish(ctx context.Context, reason error) {
 	l.stopping.Store(false)
 }
 
-// close ends all subscriptions of a domain that no execution follows.
-func (l *subscriptions) close() {
+// Close ends all subscriptions of a domain that no execution follows.
+func (l *List) Close() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for s := range l.live {

@@ -1,4 +1,4 @@
-package execution
+package offline
 
 import (
 	"context"
@@ -12,7 +12,6 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/failure"
-	"nervix/generated/revision"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/node"
@@ -79,10 +78,9 @@ type part struct {
 func (r *Replay) Play(ctx context.Context, feeds []Feed) error {
 	cursors := make([]*cursor, len(feeds))
 	for i, feed := range feeds {
-		identity := revision.Identity{Kind: revision.NodeKindIngestor, Name: feed.Ingestor}
-		ingestor := r.domain.ingestors[identity]
+		ingestor := r.domain.Snapshot().Ingestor(feed.Ingestor)
 		if ingestor == nil {
-			return errRelayMissing
+			return errors.New("the revision has no ingestor for a feed")
 		}
 		pace := node.PaceOf(r.tasks, ingestor.Task, feed.Time != nil && ingestor.DatedOtherwise(*feed.Time))
 		cursors[i] = &cursor{Feed: feed, replay: r, ingestor: ingestor, logs: ingestor.LogsRefusals(), pace: pace, latest: undated}

@@ -1,4 +1,4 @@
-package execution
+package subscriptions
 
 import (
 	"context"
@@ -36,8 +36,8 @@ type delivery struct {
 	where    *program.Filter
 	mask     columnar.Mask
 	notify   chan struct{}
-	// hurry ends the waiting for the subscriber, which loses from then on what it cannot take at once.
-	hurry context.CancelFunc
+	// skipWait ends the waiting for the subscriber, which loses from then on what it cannot take at once.
+	skipWait context.CancelFunc
 	// finish leaves the relay. The delivery ends when its queue is empty, and closes ended.
 	finish func()
 	ended  chan struct{}
@@ -48,14 +48,14 @@ type delivery struct {
 }
 
 // attach starts the delivery of a running relay. The former one has ended.
-func (s *Subscription) attach(domain *Domain, source *relay.Relay, where *program.Filter) {
-	patience, hurry := context.WithCancel(context.Background())
+func (s *Subscription) attach(run *Run, source *relay.Relay, where *program.Filter) {
+	ctx, skipWait := context.WithCancel(context.Background())
 	d := &delivery{
-		of: s, relay: source, clock: domain.clock, where: where, mask: columnar.NewMask(s.shape),
-		notify: make(chan struct{}, 1), hurry: hurry, ended: make(chan struct{}),
+		of: s, relay: source, clock: run.Clock, where: where, mask: columnar.NewMask(s.shape),
+		notify: make(chan struct{}, 1), skipWait: skipWait, ended: make(chan struct{}),
 	}
 	d.consumer = &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, d.notify), Dropping: s.request.Dropping}
-	d.consumer.Inbox.Account = domain.config.Budget.Open(metric.HoldingSessions, s.request.Domain, "subscription of "+source.Name)
+	d.consumer.Inbox.Account = run.Budget.Open(metric.HoldingSessions, s.request.Domain, "subscription of "+source.Name)
 	d.consumer.Dropped.Store(s.Dropped())
 	last := make(chan struct{})
 	d.finish = sync.OnceFunc(func() {
@@ -63,27 +63,27 @@ func (s *Subscription) attach(domain *Domain, source *relay.Relay, where *progra
 		close(last)
 	})
 	if s.Overrun() {
-		hurry()
+		skipWait()
 	}
 	s.delivery.Store(d)
 	source.Attach(d.consumer)
-	go d.run(patience, last)
+	go d.run(ctx, last)
 }
 
 // detach ends the delivery without waiting for the subscriber.
 func (s *Subscription) detach() {
 	if d := s.delivery.Load(); d != nil {
-		d.hurry()
+		d.skipWait()
 		d.finish()
 		<-d.ended
 	}
 }
 
-func (d *delivery) run(patience context.Context, last <-chan struct{}) {
+func (d *delivery) run(ctx context.Context, last <-chan struct{}) {
 	var watching sync.WaitGroup
-	watching.Go(func() { d.watch(patience) })
-	failed := d.deliverAll(patience, last)
-	d.hurry()
+	watching.Go(func() { d.watch(ctx) })
+	failed := d.deliverAll(ctx, last)
+	d.skipWait()
 	d.finish()
 	watching.Wait()
 	d.consumer.Inbox.Close()
@@ -94,13 +94,13 @@ func (d *delivery) run(patience context.Context, last <-chan struct{}) {
 	}
 }
 
-// watch hurries a subscriber that holds publishers or a stop back. The time counts from when the subscriber
+// watch ends the wait for a subscriber that holds publishers or a stop back. The time counts from when the subscriber
 // stood still, so that several stalled ones hold a relay no longer than one.
-func (d *delivery) watch(patience context.Context) {
+func (d *delivery) watch(ctx context.Context) {
 	ticker := time.NewTicker(stallCheck)
 	defer ticker.Stop()
 	seen, since := uint64(0), time.Now()
-	for patience.Err() == nil {
+	for ctx.Err() == nil {
 		switch steps := d.steps.Load(); {
 		case steps != seen || steps%2 == 0:
 			seen, since = steps, time.Now()
@@ -109,24 +109,24 @@ func (d *delivery) watch(patience context.Context) {
 			if tell := d.of.request.Overrun; tell != nil {
 				tell()
 			}
-			d.hurry()
+			d.skipWait()
 		case time.Since(since) >= stallGrace && d.of.list.stopping.Load():
-			d.hurry()
+			d.skipWait()
 		}
 		select {
 		case <-ticker.C:
-		case <-patience.Done():
+		case <-ctx.Done():
 		}
 	}
 }
 
 // deliverAll delivers until the delivery fails or the last rows are out.
-func (d *delivery) deliverAll(patience context.Context, last <-chan struct{}) error {
+func (d *delivery) deliverAll(ctx context.Context, last <-chan struct{}) error {
 	var machine program.Machine
 	for {
 		if b := d.consumer.Inbox.Take(); b != nil {
 			d.steps.Add(1)
-			if err := d.deliver(patience, &machine, b); err != nil {
+			if err := d.deliver(ctx, &machine, b); err != nil {
 				return err
 			}
 			d.steps.Add(1)
@@ -154,7 +154,7 @@ func (d *delivery) deliver(ctx context.Context, machine *program.Machine, b *bat
 		result, err := d.where.Run(machine, &frame)
 		if errors.Is(err, failure.CodeExecutionStopped) {
 			d.skipping = d.consumer.Inbox.Len() > 0
-			d.consumer.Dropped.Add(uint64(b.Rows)) // a hurried subscriber loses what takes long
+			d.consumer.Dropped.Add(uint64(b.Rows)) // a subscriber that is not waited for loses what takes long
 			return nil
 		}
 		if err != nil {

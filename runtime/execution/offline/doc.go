@@ -1,0 +1,5 @@
+// Package offline replays recorded input through a revision, on one goroutine and by the time of the records.
+//
+// It owns the clock and the order in which tasks and feeds take turns. It opens no connection, writes no state and
+// never waits. Main types: Replay, Feed.
+package offline
