@@ -83,11 +83,11 @@ func (b *Batch) view(selected []int32) *Batch {
 
 // TakeTimes gathers the watermarks of rows. They are often the same.
 func TakeTimes(low, high []int64, selected []int32) (takenLow, takenHigh []int64) {
-	takenLow = takeTimes(low, selected)
+	takenLow = Pick(low, selected)
 	if len(low) > 0 && &low[0] == &high[0] {
 		return takenLow, takenLow
 	}
-	return takenLow, takeTimes(high, selected)
+	return takenLow, Pick(high, selected)
 }
 
 // TakeMarks gathers the Marks of rows.
@@ -95,7 +95,7 @@ func TakeMarks(marks []int64, selected []int32) []int64 {
 	if marks == nil {
 		return nil
 	}
-	return takeTimes(marks, selected)
+	return Pick(marks, selected)
 }
 
 func concatMarks(parts []*Batch, rows int) (marks []int64) {
@@ -110,14 +110,6 @@ func concatMarks(parts []*Batch, rows int) (marks []int64) {
 		at += part.Rows
 	}
 	return marks
-}
-
-func takeTimes(times []int64, selected []int32) []int64 {
-	taken := make([]int64, len(selected))
-	for i, row := range selected {
-		taken[i] = times[row]
-	}
-	return taken
 }
 
 // Concat joins batches of one schema in order; the parts must not be used afterwards. Their shares
@@ -212,4 +204,21 @@ func concatKeys(parts []*Batch, rows int) Keys {
 		joined.Row = nil
 	}
 	return joined
+}
+
+// Pick returns the values of the selected rows.
+func Pick[T any](values []T, selected []int32) []T {
+	taken := make([]T, len(selected))
+	for i, row := range selected {
+		taken[i] = values[row]
+	}
+	return taken
+}
+
+// RowAt returns a row of a selection; nil selects all.
+func RowAt(selection []int32, i int) int32 {
+	if selection == nil {
+		return int32(i)
+	}
+	return selection[i]
 }

@@ -68,3 +68,13 @@ func (k *Key) Unpin() {
 		k.pins.Add(-1)
 	}
 }
+
+// Ended lists the branches of a state that were evicted.
+func Ended[State any](states map[*Key]State) (keys []*Key) {
+	for key := range states {
+		if key.Evicted() {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}

@@ -141,15 +141,13 @@ func (b *barrier) retained(t *Task) {
 	if c := t.custody; c != nil && len(b.hops) > 1 {
 		c.mu.Lock()
 		if b.Aligned {
-			c.outbox.collect()
-			b.Held = min(b.Held, c.outbox.earliest())
+			b.Held = min(b.Held, c.outbox.Earliest())
 			if !t.overtaken {
-				b.Held = min(b.Held, t.work.earliest())
+				b.Held = min(b.Held, t.stateful.earliest())
 			}
 		}
 		c.mu.Unlock()
-		until := c.outbox.released + len(c.outbox.staged) // only the task changes these
-		b.fences = append(b.fences, func() bool { return c.outbox.released >= until })
+		b.fences = append(b.fences, c.outbox.Fence())
 	}
 	if !t.env.Replayed {
 		b.cost += time.Since(began)

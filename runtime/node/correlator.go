@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"math"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -13,6 +12,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/correlate"
 	"nervix/runtime/program"
 	"nervix/runtime/watermark"
 )
@@ -34,16 +34,9 @@ type correlator struct {
 	scratch  []byte
 	arriving []uint64 // hashes of the keys of the batch in process, by row
 	search   search
-	branches map[*branch.Key]*[2]*waiting
-	due      timerHeap[*waiting]
-	bytes    int64 // of everything that waits
-	side     int   // of the batch in process
+	waiting  *correlate.Set
+	side     int // of the batch in process
 	pairs    pairs
-
-	schemas    [2]*revision.Schema
-	rows, pins int   // that wait, and the sides that pin their branches
-	serial     int64 // of the latest row
-	saved      savedWaiting
 	// resuming tells that rows were taken over by a predecessor. Their MAX TIME begins anew when the sources have
 	// started: their partners could not come before.
 	resuming bool
@@ -51,10 +44,7 @@ type correlator struct {
 }
 
 // Sides of a correlation.
-const (
-	left  = 0
-	right = 1
-)
+const left, right = correlate.Left, correlate.Right
 
 // pairs are the matches of one batch: rows of the batch and their partners.
 type pairs struct {
@@ -65,7 +55,8 @@ type pairs struct {
 
 // place puts the rows of an input where programs read them.
 func (c *correlator) place(input int, frame *program.Frame) {
-	if c.side = left; input >= int(c.plan.Right) {
+	c.side = left
+	if input >= int(c.plan.Right) {
 		c.side = right
 	}
 	*sideOf(&frame.Columns, c.side) = frame.Input
@@ -99,10 +90,7 @@ func (c *correlator) process(ctx context.Context, r *rows) {
 func byBranch(r *rows) [][]int32 {
 	lists := make([][]int32, max(len(r.keys.Table), 1))
 	for i := range r.count() {
-		row := int32(i)
-		if r.frame.Selection != nil {
-			row = r.frame.Selection[i]
-		}
+		row := batch.RowAt(r.frame.Selection, i)
 		ordinal := uint32(0)
 		if r.keys.Row != nil {
 			ordinal = r.keys.Row[row]
@@ -114,14 +102,14 @@ func byBranch(r *rows) [][]int32 {
 
 // arrive matches the rows of one branch in order; what finds no partner waits.
 func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32) {
-	sides := c.sidesOf(key)
+	sides := c.waiting.Sides(key)
 	other := sides[1-c.side]
 	if err := c.begin(r, other, selected); err != nil {
 		c.task.internal(err, len(selected))
 		return
 	}
 	var unmatched, partners []int32
-	waited := other.live
+	waited := other.Len()
 	for i, row := range selected {
 		matched, judged := c.matches(r, i, row, other)
 		switch {
@@ -135,68 +123,34 @@ func (c *correlator) arrive(r *rows, key *branch.Key, selected []int32) {
 	if partners != nil {
 		c.takePartners(r, other, partners)
 	}
-	if other.live < waited {
-		other.compact()
-		c.arm(other)
+	if other.Len() < waited {
+		c.waiting.Compact(other)
 	}
 	if unmatched != nil {
-		c.wait(sides[c.side], r, unmatched, c.task.taking)
+		arrivals := correlate.Arrivals{Columns: *sideOf(&r.frame.Columns, c.side), Low: r.low, High: r.high, Hashes: c.arriving, Now: r.frame.Now}
+		c.waiting.Wait(sides[c.side], arrivals, unmatched, c.task.taking)
 	}
-}
-
-func (c *correlator) sidesOf(key *branch.Key) *[2]*waiting {
-	sides := c.branches[key]
-	if sides == nil {
-		sides = &[2]*waiting{{key: key, side: left}, {key: key, side: right}}
-		c.branches[key] = sides
-	}
-	return sides
-}
-
-// wait lets rows of a frame wait; taken tells that they were taken over from their source.
-func (c *correlator) wait(w *waiting, r *rows, selected []int32, taken bool) {
-	w.add(r, *sideOf(&r.frame.Columns, w.side), selected, c.arriving, c.serial)
-	c.serial, c.rows = c.serial+int64(len(selected)), c.rows+len(selected)
-	if taken && !w.pinned {
-		w.key.Pin()
-		w.pinned, c.pins = true, c.pins+1
-	}
-	if c.saved.kept && !w.unsaved {
-		w.unsaved, c.saved.fresh = true, append(c.saved.fresh, w)
-	}
-	c.arm(w)
-}
-
-// end lets a row wait no more.
-func (c *correlator) end(w *waiting, row int32) {
-	if serial := w.rows[row].serial; serial <= c.saved.serial {
-		c.saved.ended = append(c.saved.ended, serial)
-	}
-	w.end(row)
-	c.rows--
 }
 
 // consume ends the waiting rows that match an arriving one, of which one becomes its partner; the others
 // succeed without output.
-func (c *correlator) consume(r *rows, row int32, other *waiting, matched []int32) (partner int32) {
+func (c *correlator) consume(r *rows, row int32, other *correlate.Waiting, matched []int32) (partner int32) {
 	partner = matched[0]
 	if c.plan.Match == revision.MatchOrderLatest {
 		partner = matched[len(matched)-1]
 	}
-	chosen := &other.rows[partner]
+	low, high := other.Times(partner)
 	p := &c.pairs
 	p.rows = append(p.rows, row)
-	p.low = append(p.low, min(r.low[row], chosen.low))
-	p.high = append(p.high, max(r.high[row], chosen.high))
-	for _, row := range matched {
-		c.end(other, row)
-	}
+	p.low = append(p.low, min(r.low[row], low))
+	p.high = append(p.high, max(r.high[row], high))
+	c.waiting.End(other, matched)
 	return partner
 }
 
 // takePartners adds the columns of the partners of a branch to the pairs.
-func (c *correlator) takePartners(r *rows, other *waiting, partners []int32) {
-	columns, err := other.take(partners)
+func (c *correlator) takePartners(r *rows, other *correlate.Waiting, partners []int32) {
+	columns, err := other.Take(partners)
 	if err == nil {
 		c.pairs.partners = append(c.pairs.partners, columns)
 		return
@@ -238,37 +192,9 @@ func (c *correlator) emit(ctx context.Context, r *rows) {
 	c.task.fanOut(ctx, out)
 }
 
-// arm counts what waits and schedules the end of the oldest row.
-func (c *correlator) arm(w *waiting) {
-	now := w.size()
-	c.bytes, w.bytes = c.bytes+now-w.bytes, now
-	if w.live == 0 {
-		c.due.disarm(w)
-		if w.pinned {
-			w.key.Unpin()
-			w.pinned, c.pins = false, c.pins-1
-		}
-	} else {
-		c.due.arm(w, clock.Add(w.rows[w.oldest].since, c.plan.MaxTime))
-	}
-}
-
-func (c *correlator) remembered() (int64, bool) { return c.bytes, true }
-
-func (c *correlator) retains() int { return c.rows }
-func (c *correlator) owes() bool   { return c.pins > 0 }
-
-func (c *correlator) earliest() int64 {
-	low := int64(math.MaxInt64)
-	for _, w := range c.due.list {
-		for _, waits := range w.rows[w.oldest:] {
-			if !waits.ended {
-				low = min(low, waits.low)
-			}
-		}
-	}
-	return low
-}
+func (c *correlator) holds() (int, int64) { return c.waiting.Size() }
+func (c *correlator) owes() bool          { return c.waiting.Pinned() }
+func (c *correlator) earliest() int64     { return c.waiting.Earliest() }
 
 // pace is by record, because the pairs depend on how the rows of both sides take turns.
 func (c *correlator) pace() Pace { return ByRecord }
@@ -277,7 +203,7 @@ func (c *correlator) deadline() (int64, bool) {
 	if c.resuming {
 		return clock.Add(c.looked, c.task.domainTime(shortestProbe)), true
 	}
-	return c.due.next()
+	return c.waiting.Deadline()
 }
 
 // resume lets every row wait from now on, once the sources have started.
@@ -287,33 +213,21 @@ func (c *correlator) resume(now int64) {
 		return
 	}
 	c.resuming = false
-	for _, w := range slices.Clone(c.due.list) {
-		for row := range w.rows {
-			w.rows[row].since = now
-		}
-		c.arm(w)
-	}
+	c.waiting.Restart(now)
 }
 
 // tick ends the rows that have waited for MAX TIME. Those of many branches leave together: each batch is stored by itself.
-func (c *correlator) tick(ctx context.Context, now int64) {
+func (c *correlator) tick(ctx context.Context, now int64) bool {
 	if c.resuming {
 		c.resume(now)
-		return
+		return false
 	}
 	var sent [2][]*batch.Batch
-	for w := c.due.expired(now); w != nil; w = c.due.expired(now) {
-		var ended []int32
-		for row := w.oldest; row < len(w.rows) && clock.Add(w.rows[row].since, c.plan.MaxTime) <= now; row++ {
-			if !w.rows[row].ended {
-				ended = append(ended, int32(row))
-			}
-		}
+	for w, ended := c.waiting.Expired(now); w != nil; w, ended = c.waiting.Expired(now) {
 		if b := c.expire(w, ended); b != nil {
-			sent[w.side] = append(sent[w.side], b)
+			sent[w.Side] = append(sent[w.Side], b)
 		}
-		w.compact()
-		c.arm(w)
+		c.waiting.Compact(w)
 	}
 	for side, parts := range sent {
 		merged, err := batch.Merge(slices.Clone(parts), mergedRows)
@@ -324,48 +238,30 @@ func (c *correlator) tick(ctx context.Context, now int64) {
 			c.timeouts[side].add(ctx, b)
 		}
 	}
+	return false
 }
 
 // expire ends rows without partner, and returns them unless they are dropped.
-func (c *correlator) expire(w *waiting, ended []int32) *batch.Batch {
+func (c *correlator) expire(w *correlate.Waiting, ended []int32) *batch.Batch {
 	low, high := make([]int64, len(ended)), make([]int64, len(ended))
 	for i, row := range ended {
-		low[i], high[i] = w.rows[row].low, w.rows[row].high
-		c.end(w, row)
+		low[i], high[i] = w.Times(row)
 	}
-	out := c.timeouts[w.side]
+	c.waiting.End(w, ended)
+	out := c.timeouts[w.Side]
 	if out == nil {
 		return nil
 	}
-	columns, err := w.take(ended)
+	columns, err := w.Take(ended)
 	if err != nil {
 		c.task.internal(err, len(ended))
 		return nil
 	}
 	b := &batch.Batch{Schema: out.target.Schema, Columns: columns, Rows: len(ended), Low: low, High: high}
-	if w.key != nil {
-		b.Keys.Table = []*branch.Key{w.key}
+	if w.Key != nil {
+		b.Keys.Table = []*branch.Key{w.Key}
 	}
 	return b
 }
 
-func (c *correlator) drop(keys []*branch.Key) {
-	before := c.rows
-	for _, key := range keys {
-		sides := c.branches[key]
-		if sides == nil {
-			continue
-		}
-		for _, w := range sides {
-			for _, row := range w.alive(nil) {
-				c.end(w, row)
-			}
-			w.compact()
-			c.arm(w)
-		}
-		if delete(c.branches, key); len(c.branches) == 0 {
-			c.branches = map[*branch.Key]*[2]*waiting{} // a map keeps the room of everything that it ever held
-		}
-	}
-	c.task.discarded(before-c.rows, ack.ErrEvicted)
-}
+func (c *correlator) drop(keys []*branch.Key) { c.task.discarded(c.waiting.Drop(keys), ack.ErrEvicted) }

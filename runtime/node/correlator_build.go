@@ -1,9 +1,12 @@
 package node
 
 import (
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/correlate"
 	"nervix/runtime/program"
 )
 
@@ -12,8 +15,7 @@ func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform 
 	schemas := b.inputSide()
 	c := &correlator{
 		task: b.task, plan: plan, where: b.filter(&plan.Where, program.OperationCorrelate),
-		encoded: columnar.RowKeys{Fold: true}, branches: map[*branch.Key]*[2]*waiting{},
-		schemas: [2]*revision.Schema{b.left, b.right},
+		encoded: columnar.RowKeys{Fold: true}, waiting: correlate.NewSet(plan.MaxTime, b.left, b.right),
 	}
 	b.task.needs = needsOf{}.VisitCorrelator(plan)
 	if l, r := program.EqualityKeys(&plan.Where); l != nil {
@@ -56,36 +58,66 @@ func (c *correlator) sameAs(next transform) bool {
 
 func (c *correlator) adopt(next transform) { c.keySchema = next.(*correlator).keySchema }
 
-func (c *correlator) forgetEnded() { c.drop(endedOf(c.branches)) }
+func (c *correlator) forgetEnded() { c.drop(c.waiting.Evicted()) }
 
 // takeState returns the stopped correlator itself.
 func (c *correlator) takeState() keptTransform { return c }
 
-func (c *correlator) size() Size { return Size{Rows: c.rows, Bytes: c.bytes} }
+func (c *correlator) savedPart() savedTransform { return c.waiting }
+func (c *correlator) discard()                  { c.waiting.Discard() }
 
-func (c *correlator) discard() {
-	for _, w := range c.due.list {
-		if w.pinned {
-			w.key.Unpin()
-		}
-	}
+func (c *correlator) size() (size Size) {
+	size.Rows, size.Bytes = c.waiting.Size()
+	return size
 }
 
-// passTo clamps the arrivals to now, because the domain clock may have been set back.
 func (c *correlator) passTo(t *Task) bool {
 	next, same := transformOf[*correlator](t)
 	if !same || t.meaning != c.task.meaning || t.branches != c.task.branches {
 		return false
 	}
-	next.branches, next.rows, next.bytes, next.pins, next.serial = c.branches, c.rows, c.bytes, c.pins, c.serial
-	next.resuming = c.pins > 0
-	now := t.clock.Now()
-	for _, w := range c.due.list {
-		for row := len(w.rows) - 1; row >= 0 && w.rows[row].since > now; row-- {
-			w.rows[row].since = now
-		}
-		w.timer = timer{}
-		next.arm(w)
+	next.waiting.TakeOver(c.waiting, t.clock.Now())
+	next.resuming = next.waiting.Pinned()
+	return true
+}
+
+// restoredWaiting collects the saved rows of a correlator, and is its state until a task takes them.
+type restoredWaiting struct {
+	*correlate.Restoring
+	meaning string
+	live    map[uint64]*branch.Key
+}
+
+func (r restorers) VisitCorrelator(plan *revision.Correlator) restoredTransform {
+	schemas := r.revision.Schemas
+	rows := correlate.NewRestoring(&schemas[r.planned.Plan.(*revision.Processor).Schema], &schemas[plan.RightSchema])
+	return &restoredWaiting{Restoring: rows, meaning: meaningOf(r.planned)}
+}
+
+func (r *restoredWaiting) finish(live map[uint64]*branch.Key) keptTransform {
+	r.live = live
+	return r
+}
+
+func (r *restoredWaiting) discard() {}
+
+func (r *restoredWaiting) size() (size Size) {
+	size.Rows, size.Bytes = r.Size(r.live)
+	return size
+}
+
+func (r *restoredWaiting) passTo(t *Task) bool {
+	c, same := transformOf[*correlator](t)
+	if !same || t.meaning != r.meaning {
+		return false
 	}
+	now := t.clock.Now()
+	r.Into(c.waiting, r.live, now, func(side, count int, columns []arrow.Array) ([]uint64, error) {
+		restored := &rows{frame: program.Frame{Rows: count, Now: now}}
+		c.side, *sideOf(&restored.frame.Columns, side) = side, columns
+		err := c.hash(restored)
+		return c.arriving, err
+	}, t.internal)
+	c.resuming = c.waiting.Pinned()
 	return true
 }

@@ -4,7 +4,9 @@ import (
 	"github.com/zeebo/xxh3"
 
 	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/correlate"
 	"nervix/runtime/program"
 )
 
@@ -26,12 +28,8 @@ func (c *correlator) hash(r *rows) error {
 	c.search.widest = columnar.Widest(*sideOf(&r.frame.Columns, c.side))
 	c.encoded.Read(result.Columns)
 	for i := range r.count() {
-		row := i
-		if r.frame.Selection != nil {
-			row = int(r.frame.Selection[i])
-		}
 		c.scratch = c.encoded.Append(c.scratch[:0], i)
-		c.arriving[row] = xxh3.Hash(c.scratch)
+		c.arriving[batch.RowAt(r.frame.Selection, i)] = xxh3.Hash(c.scratch)
 	}
 	return nil
 }
@@ -55,24 +53,24 @@ const mostPairs = 1 << 16
 
 // begin prepares to match arriving rows of a branch with those of the other side. It fails for more text
 // than one column can hold.
-func (c *correlator) begin(r *rows, other *waiting, selected []int32) error {
+func (c *correlator) begin(r *rows, other *correlate.Waiting, selected []int32) error {
 	c.search.judged = false
 	switch {
-	case other.live == 0:
+	case other.Len() == 0:
 		return nil
 	case c.arriving == nil:
-		return other.flatten()
+		return other.Flatten()
 	}
 	return c.judge(r, other, selected)
 }
 
 // judge decides about all pairs with equal keys at once, if they are not too many. A predicate with keys
 // cannot fail.
-func (c *correlator) judge(r *rows, other *waiting, selected []int32) error {
+func (c *correlator) judge(r *rows, other *correlate.Waiting, selected []int32) error {
 	s := &c.search
 	s.arriving, s.partners, s.ends, s.matched = s.arriving[:0], s.partners[:0], s.ends[:0], s.matched[:0]
 	for _, row := range selected {
-		s.partners = other.index.appendRows(s.partners, other.rows, c.arriving[row])
+		s.partners = other.WithHash(s.partners, c.arriving[row])
 		for len(s.arriving) < len(s.partners) {
 			s.arriving = append(s.arriving, row)
 		}
@@ -80,11 +78,11 @@ func (c *correlator) judge(r *rows, other *waiting, selected []int32) error {
 			return nil // they are judged row by row
 		}
 	}
-	if tooMany(len(s.partners), s.widest+other.widest()) {
+	if tooMany(len(s.partners), s.widest+other.Widest()) {
 		return nil // each pair would copy its rows
 	}
 	if len(s.partners) > 0 {
-		columns, err := other.take(s.partners)
+		columns, err := other.Take(s.partners)
 		if err != nil {
 			return err
 		}
@@ -122,10 +120,10 @@ func (s *search) keep(selected []int32) {
 
 // matches lists the waiting rows that match an arriving one, at a place of the list of begin; a pair that
 // cannot be judged fails the arriving row. The list is valid until the next one.
-func (c *correlator) matches(r *rows, place int, row int32, other *waiting) (_ []int32, judged bool) {
+func (c *correlator) matches(r *rows, place int, row int32, other *correlate.Waiting) (_ []int32, judged bool) {
 	s := &c.search
 	switch {
-	case other.live == 0:
+	case other.Len() == 0:
 		return nil, true
 	case s.judged:
 		from := int32(0)
@@ -134,36 +132,32 @@ func (c *correlator) matches(r *rows, place int, row int32, other *waiting) (_ [
 		}
 		s.candidates = s.candidates[:0]
 		for _, partner := range s.matched[from:s.ends[place]] {
-			if !other.rows[partner].ended {
+			if !other.Ended(partner) {
 				s.candidates = append(s.candidates, partner)
 			}
 		}
 		return s.candidates, true
 	case c.arriving != nil:
-		s.candidates = other.index.appendRows(s.candidates[:0], other.rows, c.arriving[row])
+		s.candidates = other.WithHash(s.candidates[:0], c.arriving[row])
 	default:
-		s.candidates = other.alive(s.candidates[:0])
+		s.candidates = other.Alive(s.candidates[:0])
 	}
 	return c.match(r, row, other, s.candidates)
 }
 
 // match judges an arriving row with candidates.
-func (c *correlator) match(r *rows, row int32, other *waiting, candidates []int32) (_ []int32, judged bool) {
+func (c *correlator) match(r *rows, row int32, other *correlate.Waiting, candidates []int32) (_ []int32, judged bool) {
 	if len(candidates) == 0 {
 		return nil, true
 	}
 	frame := program.Frame{Rows: len(candidates), Now: r.frame.Now}
 	*sideOf(&frame.Columns, c.side) = columnar.TakeAll(*sideOf(&r.frame.Columns, c.side), []int32{row})
-	if len(candidates) == len(other.rows) && len(other.parts) == 1 {
-		*sideOf(&frame.Columns, 1-c.side) = other.parts[0].columns
-	} else {
-		columns, err := other.take(candidates)
-		if err != nil {
-			c.task.internal(err, 1)
-			return nil, false
-		}
-		*sideOf(&frame.Columns, 1-c.side) = columns
+	columns, err := other.TakeAscending(candidates)
+	if err != nil {
+		c.task.internal(err, 1)
+		return nil, false
 	}
+	*sideOf(&frame.Columns, 1-c.side) = columns
 	result, err := c.where.Run(&c.task.machine, &frame)
 	switch {
 	case err != nil:
@@ -175,5 +169,5 @@ func (c *correlator) match(r *rows, row int32, other *waiting, candidates []int3
 	case result.Selected == nil:
 		return candidates, true
 	}
-	return take(candidates, result.Selected), true
+	return batch.Pick(candidates, result.Selected), true
 }

@@ -2,6 +2,7 @@ package node
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -19,6 +20,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/correlate"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
@@ -165,13 +167,7 @@ func TestKeysChangeNoPair(t *testing.T) {
 	})
 }
 
-func tenantsOf(d *driven) []*branch.Key {
-	var keys []*branch.Key
-	for key := range correlatorOf(d.task).branches {
-		keys = append(keys, key)
-	}
-	return keys
-}
+func tenantsOf(d *driven) []*branch.Key { return slices.Collect(maps.Values(d.env.Branches[0].Live())) }
 
 // unpaired is a batch of orders with amounts that no other order has.
 func unpaired(env *Environment, count int) *batch.Batch {
@@ -235,14 +231,15 @@ func TestCorrelatorRestoresLargeKeys(t *testing.T) {
 		d.feed(left, order{tenant, amount})
 	}
 	key := tenantsOf(d)[0]
-	table, err := correlatorOf(d.task).capture(true).Named[0]()
+	table, err := correlatorOf(d.task).waiting.Capture(true).Named[0]()
 	require.NoError(t, err)
-	restored := &restoredWaiting{meaning: d.task.meaning, tables: []nodestate.Named{table}, live: map[uint64]*branch.Key{key.Life(): key}}
+	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), d.task.meaning, map[uint64]*branch.Key{key.Life(): key}}
+	restored.Add(nodestate.Section{Named: []nodestate.Named{table}})
 	d.task = d.prepare(plan)
 	require.True(t, restored.passTo(d.task))
-	require.Equal(t, count, correlatorOf(d.task).rows)
+	require.Equal(t, count, correlatorOf(d.task).size().Rows)
 	d.feed(right, order{tenant, 1}, order{tenant, count - 1})
-	require.Equal(t, count-2, correlatorOf(d.task).rows)
+	require.Equal(t, count-2, correlatorOf(d.task).size().Rows)
 }
 
 // A row that waited beside its partner would later be reported as one without partner.
@@ -260,5 +257,5 @@ func TestInterruptedRowDoesNotWait(t *testing.T) {
 	}
 	feed(right)
 	require.Equal(t, 1, d.task.lost)
-	require.Equal(t, 1, correlatorOf(d.task).rows)
+	require.Equal(t, 1, correlatorOf(d.task).size().Rows)
 }

@@ -114,7 +114,7 @@ func TestCorrelatorTimeouts(t *testing.T) {
 	require.Equal(t, 1, d.retained())
 	d.at(160)
 	require.Equal(t, []string{"a 2"}, d.published(4))
-	_, pending := d.task.work.deadline()
+	_, pending := d.task.deadline()
 	require.False(t, pending)
 }
 

@@ -2,12 +2,13 @@ package node
 
 import (
 	"context"
-	"math/rand/v2"
 	"sync"
 	"sync/atomic"
 
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/outbox"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -31,8 +32,9 @@ type custody struct {
 	// mu is held while the transform changes and while it is captured. Nothing is published under it, so that a
 	// task at a full relay keeps nobody from saving.
 	mu      sync.Mutex
-	seen    positions
-	outbox  outbox
+	seen    dedup.Positions
+	outbox  *outbox.Outbox
+	settled func()    // is told when consumers have settled a result
 	waiting []ack.Set // for the next write
 	// Captures are numbered. The last one that anything waits for is wanted, and the last one that was written durable.
 	captured, wanted, durable uint64
@@ -40,8 +42,11 @@ type custody struct {
 }
 
 func newCustody() *custody {
-	c := &custody{urgent: make(chan struct{}, 1), seen: positions{}}
-	c.outbox.log = &ack.Log{ID: rand.Uint64()}
+	c := &custody{urgent: make(chan struct{}, 1), outbox: outbox.New()}
+	c.settled = func() {
+		c.urge()
+		c.task.Load().wakeUp()
+	}
 	return c
 }
 
@@ -71,7 +76,7 @@ func (t *Task) guarded(ctx context.Context, change func()) {
 	c.mu.Lock()
 	t.staging, t.owing, t.owed = true, false, 0
 	done := t.machine.Work.Done
-	if t.work.owes() {
+	if t.stateful.owes() {
 		t.owe()
 	}
 	change()
@@ -100,7 +105,7 @@ func (t *Task) takeOver(r *rows) {
 		ended[key] = true
 	}
 	fresh := make([]int32, 0, r.frame.Rows)
-	var last *track
+	c.seen.BeginBatch()
 	for row := range r.frame.Rows {
 		share := r.acks.Row(row)
 		switch {
@@ -113,7 +118,7 @@ func (t *Task) takeOver(r *rows) {
 			r.acks.Remove(row).Resolve(c.failed)
 		case ended != nil && ended[r.keys.Key(row)]:
 			r.acks.Remove(row).Resolve(ack.ErrEvicted)
-		case c.seen.add(share.Position(), &last):
+		case c.seen.Add(share.Position()):
 			fresh = append(fresh, int32(row))
 		}
 	}
@@ -129,8 +134,8 @@ func (t *Task) takeOver(r *rows) {
 
 // capture adds the positions and results to the changes of a transform. The caller holds the lock.
 func (c *custody) capture(changes *nodestate.Changes, whole bool) {
-	c.seen.capture(changes, whole)
-	committed := c.outbox.capture(changes, whole)
+	c.seen.Capture(changes, whole)
+	committed := c.outbox.Capture(changes, whole)
 	if c.wanted <= c.durable && len(changes.Named) == 0 && c.failed == nil {
 		return
 	}
@@ -147,7 +152,7 @@ func (c *custody) capture(changes *nodestate.Changes, whole bool) {
 		c.mu.Lock()
 		if c.failed = err; err == nil {
 			c.durable = number
-			c.outbox.log.Committed.Store(committed)
+			c.outbox.Commit(committed)
 		}
 		c.mu.Unlock()
 		c.task.Load().wakeUp()
@@ -196,21 +201,22 @@ func (c *custody) measure() (pending, rows int, bytes int64) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.failed == nil {
-		pending = c.outbox.stagedRows
+	pending, rows, bytes = c.outbox.Size()
+	if c.failed != nil {
+		pending = 0
 	}
 	if c.writing() {
 		pending = max(pending, 1)
 	}
-	return pending, c.outbox.rows, c.outbox.bytes
+	return pending, rows, bytes
 }
 
 // savedTransform is the state of a transform that outlives the process.
 type savedTransform interface {
-	// capture returns what changed since the previous call, or everything. The lock of the custody is held.
-	capture(whole bool) nodestate.Changes
-	// saving tells whether a checkpointer runs.
-	saving(on bool)
+	// Capture returns what changed since the previous call, or everything. The lock of the custody is held.
+	Capture(whole bool) nodestate.Changes
+	// Saving tells whether a checkpointer runs.
+	Saving(on bool)
 }
 
 // savedPart is what a checkpointer keeps of a processor.
@@ -223,16 +229,16 @@ type savedPart struct {
 func (p savedPart) Urgent() <-chan struct{} { return p.custody.urgent }
 
 // Kept implements nodestate.Part.
-func (p savedPart) Kept() { p.transform.saving(true) }
+func (p savedPart) Kept() { p.transform.Saving(true) }
 
 // Released implements nodestate.Part.
-func (p savedPart) Released() { p.transform.saving(false) }
+func (p savedPart) Released() { p.transform.Saving(false) }
 
 // Capture runs between two changes of the transform.
 func (p savedPart) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	p.custody.mu.Lock()
 	defer p.custody.mu.Unlock()
-	changes := p.transform.capture(whole)
+	changes := p.transform.Capture(whole)
 	p.custody.capture(&changes, whole)
 	return changes, nil
 }

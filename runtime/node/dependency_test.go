@@ -15,9 +15,9 @@ import (
 	"nervix/runtime/relay"
 )
 
-// stateful is a junction whose rows carry the amount of the state of their tenant; the state relays
+// withState is a junction whose rows carry the amount of the state of their tenant; the state relays
 // "first" and "second" have the indexes 3 and 4.
-func stateful(t *testing.T, policies ...revision.StateAbsence) *driven {
+func withState(t *testing.T, policies ...revision.StateAbsence) *driven {
 	env, clock := benchEnvironment(t)
 	for _, name := range []string{"first", "second"} {
 		env.Revision.Relays = append(env.Revision.Relays, revision.Relay{Name: name, Branch: revision.BranchContract{Branched: true}, Materialized: true})
@@ -64,7 +64,7 @@ func (d *driven) keep(relay int, orders ...order) {
 }
 
 func TestStateIsBoundByBranch(t *testing.T) {
-	d := stateful(t, revision.StateAbsenceSkip)
+	d := withState(t, revision.StateAbsenceSkip)
 	d.keep(3, order{"a", 10}, order{"b", 20})
 	root := d.feed(0, order{"a", 1}, order{"c", 2}, order{"b", 3}, order{"a", 4})
 	require.Equal(t, []string{"a 10, b 20, a 10"}, d.published(1))
@@ -76,7 +76,7 @@ func TestStateIsBoundByBranch(t *testing.T) {
 }
 
 func TestDefaultStandsForMissingState(t *testing.T) {
-	d := stateful(t, revision.StateAbsenceDefault)
+	d := withState(t, revision.StateAbsenceDefault)
 	d.feed(0, order{"a", 1}, order{"b", 1})
 	d.keep(3, order{"a", 10})
 	d.feed(0, order{"a", 1}, order{"b", 1})
@@ -86,7 +86,7 @@ func TestDefaultStandsForMissingState(t *testing.T) {
 
 // Rows of a branch without state wait for it, in order; other branches go on.
 func TestRowsWaitForState(t *testing.T) {
-	d := stateful(t, revision.StateAbsenceWait)
+	d := withState(t, revision.StateAbsenceWait)
 	defer d.task.states.stop(nil)
 	d.keep(3, order{"b", 20})
 	first := d.feed(0, order{"a", 1}, order{"b", 2})
@@ -117,14 +117,14 @@ func TestFirstMissingStateDecides(t *testing.T) {
 		{[]revision.StateAbsence{revision.StateAbsenceSkip, revision.StateAbsenceWait}, "<nil>"},
 		{[]revision.StateAbsence{revision.StateAbsenceDefault, revision.StateAbsenceWait}, "open"},
 	} {
-		d := stateful(t, test.policies...)
+		d := withState(t, test.policies...)
 		require.Equal(t, test.want, outcomes(d.feed(0, order{"a", 1})))
 	}
 }
 
 // Rows that wait fail when their branch or their node ends, and during drains.
 func TestWaitingEnds(t *testing.T) {
-	d := stateful(t, revision.StateAbsenceWait)
+	d := withState(t, revision.StateAbsenceWait)
 	both := d.feed(0, order{"a", 1}, order{"b", 1})
 	d.evict("a")
 	require.Equal(t, "open", outcomes(both))
@@ -140,7 +140,7 @@ func TestWaitingEnds(t *testing.T) {
 }
 
 func TestDependenciesAreStructure(t *testing.T) {
-	d := stateful(t, revision.StateAbsenceDefault)
+	d := withState(t, revision.StateAbsenceDefault)
 	require.True(t, d.task.sameStructure(d.prepare(statefulPlan(revision.StateAbsenceDefault))))
 	require.False(t, d.task.sameStructure(d.prepare(statefulPlan(revision.StateAbsenceSkip))))
 }
@@ -149,7 +149,7 @@ func TestDependenciesAreStructure(t *testing.T) {
 // the state that was there.
 func TestWaitingKeepsOrder(t *testing.T) {
 	rapid.Check(t, func(rt *rapid.T) {
-		d := stateful(t, revision.StateAbsenceWait)
+		d := withState(t, revision.StateAbsenceWait)
 		tenants := []string{"a", "b", "c"}
 		fed, waiting, states, want := int64(0), map[string]int{}, map[string]int64{}, []string{}
 		pass := func(tenant string, count int) {
@@ -190,7 +190,7 @@ func TestWaitingKeepsOrder(t *testing.T) {
 // State comes branch by branch. What each costs does not depend on how many other branches wait.
 func TestStateCostsByTheRowsThatItReleases(t *testing.T) {
 	cost := func(branches int) uint64 {
-		d := stateful(t, revision.StateAbsenceWait)
+		d := withState(t, revision.StateAbsenceWait)
 		orders := make([]order, branches)
 		for i := range orders {
 			orders[i] = order{fmt.Sprint("tenant-", i), int64(i)}

@@ -133,7 +133,7 @@ func (d *driven) evict(tenant string) {
 }
 
 func stateBytes(task *Task) int64 {
-	size, _ := task.work.remembered()
+	_, size := task.holds()
 	return size
 }
 

@@ -203,7 +203,7 @@ func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte
 	}
 	e.outcomes = append(e.outcomes, make([]error, len(e.messages))...)
 	e.publishing = columnar.Bytes(b.Columns) + int64(len(text))
-	e.task.account(0)
+	e.task.accountRoutes()
 	failed = append(failed, e.deliver(ctx, sending, b)...)
 	e.publishing = 0
 	if len(failed) > 0 {
@@ -408,9 +408,10 @@ func (e *emitter) deadline() (int64, bool) {
 	return e.buffer.Deadline()
 }
 
-func (e *emitter) tick(ctx context.Context, _ int64) {
+func (e *emitter) tick(ctx context.Context, _ int64) bool {
 	e.replay(ctx)
 	e.publishDue(ctx)
+	return false
 }
 
 func (e *emitter) drop(keys []*branch.Key) {

@@ -37,7 +37,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 		sent: newEdge(env, planned.Identity, soleRelay(env, plan.Inputs), true), schema: columnar.ArrowSchema(output),
 		link: newConnection(env, planned.Identity),
 	}
-	task.work, task.clock = work, env.Wall
+	task.work, task.timed, task.clock = work, work, env.Wall
 	builder.dependencies(plan.States)
 	builder.inputs(plan.Inputs, plan.Detached, task.clock)
 	schemas := program.Schemas{Input: builder.input, State: builder.state}

@@ -39,7 +39,7 @@ func (e *emitter) insert(ctx, sending context.Context, b *batch.Batch) {
 	}
 	e.outcomes = slices.Grow(e.outcomes[:0], b.Rows)[:b.Rows]
 	e.publishing = columnar.Bytes(b.Columns)
-	e.task.account(0)
+	e.task.accountRoutes()
 	failed := e.deliver(ctx, sending, b)
 	e.publishing = 0
 	clear(rows) // they would keep the batch alive

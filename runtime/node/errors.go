@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/shape"
 	"nervix/runtime/ack"
+	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
@@ -144,7 +145,7 @@ func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, par
 	for i := range failed {
 		selected[i], shares[i], references[i] = failed[i].row, failed[i].share, reference()
 	}
-	records := &rows{low: take(r.low, selected), high: take(r.high, selected), keys: r.keys.Take(selected), acks: ack.Shares(shares)}
+	records := &rows{low: batch.Pick(r.low, selected), high: batch.Pick(r.high, selected), keys: r.keys.Take(selected), acks: ack.Shares(shares)}
 	records.frame.Rows, records.frame.Now = len(failed), r.frame.Now
 	records.frame.Input = columnar.TakeAll(r.frame.Input, selected)
 	records.frame.Headers = r.frame.Headers.Take(selected)

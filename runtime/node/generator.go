@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/timers"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -25,7 +26,7 @@ type generator struct {
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
 	keySchema *revision.Schema
 	watch     *relay.Watch // nil before the first round
-	rounds    timerHeap[*round]
+	rounds    timers.Heap[*round]
 	byKey     map[*branch.Key]*round
 	pressed   atomic.Bool // there is memory pressure
 	flushes   atomic.Bool // pressure began, and what is pending leaves first
@@ -34,7 +35,7 @@ type generator struct {
 
 // round is the next evaluation of one branch.
 type round struct {
-	timer
+	timers.Timer
 	key *branch.Key
 }
 
@@ -73,36 +74,38 @@ func (g *generator) deadline() (int64, bool) {
 	for _, key := range g.watch.Fresh() {
 		if g.byKey[key] == nil && !key.Evicted() {
 			g.byKey[key] = &round{key: key}
-			g.rounds.arm(g.byKey[key], g.task.env.Clock.Now())
+			g.rounds.Arm(g.byKey[key], g.task.env.Clock.Now())
 		}
 	}
-	return g.rounds.next()
+	return g.rounds.Next()
 }
 
 // tick evaluates the branches whose round has come, all as one batch. The first one begins the cadence of
 // the flushes.
-func (g *generator) tick(ctx context.Context, now int64) {
+func (g *generator) tick(ctx context.Context, now int64) bool {
 	if g.flushes.CompareAndSwap(true, false) {
 		for out := range g.task.buffered() {
 			out.flushAll(ctx)
 		}
-		return
+		return false
 	}
-	if _, begun := g.rounds.next(); begun && g.task.outputs[0].activated == nil {
+	if _, begun := g.rounds.Next(); begun && g.task.outputs[0].activated == nil {
 		for out := range g.task.buffered() {
 			out.activated = &now
 		}
 	}
 	var keys batch.Keys
-	for next := g.rounds.expired(now); next != nil; next = g.rounds.expired(now) {
-		missed := (now - next.due) / g.interval
-		g.rounds.arm(next, clock.Add(next.due+missed*g.interval, g.interval))
+	for next := g.rounds.Expired(now); next != nil; next = g.rounds.Expired(now) {
+		due, _ := next.Due()
+		missed := (now - due) / g.interval
+		g.rounds.Arm(next, clock.Add(due+missed*g.interval, g.interval))
 		keys.Row = append(keys.Row, uint32(len(keys.Table)))
 		keys.Table = append(keys.Table, next.key)
 	}
 	if len(keys.Table) > 0 {
 		g.generate(ctx, keys, now)
 	}
+	return false
 }
 
 func (g *generator) generate(ctx context.Context, keys batch.Keys, now int64) {
@@ -133,7 +136,7 @@ func (g *generator) generate(ctx context.Context, keys batch.Keys, now int64) {
 	}
 	r := &rows{low: times, high: times, keys: keys, acks: ack.Uniform(ack.NewRoot(1, g.task.env.Tracker), count)}
 	r.frame.Rows, r.frame.Now = count, now
-	r.frame.State = columnar.TakeAll(columns, take(found, present))
+	r.frame.State = columnar.TakeAll(columns, batch.Pick(found, present))
 	if g.keySchema != nil {
 		r.frame.Branch = branchColumns(g.keySchema, keys, count)
 	}
@@ -143,7 +146,7 @@ func (g *generator) generate(ctx context.Context, keys batch.Keys, now int64) {
 func (g *generator) drop(keys []*branch.Key) {
 	for _, key := range keys {
 		if ended := g.byKey[key]; ended != nil {
-			g.rounds.disarm(ended)
+			g.rounds.Disarm(ended)
 			delete(g.byKey, key)
 		}
 	}

@@ -19,7 +19,7 @@ import (
 
 // generating makes orders from the state of relay 3 every 100.
 func generating(t *testing.T, flushes *revision.Flush) *driven {
-	d := stateful(t, revision.StateAbsenceSkip)
+	d := withState(t, revision.StateAbsenceSkip)
 	d.generate(flushes)
 	return d
 }
@@ -106,7 +106,7 @@ func TestGeneratorIsHeld(t *testing.T) {
 	require.NoError(t, d.task.Flush(t.Context()))
 	require.Equal(t, []string{"a 1"}, d.published(1))
 	require.True(t, d.task.Idle())
-	_, due := d.task.work.deadline()
+	_, due := d.task.deadline()
 	require.False(t, due)
 	d.task.SetMode(Suspended, false)
 	d.task.Stop(ack.ErrStopped)
@@ -127,7 +127,7 @@ func TestGeneratorPausesUnderPressure(t *testing.T) {
 	d.at(350)
 	require.Zero(t, d.task.Pending())
 	require.True(t, d.task.Idle())
-	_, due := d.task.work.deadline()
+	_, due := d.task.deadline()
 	require.False(t, due)
 	g.Resume()
 	d.at(360)
@@ -139,7 +139,7 @@ func TestGeneratorPausesUnderPressure(t *testing.T) {
 
 // A generator that runs is under the control of the budget.
 func TestPressureReachesGenerators(t *testing.T) {
-	d := stateful(t, revision.StateAbsenceSkip)
+	d := withState(t, revision.StateAbsenceSkip)
 	d.env.Budget = budget.New(budget.Config{Limit: 1200, High: 1000, Low: 500, Heap: func(bool) int64 { return 0 }})
 	d.generate(nil)
 	ctx, stop := context.WithCancel(t.Context())
@@ -173,7 +173,7 @@ func TestGeneratorFollowsThePace(t *testing.T) {
 		{1e-6, 10 * time.Second, 101, 101},     // a round every 100 ms
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			d := stateful(t, revision.StateAbsenceSkip)
+			d := withState(t, revision.StateAbsenceSkip)
 			d.env.Clock = clock.NewPaced(&revision.Clock{Period: 1, Wall: time.Now().UnixNano(), Logical: 1e9, Rate: c.rate})
 			d.generate(nil)
 			d.keep(3, order{"a", 1})
@@ -192,7 +192,7 @@ func TestGeneratorFollowsThePace(t *testing.T) {
 // A generator goes on after a pause that gave up waiting for it.
 func TestHoldThatTimedOutIsReleased(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		d := stateful(t, revision.StateAbsenceSkip)
+		d := withState(t, revision.StateAbsenceSkip)
 		d.env.Clock = clock.NewPaced(&revision.Clock{Period: 1, Wall: time.Now().UnixNano(), Logical: 1e9, Rate: 1e-6})
 		d.generate(nil)
 		d.keep(3, order{"a", 1})

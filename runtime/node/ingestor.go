@@ -348,10 +348,7 @@ func (n *ingestor) stamp(r *rows, group *decoded) {
 	}
 	kept := make([]int32, 0, r.count())
 	for i := range r.count() {
-		row := int32(i)
-		if r.frame.Selection != nil {
-			row = r.frame.Selection[i]
-		}
+		row := batch.RowAt(r.frame.Selection, i)
 		if err := n.untimely(times, int(row), window); err != nil {
 			n.refuseUntimely(group, int(row), err, r.acks.Remove(int(row)))
 			continue
@@ -413,8 +410,8 @@ func (n *ingestor) held() int {
 	return n.queued
 }
 
-func (n *ingestor) unpolled() (int, bool) { return n.held(), true }
-func (n *ingestor) decoding() bool        { return n.entering.Load() > 0 }
+// activity is busy while admitted records are being decoded.
+func (n *ingestor) activity() (bool, int, uint64) { return n.entering.Load() > 0, n.held(), 0 }
 
 // consume is never called: an ingestor has no inputs.
 func (n *ingestor) consume(context.Context, int, *batch.Batch, []arrow.Array) {}

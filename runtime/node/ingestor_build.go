@@ -34,7 +34,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 		work.link = newConnection(env, planned.Identity)
 	}
 	task.listens = env.Shared[planned.Identity]
-	task.work, task.progress = work, watermark.New(env.Clock, plan.TimestampColumn != nil)
+	task.work, task.source, task.progress = work, work, watermark.New(env.Clock, plan.TimestampColumn != nil)
 	builder.headers = true
 	if len(plan.Metadata) > 0 {
 		builder.metadata = &revision.Schema{Fields: plan.Metadata}

@@ -48,8 +48,8 @@ func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	}
 	times, marks := r.low, r.marks
 	if selected := r.frame.Selection; selected != nil {
-		if times, marks = take(times, selected), batch.TakeMarks(marks, selected); len(positions) > 0 {
-			positions = take(positions, selected)
+		if times, marks = batch.Pick(times, selected), batch.TakeMarks(marks, selected); len(positions) > 0 {
+			positions = batch.Pick(positions, selected)
 		}
 	}
 	if marked && len(positions) > 0 {

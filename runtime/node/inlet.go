@@ -42,7 +42,7 @@ func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *rel
 	i.life, i.end = context.WithCancel(context.Background())
 	queue := relay.New(into.Name, into.Schema, 1)
 	consumer := &relay.Consumer{Inbox: relay.NewInbox(queue.Capacity, i.Task.notify), Attached: true}
-	i.Task.work, i.Task.inputs = i, []*input{{relay: queue, consumer: consumer}}
+	i.Task.work, i.Task.source, i.Task.inputs = i, i, []*input{{relay: queue, consumer: consumer}}
 	landing := forward.Landing{Shape: shape, Queue: consumer.Inbox, Tracker: env.Tracker}
 	if i.Task.viewing {
 		landing.Tracker = nil
@@ -70,10 +70,10 @@ func (i *Inlet) stop(error) {
 	i.asking.Wait()
 }
 
-// decoding keeps a drain waiting until the senders have heard of their rows.
-func (i *Inlet) decoding() bool { return i.Receiver.Reporting() }
+// activity keeps a drain waiting until the senders have heard of their rows.
+func (i *Inlet) activity() (bool, int, uint64) { return i.Receiver.Reporting(), 0, i.Receiver.Moves() }
 
-func (i *Inlet) moved() uint64 { return i.Receiver.Moves() }
+func (i *Inlet) poll(context.Context) bool { return false }
 
 // Delays between two questions to the other node.
 const (

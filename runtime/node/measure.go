@@ -17,12 +17,12 @@ type Queue struct {
 
 // Queues lists the bounded queues of the node.
 func (t *Task) Queues() []Queue {
-	owner := t.identity.Kind.String() + " " + t.identity.Name
+	owner := ownerOf(t.identity)
 	list := []Queue{{
 		Kind: metric.QueueNodeRequests, Owner: owner,
 		Length: func() int { return len(t.requests) }, Capacity: func() int { return cap(t.requests) },
 	}}
-	if _, polls := t.work.unpolled(); polls {
+	if t.progress != nil {
 		list = append(list, Queue{
 			Kind: metric.QueueDecodedRows, Owner: owner, Length: t.unpolled, Capacity: func() int { return queuedRows },
 		})

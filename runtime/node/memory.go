@@ -29,10 +29,10 @@ func (t *Task) openAccounts() {
 		return t.env.Budget.Open(kind, t.env.Revision.Domain, ownerOf(t.identity))
 	}
 	t.accounts.routes, t.accounts.scratch = open(metric.HoldingRoutes), open(metric.HoldingRoutes)
-	if _, polls := t.work.unpolled(); polls {
+	if t.progress != nil {
 		t.accounts.intake = open(metric.HoldingIntake)
 	}
-	if _, stateful := t.work.remembered(); stateful {
+	if t.stateful != nil {
 		t.accounts.state = open(metric.HoldingState)
 	}
 	if len(t.inputs) > 0 {
@@ -60,8 +60,8 @@ func (t *Task) closeAccounts() {
 	}
 }
 
-// account brings the accounts of the task's goroutine up to date.
-func (t *Task) account(results int64) {
+// accountRoutes brings the account of the routes up to date.
+func (t *Task) accountRoutes() {
 	routes := t.work.unpublished()
 	for _, in := range t.inputs {
 		routes += in.collect.bytes()
@@ -73,7 +73,4 @@ func (t *Task) account(results int64) {
 	}
 	t.accounts.routes.Set(routes)
 	t.accounts.swollen = 0
-	if size, stateful := t.work.remembered(); stateful {
-		t.accounts.state.Set(size + results)
-	}
 }

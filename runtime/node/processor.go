@@ -47,7 +47,11 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	b.work.transform = revision.VisitProcessorOperation[transform](plan.Operation, b)
 	b.work.keySchema = b.keyIf(b.readsKey)
 	task.key, task.branches = b.key, env.Registry(planned.Branch)
-	if b.work.savedPart() != nil {
+	if own, is := b.work.transform.(timed); is {
+		task.timed = processorTimers{task, own}
+	}
+	task.stateful, _ = b.work.transform.(stateful)
+	if task.stateful != nil {
 		task.meaning = meaningOf(planned)
 		task.keep(newCustody())
 	}
@@ -123,7 +127,9 @@ func (p *processor) run(ctx context.Context, input int, r *rows) {
 		}
 		return
 	}
-	p.place(input, &r.frame)
+	if c, is := p.transform.(*correlator); is {
+		c.place(input, &r.frame)
+	}
 	if p.keySchema != nil {
 		r.frame.Branch = branchColumns(p.keySchema, r.keys, r.frame.Rows)
 	}
@@ -159,38 +165,43 @@ func (t *Task) fanOut(ctx context.Context, r *rows) {
 	}
 }
 
-func (p *processor) deadline() (int64, bool) {
+// processorTimers stand still while the task is Frozen, and tick as a change of its state.
+type processorTimers struct {
+	task      *Task
+	transform timed
+}
+
+func (p processorTimers) deadline() (int64, bool) {
 	if p.task.in(Frozen) {
 		return 0, false
 	}
 	return p.transform.deadline()
 }
 
-func (p *processor) tick(ctx context.Context, now int64) {
+func (p processorTimers) tick(ctx context.Context, now int64) (more bool) {
 	if p.task.custody == nil {
-		p.transform.tick(ctx, now)
-		return
+		return p.transform.tick(ctx, now)
 	}
-	p.task.guarded(ctx, func() { p.transform.tick(ctx, now) })
+	p.task.guarded(ctx, func() { more = p.transform.tick(ctx, now) })
+	return more
 }
 
 // locked runs a change of the transform that has no results.
-func (p *processor) locked(change func()) {
-	if c := p.task.custody; c != nil {
+func (t *Task) locked(change func()) {
+	if c := t.custody; c != nil {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 	}
 	change()
 }
 
-func (p *processor) start()                  { p.locked(p.transform.start) }
-func (p *processor) forgetEnded()            { p.locked(p.transform.forgetEnded) }
-func (p *processor) drop(keys []*branch.Key) { p.locked(func() { p.transform.drop(keys) }) }
+func (p *processor) start()                  { p.task.locked(p.transform.start) }
+func (p *processor) drop(keys []*branch.Key) { p.task.locked(func() { p.transform.drop(keys) }) }
 
 func (p *processor) stop(err error) {
-	p.locked(func() {
+	p.task.locked(func() {
 		if p.transform.stop(err); p.task.custody != nil {
-			p.task.abandonStaged(err)
+			p.task.custody.outbox.Abandon(func(b *batch.Batch) { p.task.giveUp(b, err) })
 		}
 	})
 	for out := range p.task.buffered() {

@@ -16,6 +16,7 @@ import (
 // routes, which sort what they release. Those that it took over are stored as results of its custody.
 type reorderer struct {
 	noHooks
+	noRows
 	task *Task
 	plan *revision.Reorderer
 	by   *program.Values
@@ -37,7 +38,7 @@ func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32         { return 
 
 func (o *reorderer) savedPart() savedTransform { return noState{} }
 func (o *reorderer) takeState() keptTransform  { return noState{} }
-func (o *reorderer) remembered() (int64, bool) { return 0, true }
+func (o *reorderer) holds() (int, int64)       { return 0, 0 }
 
 func (o *reorderer) sameAs(next transform) bool {
 	other, same := next.(*reorderer)

@@ -185,10 +185,10 @@ func (t *Task) due(urgent bool) (earliest int64, found bool) {
 			earliest, found = min(earliest, at), true
 		}
 	}
-	at, pending := t.work.deadline()
-	if urgent && pending {
+	at, pending := t.deadline()
+	if w, is := transformOf[*windowProcessor](t); is && urgent && pending {
 		var from int64
-		from, pending = t.work.urgentFrom(t.clock.Now())
+		from, pending = w.urgentFrom(t.clock.Now())
 		at = max(at, from)
 	}
 	note(at, pending)
@@ -212,7 +212,8 @@ func (t *Task) Left() (retained, waiting int) {
 			t.states.park(p.Tag, p.Batch)
 		}
 	}
-	return t.work.retains(), waiting
+	retained, _ = t.holds()
+	return retained, waiting
 }
 
 // HeldBy returns the first task that holds the ALIGNED windows of this one open with rows that no time sets free: they
@@ -230,8 +231,9 @@ func (t *Task) HeldBy() *Task {
 }
 
 func (t *Task) stuck() bool {
-	_, pending := t.work.deadline()
-	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && t.work.retains() > 0
+	_, pending := t.deadline()
+	retained, _ := t.holds()
+	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && retained > 0
 }
 
 // Overtake lets windows close without the rows that the task retains.

@@ -7,10 +7,10 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
-	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
 )
@@ -109,15 +109,6 @@ func (r *rows) gather(schema *arrow.Schema, columns []arrow.Array, selected []in
 	return b
 }
 
-// take returns the values of the selected rows.
-func take[T any](values []T, selected []int32) []T {
-	taken := make([]T, len(selected))
-	for i, row := range selected {
-		taken[i] = values[row]
-	}
-	return taken
-}
-
 // branchColumns spreads the key values of each row into columns of the branch schema.
 func branchColumns(schema *revision.Schema, keys batch.Keys, count int) []arrow.Array {
 	columns := make([]arrow.Array, len(schema.Fields))
@@ -130,7 +121,7 @@ func branchColumns(schema *revision.Schema, keys batch.Keys, count int) []arrow.
 			if len(keys.Table) > 0 {
 				value = keys.Table[ordinal].Values[i]
 			}
-			appendValue(builder, field.Type.Kind, value)
+			branch.AppendValue(builder, field.Type.Kind, value)
 		}
 		column := builder.NewArray()
 		// One row stands for all; otherwise the distinct values are gathered per row.
@@ -148,56 +139,6 @@ func ordinals(rows []uint32, count int) []int32 {
 		list[i] = int32(rows[i])
 	}
 	return list
-}
-
-// appendValue appends a key or aggregate value in the forms of branch.Key.Values.
-func appendValue(builder array.Builder, kind datatype.Kind, value any) {
-	switch v := value.(type) {
-	case uint64:
-		appendUnsigned(builder, v)
-	case int64:
-		appendSigned(builder, v)
-	case float64:
-		if kind == datatype.KindF32 {
-			builder.(*array.Float32Builder).Append(float32(v))
-		} else {
-			builder.(*array.Float64Builder).Append(v)
-		}
-	case bool:
-		builder.(*array.BooleanBuilder).Append(v)
-	case string:
-		builder.(*array.StringBuilder).Append(v)
-	default:
-		builder.AppendNull()
-	}
-}
-
-func appendUnsigned(builder array.Builder, v uint64) {
-	switch b := builder.(type) {
-	case *array.Uint8Builder:
-		b.Append(uint8(v))
-	case *array.Uint16Builder:
-		b.Append(uint16(v))
-	case *array.Uint32Builder:
-		b.Append(uint32(v))
-	case *array.Uint64Builder:
-		b.Append(v)
-	}
-}
-
-func appendSigned(builder array.Builder, v int64) {
-	switch b := builder.(type) {
-	case *array.Int8Builder:
-		b.Append(int8(v))
-	case *array.Int16Builder:
-		b.Append(int16(v))
-	case *array.Int32Builder:
-		b.Append(int32(v))
-	case *array.Int64Builder:
-		b.Append(v)
-	case *array.TimestampBuilder:
-		b.Append(arrow.Timestamp(v))
-	}
 }
 
 // restrictRoutes narrows the rows to those whose node operation succeeded. A failed row fails on
@@ -219,4 +160,26 @@ func (r *rows) restrictRoutes(ctx context.Context, task *Task, result *program.R
 		r.dropOthers(result.Selected)
 		r.frame.Selection = result.Selected
 	}
+}
+
+// tableOf builds the keys of emitted rows.
+func tableOf(list []*branch.Key) batch.Keys {
+	if list[0] == nil {
+		return batch.Keys{}
+	}
+	ordinals := make(map[*branch.Key]uint32, len(list))
+	keys := batch.Keys{Row: make([]uint32, len(list)), Table: make([]*branch.Key, 0, len(list))}
+	for i, key := range list {
+		ordinal, known := ordinals[key]
+		if !known {
+			ordinal = uint32(len(keys.Table))
+			ordinals[key] = ordinal
+			keys.Table = append(keys.Table, key)
+		}
+		keys.Row[i] = ordinal
+	}
+	if len(keys.Table) == 1 {
+		keys.Row = nil
+	}
+	return keys
 }

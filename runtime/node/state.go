@@ -2,13 +2,13 @@ package node
 
 import (
 	"cmp"
-	"slices"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
+	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/outbox"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -41,10 +41,10 @@ type noState struct{}
 func (noState) passTo(*Task) bool                                  { return true }
 func (noState) size() Size                                         { return Size{} }
 func (noState) discard()                                           {}
-func (noState) capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
-func (noState) saving(bool)                                        {}
-func (noState) shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
-func (noState) add(nodestate.Section)                              {}
+func (noState) Capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
+func (noState) Saving(bool)                                        {}
+func (noState) Shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
+func (noState) Add(nodestate.Section)                              {}
 func (noState) finish(map[uint64]*branch.Key) keptTransform        { return noState{} }
 
 // TakeState returns the state of a stopped task; nil when its kind has none.
@@ -52,7 +52,7 @@ func (t *Task) TakeState() *State {
 	if t.custody == nil {
 		return nil
 	}
-	return &State{t.work.takeState(), t.custody, t.meaning}
+	return &State{t.stateful.takeState(), t.custody, t.meaning}
 }
 
 // Size returns what the state holds, with the results that no consumer has taken.
@@ -60,15 +60,8 @@ func (s *State) Size() Size {
 	size := s.transform.size()
 	s.custody.mu.Lock()
 	defer s.custody.mu.Unlock()
-	o := &s.custody.outbox
-	o.collect()
-	for r := range o.all {
-		if r.attempt == nil {
-			size.Rows += cmp.Or(len(r.left), r.count)
-		}
-	}
-	size.Bytes += o.bytes
-	return size
+	rows, bytes := s.custody.outbox.Unsent()
+	return Size{size.Windows, size.Rows + rows, size.Bytes + bytes}
 }
 
 // PassTo lets a task that has not started continue from the state. It returns what had to be purged, because it
@@ -80,8 +73,7 @@ func (s *State) PassTo(t *Task) (purged Size) {
 	t.keep(s.custody)
 	s.custody.mu.Lock()
 	defer s.custody.mu.Unlock()
-	s.custody.outbox.collect()
-	s.custody.outbox.due = time.Time{}
+	s.custody.outbox.SkipWait()
 	if s.transform.passTo(t) {
 		return Size{}
 	}
@@ -106,17 +98,11 @@ func (s *State) Purge() Size {
 
 // Discard ends the state and tells what it held. Results on their way are told if they fail, from any goroutine.
 func (s *State) Discard(lost func(Size)) {
-	o := &s.custody.outbox
-	o.settledMu.Lock()
-	o.orphaned = func(rows int) { lost(Size{Rows: rows}) }
-	o.settledMu.Unlock()
-	lost(s.Size())
-	s.Purge()
+	size := s.Purge()
 	s.custody.mu.Lock()
-	defer s.custody.mu.Unlock()
-	for _, r := range slices.Collect(o.all) {
-		o.remove(r)
-	}
+	size.Rows += s.custody.outbox.Discard(func(rows int) { lost(Size{Rows: rows}) })
+	s.custody.mu.Unlock()
+	lost(size)
 }
 
 // Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
@@ -124,7 +110,7 @@ func (t *Task) Saved() nodestate.Part {
 	if t.custody == nil {
 		return nil
 	}
-	return savedPart{t.custody, t.work.savedPart()}
+	return savedPart{t.custody, t.stateful.savedPart()}
 }
 
 // SavesAfterStop reports whether sources may still wait for a write of the state when the task has stopped. Its
@@ -134,15 +120,16 @@ func (t *Task) SavesAfterStop() bool { return t.custody != nil && t.needs == 0 }
 // Restoring collects the saved state of one processor.
 type Restoring struct {
 	transform restoredTransform
-	custody   restoredCustody
+	custody   *custody
+	results   *outbox.Restoring
 	meaning   string
 }
 
 // restoredTransform collects the part that belongs to one kind of processor.
 type restoredTransform interface {
-	// shape returns the columns of the entries, and those of the named tables.
-	shape() (nodestate.Shape, map[string]*arrow.Schema)
-	add(from nodestate.Section)
+	// Shape returns the columns of the entries, and those of the named tables.
+	Shape() (nodestate.Shape, map[string]*arrow.Schema)
+	Add(from nodestate.Section)
 	finish(live map[uint64]*branch.Key) keptTransform
 }
 
@@ -156,12 +143,15 @@ func NewRestoring(in *revision.ExecutionRevision, planned *revision.Node) *Resto
 	if transform == nil {
 		return nil
 	}
-	return &Restoring{transform, restoredCustody{custody: newCustody()}, meaningOf(planned)}
+	return newRestoring(transform, meaningOf(planned))
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
-func NewSalvaging() *Restoring {
-	return &Restoring{noState{}, restoredCustody{custody: newCustody()}, ""}
+func NewSalvaging() *Restoring { return newRestoring(noState{}, "") }
+
+func newRestoring(transform restoredTransform, meaning string) *Restoring {
+	c := newCustody()
+	return &Restoring{transform, c, c.outbox.Restore(), meaning}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -172,25 +162,29 @@ type restorers struct {
 
 // Shape returns the columns in which the state is saved.
 func (r *Restoring) Shape() nodestate.Shape {
-	shape, tables := r.transform.shape()
+	shape, tables := r.transform.Shape()
 	shape.Named = func(name string, found *arrow.Schema) *arrow.Schema {
-		return cmp.Or(tables[name], r.custody.shape(name, found))
+		return cmp.Or(tables[name], dedup.PositionsShape(name), outbox.Shape(name, found))
 	}
 	return shape
 }
 
 // Add applies one section. It never fails.
 func (r *Restoring) Add(from nodestate.Section) error {
-	r.transform.add(from)
+	r.transform.Add(from)
 	for _, table := range from.Named {
-		r.custody.add(table)
+		if dedup.PositionsShape(table.Name) != nil {
+			r.custody.seen.Restore(table)
+		}
+		r.results.Add(table)
 	}
 	return nil
 }
 
 // State returns what was restored; live holds the living branches by incarnation.
 func (r *Restoring) State(live map[uint64]*branch.Key) *State {
-	return &State{r.transform.finish(live), r.custody.finish(), r.meaning}
+	r.results.Finish()
+	return &State{r.transform.finish(live), r.custody, r.meaning}
 }
 
 // meaningOf returns the name that the control plane gives to the state of a node.
@@ -207,14 +201,4 @@ func transformOf[T transform](t *Task) (found T, is bool) {
 		found, is = p.transform.(T)
 	}
 	return found, is
-}
-
-// endedOf lists the branches of a state that were evicted.
-func endedOf[State any](states map[*branch.Key]State) (keys []*branch.Key) {
-	for key := range states {
-		if key.Evicted() {
-			keys = append(keys, key)
-		}
-	}
-	return keys
 }

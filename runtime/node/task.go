@@ -26,6 +26,10 @@ type Task struct {
 	env      *Environment
 	identity revision.Identity
 	work     operation
+	// source, timed and stateful are the other roles of the operation; nil where it has none.
+	source   source
+	timed    timed
+	stateful stateful
 	clock    clock.Clock // of the operation's deadlines
 	outputs  []*output
 	// errors are the send sides of error and timeout routes; they buffer like outputs but take no rows of
@@ -51,7 +55,7 @@ type Task struct {
 	key      *revision.Schema
 	branches *branch.Registry
 	meaning  string // of the saved state
-	// custody is nil for a kind without saved state. During a change of the transform, staging keeps the output of the
+	// custody is nil unless the operation is stateful. During a change of the transform, staging keeps the output of the
 	// routes back, owing lets it be stored, and taking tells that the rows in process were taken over.
 	custody                *custody
 	staging, owing, taking bool
@@ -258,7 +262,7 @@ func (t *Task) drop(keys []*branch.Key) {
 
 // Idle reports whether nothing is decoded, queued, processed or buffered. It looks in the order in which rows move.
 func (t *Task) Idle() bool {
-	if t.work.decoding() || t.unpolled() > 0 {
+	if busy, unpolled, _ := t.activity(); busy || unpolled > 0 {
 		return false
 	}
 	for _, in := range t.inputs {
@@ -271,7 +275,10 @@ func (t *Task) Idle() bool {
 
 // Moves counts the batches that the node took or published so far. While it stands still for all
 // tasks of a graph, no row goes from one to another.
-func (t *Task) Moves() uint64 { return t.moves.Load() + t.work.moved() }
+func (t *Task) Moves() uint64 {
+	_, _, outside := t.activity()
+	return t.moves.Load() + outside
+}
 
 // Pending is the number of rows that are collected, or in the route buffers.
 func (t *Task) Pending() int { return int(t.pending.Load()) }
@@ -298,15 +305,39 @@ func (t *Task) Queued() int {
 func (t *Task) backlog() int { return t.unpolled() + t.Queued() }
 
 func (t *Task) unpolled() int {
-	rows, _ := t.work.unpolled()
+	_, rows, _ := t.activity()
 	return rows
+}
+
+func (t *Task) activity() (busy bool, unpolled int, moves uint64) {
+	if t.source == nil {
+		return false, 0, 0
+	}
+	return t.source.activity()
+}
+
+func (t *Task) deadline() (int64, bool) {
+	if t.timed == nil {
+		return 0, false
+	}
+	return t.timed.deadline()
+}
+
+// holds returns the rows and the bytes of the state.
+func (t *Task) holds() (rows int, bytes int64) {
+	if t.stateful == nil {
+		return 0, 0
+	}
+	return t.stateful.holds()
 }
 
 func (t *Task) run(ctx context.Context) {
 	defer close(t.ended)
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
-	t.work.forgetEnded()
+	if t.stateful != nil {
+		t.locked(t.stateful.forgetEnded)
+	}
 	t.release(ctx)
 	t.processInherited(ctx)
 	for ctx.Err() == nil {
@@ -368,7 +399,7 @@ func (t *Task) step(ctx context.Context) bool {
 	}
 	if worked {
 		t.worked++
-	} else if t.work.poll(ctx) {
+	} else if t.source != nil && t.source.poll(ctx) {
 		worked = true
 		t.moves.Add(1)
 	}
@@ -402,16 +433,15 @@ func (t *Task) wake(ctx context.Context) {
 }
 
 func (t *Task) tick(ctx context.Context) {
-	for again := true; again; again = ctx.Err() == nil && t.work.overdue() {
-		deadline, pending := t.work.deadline()
+	for {
+		deadline, pending := t.deadline()
 		if !pending {
 			return
 		}
 		now := t.clock.Now()
-		if deadline > now {
+		if deadline > now || !t.timed.tick(ctx, now) || ctx.Err() != nil {
 			return
 		}
-		t.work.tick(ctx, now)
 	}
 }
 
@@ -421,7 +451,7 @@ func (t *Task) sleep() time.Duration {
 	if again, pending := t.untilAgain(); pending {
 		wait = again
 	}
-	if deadline, pending := t.work.deadline(); pending {
+	if deadline, pending := t.deadline(); pending {
 		wait = min(wait, t.clock.Until(deadline))
 	}
 	for _, in := range t.inputs {
@@ -440,8 +470,10 @@ func (t *Task) sleep() time.Duration {
 // measure publishes the count of collected and buffered rows for drains and metrics.
 func (t *Task) measure() {
 	pending, stored, bytes := t.custody.measure()
-	if t.custody != nil {
-		t.retained.Store(int64(stored + t.work.retains()))
+	if t.stateful != nil {
+		rows, state := t.stateful.holds()
+		t.retained.Store(int64(stored + rows))
+		t.accounts.state.Set(state + bytes)
 	}
 	pending += t.work.held()
 	for _, in := range t.inputs {
@@ -451,7 +483,7 @@ func (t *Task) measure() {
 		pending += out.pending()
 	}
 	t.pending.Store(int64(pending))
-	t.account(bytes)
+	t.accountRoutes()
 }
 
 // internal reports a defect that affected whole batches. A program that ended with the task is none.

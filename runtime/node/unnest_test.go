@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/dedup"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -88,10 +89,10 @@ func TestALongListLeavesInBoundedParts(t *testing.T) {
 
 // A second delivery is cut into other parts, and meets positions that were saved and restored.
 func TestStateCountsEveryElementOnce(t *testing.T) {
-	log, seen := &ack.Log{ID: 7}, positions{}
+	log, seen := &ack.Log{ID: 7}, dedup.Positions{}
 	fresh := func(orders ...order) (count int) {
 		_, published := unnesting(t).feedLists(log, orders...)
-		var last *track
+		seen.BeginBatch()
 		for _, b := range published {
 			nested := b.Acks.Items([]int32{0, 0, 1, 1}, []uint32{0, 1, 0, 1})
 			for _, shares := range []struct {
@@ -99,7 +100,7 @@ func TestStateCountsEveryElementOnce(t *testing.T) {
 				rows int
 			}{{b.Acks, b.Rows}, {nested, 4}} {
 				for row := range shares.rows {
-					if seen.add(shares.set.Row(row).Position(), &last) {
+					if seen.Add(shares.set.Row(row).Position()) {
 						count++
 					}
 				}
@@ -110,17 +111,17 @@ func TestStateCountsEveryElementOnce(t *testing.T) {
 	require.Equal(t, 70+200+4, fresh(order{"a", 70}, order{"a", 200}))
 
 	var changes nodestate.Changes
-	seen.capture(&changes, false)
-	seen = positions{}
+	seen.Capture(&changes, false)
+	seen = dedup.Positions{}
 	for _, table := range changes.Named {
 		named, err := table()
 		require.NoError(t, err)
-		seen.restore(named)
+		seen.Restore(named)
 	}
 	require.Equal(t, 5, fresh(order{"a", 70}, order{"a", 200}, order{"a", 5}))
 
 	log.Committed.Store(2)
 	changes = nodestate.Changes{}
-	seen.capture(&changes, false)
+	seen.Capture(&changes, false)
 	require.Equal(t, 2, changes.Live, "one track with the one word of the last record")
 }

@@ -4,18 +4,23 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"math"
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/branch"
+	"nervix/runtime/node/window"
 	"nervix/runtime/program"
-	"nervix/runtime/watermark"
 )
 
 func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) transform {
-	w := newWindowProcessor(b.task, plan, b.values(&plan.Arguments, b.inputSide(), program.OperationWindow))
-	w.meaning = windowMeaning(b.planned, plan)
-	if origin := b.env.Revision.Origin; origin != nil {
-		w.origin = origin.Version
+	origin := uint64(0)
+	if at := b.env.Revision.Origin; at != nil {
+		origin = at.Version
+	}
+	w := &windowProcessor{
+		task: b.task, plan: plan, arguments: b.values(&plan.Arguments, b.inputSide(), program.OperationWindow),
+		meaning: windowMeaning(b.planned, plan), windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64,
 	}
 	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
 	if plan.Width.Duration > 0 {
@@ -51,56 +56,38 @@ func (w *windowProcessor) sameAs(next transform) bool {
 
 func (w *windowProcessor) adopt(next transform) { w.keySchema = next.(*windowProcessor).keySchema }
 
-func (w *windowProcessor) forgetEnded() { w.drop(endedOf(w.windows)) }
-
-func (w *windowProcessor) takeState() keptTransform { return &keptWindows{w.plan, w.windowStates} }
-
 // keptWindows is the state of a window processor that does not run.
 type keptWindows struct {
-	plan *revision.WindowProcessor
-	windowStates
+	meaning string
+	windows *window.Set
 }
 
-func (k *keptWindows) size() Size {
-	size := Size{Rows: k.rows, Bytes: k.bytes}
-	for _, kept := range k.windows {
-		size.Windows += kept.size().Windows
-	}
-	return size
+func (k keptWindows) discard() { k.windows.Discard() }
+
+func (k keptWindows) size() Size {
+	rows, bytes := k.windows.Size()
+	return Size{k.windows.Open(), rows, bytes}
 }
 
-func (k *keptWindows) discard() {
-	for _, kept := range k.windows {
-		k.unpin(kept)
-	}
-}
-
-// passTo leaves the times of the rows alone even if the domain clock was set back: they are event times.
-func (k *keptWindows) passTo(t *Task) bool {
+func (k keptWindows) passTo(t *Task) bool {
 	w, same := transformOf[*windowProcessor](t)
 	if !same || k.meaning != w.meaning {
 		return false
 	}
-	// START AT reads the past again on purpose, and a watermark is never later than domain time.
-	if k.origin != w.origin || k.plan.Alignment != nil && k.closed > t.clock.Now() {
-		k.origin, k.closed, k.latest = w.origin, watermark.None, watermark.None
-		clear(k.sources)
-		k.seal()
-	}
-	k.running = runningTime{total: k.running.total}
-	w.windowStates = k.windowStates
-	for _, kept := range w.windows {
-		w.arm(kept)
-	}
-	t.late.Store(w.late)
+	w.windows.TakeOver(k.windows, t.clock.Now())
+	t.late.Store(w.windows.Late)
 	return true
 }
 
-// seal keeps the retained rows out of the ALIGNED windows that have closed, which may now open again.
-func (k *keptWindows) seal() {
-	for _, kept := range k.windows {
-		for _, p := range kept.panes {
-			p.first = max(p.first, kept.start)
-		}
-	}
+type restoredWindows struct {
+	*window.Restoring
+	meaning string
+}
+
+func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restoredTransform {
+	return restoredWindows{window.NewRestoring(plan), windowMeaning(r.planned, plan)}
+}
+
+func (r restoredWindows) finish(live map[uint64]*branch.Key) keptTransform {
+	return keptWindows{r.meaning, r.Finish(live)}
 }

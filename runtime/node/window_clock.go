@@ -2,9 +2,7 @@ package node
 
 import (
 	"context"
-	"maps"
 	"math"
-	"slices"
 	"time"
 
 	"nervix/generated/message"
@@ -12,10 +10,8 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// runningTime is the domain time during which a window processor ran and none of its sources was stalled. Only that
-// is silence which closes a window.
+// runningTime measures the domain time during which a window processor runs and none of its sources is stalled.
 type runningTime struct {
-	total int64
 	// The last reading was at the domain time at. stalled holds what each source of from had told then.
 	at      int64
 	from    *upstream
@@ -27,8 +23,9 @@ type runningTime struct {
 	owed, most int64
 }
 
-// read brings the total up to the domain time now. Stalls that overlap count twice, which only delays.
-func (r *runningTime) read(now int64, from *upstream) {
+// readClock brings the running time up to the domain time now. Stalls that overlap count twice, which only delays.
+func (w *windowProcessor) readClock(now int64, from *upstream) {
+	r := &w.running
 	if r.from != nil && now > r.at {
 		passed := now - r.at
 		for i, source := range r.from.sources {
@@ -42,7 +39,7 @@ func (r *runningTime) read(now int64, from *upstream) {
 		}
 		paid := min(r.owed, max(0, passed))
 		passed, r.owed = passed-paid, min(r.owed-paid, r.most)
-		r.total, r.slow = clock.Add(r.total, max(0, passed)), passed < now-r.at
+		w.windows.Running, r.slow = clock.Add(w.windows.Running, max(0, passed)), passed < now-r.at
 	}
 	if r.from != from {
 		r.from, r.stalled = from, r.stalled[:0]
@@ -88,11 +85,11 @@ const MirrorInterval = 250 * time.Millisecond
 
 func (w *windowProcessor) start() {
 	w.running.most = w.task.domainTime(4 * MirrorInterval)
-	w.running.read(w.task.clock.Now(), w.task.upstream.Load())
+	w.readClock(w.task.clock.Now(), w.task.upstream.Load())
 }
 
 func (w *windowProcessor) deadline() (int64, bool) {
-	due, pending := w.due.next()
+	due, pending := w.windows.Deadline()
 	switch {
 	case w.overdue():
 		return math.MinInt64, true
@@ -103,19 +100,20 @@ func (w *windowProcessor) deadline() (int64, bool) {
 		return w.nextProbe, true
 	}
 	// The running time is read a few times in each window, so that a crash forgets little of it.
-	wait := min(clock.Sub(due, w.running.total), max(w.plan.Width.Duration/16, w.task.domainTime(time.Second)))
+	wait := min(clock.Sub(due, w.windows.Running), max(w.plan.Width.Duration/16, w.task.domainTime(time.Second)))
 	if w.running.slow && wait > 0 {
 		wait = max(wait, w.task.domainTime(shortestProbe))
 	}
 	return clock.Add(w.running.at, wait), pending
 }
 
-// urgentFrom lets barriers wait until a window can be over. They become rarer while something upstream holds it open.
+// urgentFrom returns the time before which a replay need not stop its clock for a deadline, and false if it never does.
+// Barriers wait until a window can be over. They become rarer while something upstream holds it open.
 func (w *windowProcessor) urgentFrom(now int64) (int64, bool) {
 	if w.plan.Alignment == nil {
 		return math.MinInt64, true
 	}
-	due, pending := w.due.next()
+	due, pending := w.windows.Deadline()
 	due = clock.Add(due, w.plan.Alignment.Lateness)
 	return max(due, clock.Add(now, clock.Sub(now, due)/8)), pending
 }
@@ -130,11 +128,11 @@ func (w *windowProcessor) pace() Pace {
 }
 
 // overdue reports whether a barrier has shown windows to be over that are still open.
-func (w *windowProcessor) overdue() bool { return w.due.expired(w.closed) != nil }
+func (w *windowProcessor) overdue() bool { return w.windows.DueAt(w.windows.Closed) }
 
-func (w *windowProcessor) tick(ctx context.Context, now int64) {
+func (w *windowProcessor) tick(ctx context.Context, now int64) bool {
 	from := w.task.upstream.Load()
-	w.running.read(now, from)
+	w.readClock(now, from)
 	if w.plan.Alignment != nil {
 		w.followSources(from)
 	}
@@ -142,16 +140,7 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	if answered {
 		w.accept(w.probe)
 	}
-	for w.overdue() && len(w.emitted.low) < mostEmissions {
-		if state := w.due.expired(w.closed); w.plan.Alignment != nil {
-			w.closeAligned(state, now)
-		} else if due := state.silent(w.plan.Width); due > w.closed {
-			w.due.arm(state, due)
-		} else {
-			w.close(state, clock.Add(state.latest, w.closed-state.arrived), now)
-			w.arm(state)
-		}
-	}
+	w.windows.CloseDue(now, mostEmissions)
 	w.emit(ctx, now, nil)
 	if answered {
 		w.planProbe(now, w.probe.cost)
@@ -159,22 +148,23 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) {
 	w.probe = probe{}
 	if !w.overdue() && w.wantsProbe(now) {
 		b := &barrier{hops: from.hops, Barrier: message.Barrier{
-			Window: w.task.identity.Name, Aligned: w.plan.Alignment != nil, Mark: watermark.Any, Held: math.MaxInt64, Floor: clock.Sub(w.latest, unsetClock),
+			Window: w.task.identity.Name, Aligned: w.plan.Alignment != nil, Mark: watermark.Any, Held: math.MaxInt64, Floor: clock.Sub(w.windows.Latest, unsetClock),
 		}}
-		w.probe = probe{b, from, w.running.total, w.ownWatermark(now)}
+		w.probe = probe{b, from, w.windows.Running, w.windows.OwnWatermark(now)}
 		b.send()
 	}
+	return w.overdue()
 }
 
 // followSources remembers how far each source has come, and tells those that have started anew.
 func (w *windowProcessor) followSources(from *upstream) {
 	if w.resumed != from {
 		w.resumed = from
-		maps.DeleteFunc(w.sources, func(name, _ int64) bool { return !slices.Contains(from.names, name) })
+		w.windows.KeepSources(from.names)
 		for i, source := range from.sources {
 			if !from.several() {
-				source.Resume(w.latest)
-			} else if latest, known := w.sources[from.names[i]]; known {
+				source.Resume(w.windows.Latest)
+			} else if latest, known := w.windows.Source(from.names[i]); known {
 				source.Resume(latest)
 			}
 		}
@@ -183,9 +173,7 @@ func (w *windowProcessor) followSources(from *upstream) {
 		return
 	}
 	for _, name := range from.names {
-		if latest := from.latest(name); latest != watermark.None && latest != w.sources[name] {
-			w.sources[name], w.saved.sources = latest, true
-		}
+		w.windows.SetSource(name, from.latest(name))
 	}
 }
 
@@ -193,13 +181,13 @@ func (w *windowProcessor) wantsProbe(now int64) bool {
 	if w.plan.Alignment != nil {
 		return w.nextProbe <= now
 	}
-	return w.due.expired(w.running.total) != nil
+	return w.windows.DueAt(w.windows.Running)
 }
 
 // accept takes over what a barrier has shown.
 func (w *windowProcessor) accept(p probe) {
 	if w.plan.Alignment == nil {
-		w.closed = max(w.closed, min(p.running, w.running.total-w.running.owed))
+		w.windows.Closed = max(w.windows.Closed, min(p.running, w.windows.Running-w.running.owed))
 		return
 	}
 	mark, next := w.listeners.Join(p.Listeners)
@@ -210,47 +198,18 @@ func (w *windowProcessor) accept(p probe) {
 	if mark == watermark.Any {
 		mark = p.own
 	}
-	w.closed = max(w.closed, clock.Sub(min(mark, p.Held), w.plan.Alignment.Lateness))
-	if w.closed != watermark.None {
-		w.task.watermark.Store(new(clock.Add(w.closed, w.plan.Alignment.Lateness)))
+	w.windows.Closed = max(w.windows.Closed, clock.Sub(min(mark, p.Held), w.plan.Alignment.Lateness))
+	if w.windows.Closed != watermark.None {
+		w.task.watermark.Store(new(clock.Add(w.windows.Closed, w.plan.Alignment.Lateness)))
 	}
 }
 
 // planProbe times the next barrier for when an idle source reaches the end of the next window.
 func (w *windowProcessor) planProbe(now int64, cost time.Duration) {
 	wait := w.task.domainTime(longestProbe)
-	if due, pending := w.due.next(); pending {
-		wait = min(wait, clock.Sub(due, max(w.closed, w.expected)))
+	if due, pending := w.windows.Deadline(); pending {
+		wait = min(wait, clock.Sub(due, max(w.windows.Closed, w.expected)))
 	}
 	w.earliestProbe = clock.Add(now, w.task.domainTime(shortestProbe+10*cost))
 	w.nextProbe = max(w.earliestProbe, clock.Add(now, wait))
-}
-
-// ownWatermark lets restored windows close as if their source had gone on idling.
-func (w *windowProcessor) ownWatermark(now int64) int64 {
-	if w.latest != watermark.None {
-		return min(now, clock.Add(w.latest, w.running.total-w.arrived))
-	}
-	if w.due.expired(now) != nil {
-		return now // all rows were from the future
-	}
-	return watermark.None
-}
-
-// earliest returns a time that no later emission is older than.
-func (w *windowProcessor) earliest() int64 {
-	if w.plan.Alignment != nil {
-		if state := w.due.expired(w.closed); state != nil {
-			return state.start
-		}
-		if w.rows == 0 && w.closed == watermark.None {
-			return math.MaxInt64 // like a source that has delivered nothing
-		}
-		return w.grid.first(w.closed)
-	}
-	low := int64(math.MaxInt64)
-	for _, state := range w.windows {
-		low = min(low, state.lowest())
-	}
-	return low
 }

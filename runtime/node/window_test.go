@@ -96,7 +96,7 @@ func TestWindowsAtTheEndsOfTime(t *testing.T) {
 			}
 			d.at(1 << 60)
 			require.Equal(t, future, d.task.Retains(), "%v %v", alignment, times)
-			due, pending := d.task.work.deadline()
+			due, pending := d.task.deadline()
 			require.False(t, pending && due <= 1<<60)
 		}
 	}

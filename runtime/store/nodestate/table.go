@@ -111,3 +111,11 @@ func (c *Changes) AddIntegers(name string, schema *arrow.Schema, cells []int64) 
 
 // Integers returns the values of a column of I64.
 func (t Table) Integers(column int) []int64 { return t.Columns[column].(*array.Int64).Int64Values() }
+
+// Flag returns a truth value as a cell of integers.
+func Flag(set bool) int64 {
+	if set {
+		return 1
+	}
+	return 0
+}

@@ -1,4 +1,4 @@
-package node
+package window
 
 import (
 	"cmp"
@@ -41,24 +41,22 @@ func (g grid) first(at int64) int64 {
 // watermark of its partition.
 //
 // A row is stored once, in the pane of the rows that count in the same windows.
-func (w *windowProcessor) arriveAligned(state *window, at, mark int64, values arguments, row int, now int64) bool {
+func (w *Set) arriveAligned(state *window, at, mark int64, values arguments, row int, now int64) bool {
 	first, last := w.grid.first(at), w.grid.last(at)
-	if closed := max(w.closed, clock.Sub(mark, w.plan.Alignment.Lateness)); clock.Add(first, w.grid.width) <= closed {
-		w.late++
+	if closed := max(w.Closed, clock.Sub(mark, w.plan.Alignment.Lateness)); clock.Add(first, w.grid.width) <= closed {
+		w.Late++
 		if first = w.grid.first(closed); first > last {
 			return false
 		}
 	}
 	if len(state.panes) == 0 || first < state.start {
 		state.start = first
-		w.due.arm(state, clock.Add(first, w.grid.width))
+		w.due.Arm(state, clock.Add(first, w.grid.width))
 	}
 	w.retain(state, state.paneOf(first, last, len(values), &w.spare), at, values, row)
-	if at > w.latest && at <= now {
-		w.latest, w.arrived = at, w.running.total
-		if w.due.expired(clock.Sub(at, w.plan.Alignment.Lateness)) != nil {
-			w.nextProbe = w.earliestProbe
-		}
+	if at > w.Latest && at <= now {
+		w.Latest, w.arrived = at, w.Running
+		w.beyond = w.beyond || w.DueAt(clock.Sub(at, w.plan.Alignment.Lateness))
 	}
 	return true
 }
@@ -108,7 +106,7 @@ func (s *sparePanes) keep(p *pane) bool {
 }
 
 // closeAligned emits the earliest window of a branch, and forgets the rows for which it was the last one.
-func (w *windowProcessor) closeAligned(state *window, now int64) {
+func (w *Set) closeAligned(state *window, now int64) {
 	w.saved.change(state)
 	start, end := state.start, clock.Add(state.start, w.grid.width)
 	w.finish(state, state.covered(start, end), end, now)
@@ -127,7 +125,7 @@ func (w *windowProcessor) closeAligned(state *window, now int64) {
 	}
 	if len(state.panes) == 0 {
 		state.rewritten = true
-		w.due.disarm(state)
+		w.due.Disarm(state)
 		w.unpin(state)
 		return
 	}
@@ -139,7 +137,7 @@ func (w *windowProcessor) closeAligned(state *window, now int64) {
 		next = min(next, p.first)
 	}
 	state.start = max(next, w.grid.last(clock.Add(start, w.grid.step)))
-	w.due.arm(state, clock.Add(state.start, w.grid.width))
+	w.due.Arm(state, clock.Add(state.start, w.grid.width))
 }
 
 // covered returns the rows of the earliest window.

@@ -1,4 +1,4 @@
-package node
+package dedup
 
 import (
 	"cmp"
@@ -10,9 +10,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/generated/failure"
-	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/branch"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -31,7 +29,7 @@ type savedRecent struct {
 
 // settle ends the way of a reserved key's row. It reports whether the row's share was taken over, to wait until
 // the key is saved; those of its repetitions go the same way, or are given to the caller.
-func (k *recentKeys) settle(r *reservation, row int32, err error, share ack.Share) (taken bool, followers []ack.Share) {
+func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (taken bool, followers []ack.Share) {
 	at, known := slices.BinarySearch(r.rows, row)
 	if !known {
 		return false, nil
@@ -63,7 +61,7 @@ func (k *recentKeys) settle(r *reservation, row int32, err error, share ack.Shar
 
 // awaitSave lets the share of a repetition wait until the key of an entry is saved, and reports whether it
 // does. Otherwise a source whose save failed would be acknowledged for simply trying again.
-func (k *recentKeys) awaitSave(number uint64, share ack.Share) bool {
+func (k *Keys) awaitSave(number uint64, share ack.Share) bool {
 	durable := number < k.saved.next && len(k.saved.confirmed) == 0 && !k.saved.unwritten
 	if durable || !k.saved.kept || k.entry(number).open {
 		return false
@@ -79,8 +77,8 @@ var savedKeys = arrow.NewSchema([]arrow.Field{
 	{Name: "key", Type: arrow.ListOfNonNullable(arrow.PrimitiveTypes.Uint8)},
 }, nil)
 
-// saving lets sources wait until their keys are saved, or wait no more.
-func (k *recentKeys) saving(on bool) {
+// Saving lets sources wait until their keys are saved, or wait no more.
+func (k *Keys) Saving(on bool) {
 	k.mu.Lock()
 	waiting := k.saved.waiting
 	k.saved = savedRecent{kept: on}
@@ -90,8 +88,8 @@ func (k *recentKeys) saving(on bool) {
 	}
 }
 
-// capture returns the keys whose rows were forwarded for good since the previous call.
-func (k *recentKeys) capture(whole bool) nodestate.Changes {
+// Capture returns the keys whose rows were forwarded for good since the previous call.
+func (k *Keys) Capture(whole bool) nodestate.Changes {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	from := max(k.saved.next, k.oldest)
@@ -134,7 +132,7 @@ type capturedKeys struct {
 	over    bool // more text than one column holds
 }
 
-func (c *capturedKeys) add(from *recentKeys, entry *recentEntry) {
+func (c *capturedKeys) add(from *Keys, entry *recentEntry) {
 	if entry.removed || entry.open {
 		return
 	}
@@ -165,9 +163,8 @@ func (c *capturedKeys) table() (rows, none nodestate.Table, err error) {
 	return nodestate.Table{Schema: savedKeys, Columns: []arrow.Array{seen.NewArray(), keys.NewArray()}}, none, nil
 }
 
-// restoredKeys collects saved keys.
-type restoredKeys struct {
-	plan *revision.Deduplicator
+// Restoring collects saved keys.
+type Restoring struct {
 	list []restoredKey
 }
 
@@ -176,11 +173,13 @@ type restoredKey struct {
 	key  []byte
 }
 
-func (r *restoredKeys) shape() (nodestate.Shape, map[string]*arrow.Schema) {
+// Shape returns the columns of saved keys.
+func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
 	return nodestate.Shape{Rows: savedKeys}, nil
 }
 
-func (r *restoredKeys) add(from nodestate.Section) {
+// Add applies one section.
+func (r *Restoring) Add(from nodestate.Section) {
 	rows := from.Rows.Rows()
 	if rows == 0 {
 		return
@@ -193,10 +192,10 @@ func (r *restoredKeys) add(from nodestate.Section) {
 	}
 }
 
-// finish returns all saved keys, which outlive their branches. A key that was saved twice has expired in between.
-func (r *restoredKeys) finish(map[uint64]*branch.Key) keptTransform {
+// Keys returns all saved keys, which outlive their branches. A key that was saved twice has expired in between.
+func (r *Restoring) Keys() *Keys {
 	slices.SortStableFunc(r.list, func(a, b restoredKey) int { return cmp.Compare(a.seen, b.seen) })
-	k := newRecentKeys()
+	k := NewKeys()
 	last := make(map[string]int, len(r.list))
 	for i := range r.list {
 		last[string(r.list[i].key)] = i
@@ -206,5 +205,5 @@ func (r *restoredKeys) finish(map[uint64]*branch.Key) keptTransform {
 			k.insert(saved.key, saved.seen)
 		}
 	}
-	return keptKeys{r.plan, k}
+	return k
 }

@@ -1,4 +1,4 @@
-package node
+package correlate
 
 import (
 	"slices"
@@ -19,14 +19,14 @@ func TestWaitingAgainstList(t *testing.T) {
 		hash   uint64
 	}
 	rapid.Check(t, func(rt *rapid.T) {
-		var w waiting
+		var w Waiting
 		var want []row
 		next := int64(0)
 		numbers := func(places []int32) (list []int64) {
 			if len(places) == 0 {
 				return nil
 			}
-			columns, err := w.take(places)
+			columns, err := w.Take(places)
 			require.NoError(rt, err)
 			for i, place := range places {
 				list = append(list, columns[0].(*array.Int64).Value(i))
@@ -45,13 +45,11 @@ func TestWaitingAgainstList(t *testing.T) {
 			}
 			columns := []arrow.Array{amounts.NewArray()}
 			for i := range count { // one row at a time or all at once; since tells them apart
-				r := &rows{low: make([]int64, count), high: make([]int64, count)}
-				r.frame.Now = next
-				w.add(r, columns, []int32{int32(i)}, hashes, 0)
+				w.add(Arrivals{columns, make([]int64, count), make([]int64, count), hashes, next}, []int32{int32(i)}, 0)
 				next++
 			}
 			ends := rapid.IntRange(0, 4).Draw(rt, "ends")
-			places := w.alive(nil)
+			places := w.Alive(nil)
 			kept := want[:0:0]
 			for i, place := range places {
 				if int(want[i].number)*7%4 < ends {
@@ -62,7 +60,7 @@ func TestWaitingAgainstList(t *testing.T) {
 			}
 			want = kept
 			if w.compact(); rapid.IntRange(0, 5).Draw(rt, "flat") == 0 {
-				require.NoError(rt, w.flatten())
+				require.NoError(rt, w.Flatten())
 				require.Len(rt, w.rows, len(want))
 			}
 			require.LessOrEqual(rt, len(w.rows), 2*len(want)+waitingSlack)
@@ -76,9 +74,9 @@ func TestWaitingAgainstList(t *testing.T) {
 				all = append(all, waits.number)
 				byHash[waits.hash] = append(byHash[waits.hash], waits.number)
 			}
-			require.Equal(rt, all, numbers(w.alive(nil)))
+			require.Equal(rt, all, numbers(w.Alive(nil)))
 			slices.Reverse(all)
-			backwards := w.alive(nil)
+			backwards := w.Alive(nil)
 			slices.Reverse(backwards)
 			require.Equal(rt, all, numbers(backwards))
 			for hash := range distinct {

@@ -1,4 +1,4 @@
-package node
+package window
 
 import (
 	"cmp"
@@ -12,14 +12,16 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/timers"
 )
 
 // window is the state of one concrete branch.
 type window struct {
-	// timer is the end of the earliest ALIGNED window, and otherwise the running time at which silence closes the window.
-	timer
+	// Timer is the end of the earliest ALIGNED window, and otherwise the running time at which silence closes the window.
+	timers.Timer
 	key   *branch.Key
 	start int64 // of the earliest open window; only late rows are older
 	// pane holds the rows of a window that starts at its first row. ALIGNED windows use panes, by last and first.
@@ -63,12 +65,12 @@ func newWindow(key *branch.Key, arguments int) *window {
 }
 
 // size returns what the branch retains.
-func (w *window) size() Size {
-	size := Size{Windows: min(w.rows(), 1) + len(w.panes), Rows: w.rows(), Bytes: w.bytes}
+func (w *window) size() (open, rows int, bytes int64) {
+	rows, bytes = w.rows(), w.bytes
 	for _, p := range w.panes {
-		size.Rows, size.Bytes = size.Rows+p.rows(), size.Bytes+p.bytes
+		rows, bytes = rows+p.rows(), bytes+p.bytes
 	}
-	return size
+	return min(w.rows(), 1) + len(w.panes), rows, bytes
 }
 
 func (p *pane) rows() int { return len(p.times) }
@@ -100,7 +102,7 @@ func (p *pane) leave(leaving int) {
 
 // keep forgets all but the given rows, and puts them in that order.
 func (p *pane) keep(rows []int32) {
-	p.times, p.bytes = take(p.times, rows), 8*int64(len(rows))
+	p.times, p.bytes = batch.Pick(p.times, rows), 8*int64(len(rows))
 	for i := range p.values {
 		p.values[i].keep(rows)
 		p.bytes += p.values[i].size()
@@ -267,7 +269,7 @@ func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failu
 	s := &p.values[plan.Argument]
 	switch plan.Aggregate {
 	case revision.AggregateCount:
-		appendValue(to, plan.Type.Kind, int64(len(p.times)))
+		branch.AppendValue(to, plan.Type.Kind, int64(len(p.times)))
 		return nil
 	case revision.AggregateSum:
 		return s.sum(plan.Type.Kind, to)
@@ -276,7 +278,7 @@ func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failu
 	case revision.AggregateStddev:
 		return appendFinite(to, "STDDEV", s.deviation(len(p.times)))
 	case revision.AggregateCountDistinct:
-		appendValue(to, plan.Type.Kind, int64(s.distinct()))
+		branch.AppendValue(to, plan.Type.Kind, int64(s.distinct()))
 		return nil
 	}
 	var at int
@@ -293,7 +295,7 @@ func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failu
 	if s.lists != nil {
 		out.lists = append(out.lists, s.lists[at])
 	} else {
-		appendValue(to, plan.Type.Kind, s.at(at, plan.Type.Kind))
+		branch.AppendValue(to, plan.Type.Kind, s.at(at, plan.Type.Kind))
 	}
 	return nil
 }
@@ -356,7 +358,7 @@ func (s *series) sum(kind datatype.Kind, to array.Builder) failure.Failure {
 		if high != low>>63 || !fitsSigned(low, kind) {
 			return overflowed(to, kind)
 		}
-		appendValue(to, kind, low)
+		branch.AppendValue(to, kind, low)
 	case s.naturals != nil:
 		var total uint64
 		for _, v := range s.naturals {
@@ -368,7 +370,7 @@ func (s *series) sum(kind datatype.Kind, to array.Builder) failure.Failure {
 		if !fitsUnsigned(total, kind) {
 			return overflowed(to, kind)
 		}
-		appendValue(to, kind, total)
+		branch.AppendValue(to, kind, total)
 	default:
 		total := sumReals(s.reals)
 		if kind == datatype.KindF32 {
@@ -378,7 +380,7 @@ func (s *series) sum(kind datatype.Kind, to array.Builder) failure.Failure {
 			to.AppendNull()
 			return &failure.InvalidArgument{Operation: "SUM", Reason: "the result is not finite"}
 		}
-		appendValue(to, kind, total)
+		branch.AppendValue(to, kind, total)
 	}
 	return nil
 }

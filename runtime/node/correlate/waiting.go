@@ -1,4 +1,4 @@
-package node
+package correlate
 
 import (
 	"slices"
@@ -9,21 +9,22 @@ import (
 
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/timers"
 )
 
-// waiting are the rows of one side and branch that wait for a partner, in the order of their arrival. A
-// row is known by its place in that order, which it keeps until compact or flatten. Rows that ended stay
+// Waiting are the rows of one side and branch that wait for a partner, in the order of their arrival. A
+// row is known by its place in that order, which it keeps until compact or Flatten. Rows that ended stay
 // until they are as many as those that wait, so that what a batch costs does not depend on how many wait.
-type waiting struct {
-	timer  // the end of the oldest row
-	key    *branch.Key
-	side   int
-	rows   []waitingRow
-	oldest int // those before have ended
-	live   int // rows that have not
-	parts  []waitingPart
-	index  hashIndex // of the rows by the hashes of their keys; empty without keys
-	bytes  int64     // as they are counted
+type Waiting struct {
+	timers.Timer // the end of the oldest row
+	Key          *branch.Key
+	Side         int
+	rows         []waitingRow
+	oldest       int // those before have ended
+	live         int // rows that have not
+	parts        []waitingPart
+	index        hashIndex // of the rows by the hashes of their keys; empty without keys
+	bytes        int64     // as they are counted
 	// pinned tells that some row was taken over from its source.
 	pinned, unsaved bool
 }
@@ -49,18 +50,26 @@ func newPart(first, rows int, columns []arrow.Array) waitingPart {
 	return waitingPart{first: first, rows: rows, columns: columns, bytes: columnar.Bytes(columns), widest: columnar.Widest(columns)}
 }
 
-// add lets rows of a frame wait; their serials follow the given one.
-func (w *waiting) add(r *rows, columns []arrow.Array, selected []int32, hashes []uint64, serial int64) {
-	w.append(newPart(len(w.rows), len(selected), columnar.TakeAll(columns, selected)))
+// Arrivals are the rows of a batch. Hashes are those of their keys; nil without keys.
+type Arrivals struct {
+	Columns   []arrow.Array
+	Low, High []int64
+	Hashes    []uint64
+	Now       int64
+}
+
+// add lets the selected rows wait; their serials follow the given one.
+func (w *Waiting) add(r Arrivals, selected []int32, serial int64) {
+	w.append(newPart(len(w.rows), len(selected), columnar.TakeAll(r.Columns, selected)))
 	for _, row := range selected {
 		serial++
-		made := waitingRow{low: r.low[row], high: r.high[row], since: r.frame.Now, serial: serial}
-		if hashes != nil {
-			made.hash = hashes[row]
+		made := waitingRow{low: r.Low[row], high: r.High[row], since: r.Now, serial: serial}
+		if r.Hashes != nil {
+			made.hash = r.Hashes[row]
 		}
 		w.rows = append(w.rows, made)
 		w.live++
-		if hashes != nil {
+		if r.Hashes != nil {
 			w.index.add(w.rows, len(w.rows)-1)
 		}
 	}
@@ -68,7 +77,7 @@ func (w *waiting) add(r *rows, columns []arrow.Array, selected []int32, hashes [
 
 // append adds a part, joined with those before it that are no larger than what follows them: there are
 // few parts, and a row is copied few times.
-func (w *waiting) append(part waitingPart) {
+func (w *Waiting) append(part waitingPart) {
 	joined, rows := len(w.parts), part.rows
 	for joined > 0 && w.parts[joined-1].rows <= rows {
 		joined--
@@ -80,7 +89,7 @@ func (w *waiting) append(part waitingPart) {
 
 // join makes one part of those from a number on. They stay when it fails, as it does for text beyond what
 // one column can hold.
-func (w *waiting) join(from int) error {
+func (w *Waiting) join(from int) error {
 	parts := w.parts[from:]
 	if len(parts) < 2 {
 		return nil
@@ -106,8 +115,8 @@ func (w *waiting) join(from int) error {
 	return nil
 }
 
-// take gathers rows as columns, in the given order.
-func (w *waiting) take(rows []int32) ([]arrow.Array, error) {
+// Take gathers rows as columns, in the given order.
+func (w *Waiting) Take(rows []int32) ([]arrow.Array, error) {
 	if len(w.parts) == 1 {
 		return columnar.TakeAll(w.parts[0].columns, rows), nil
 	}
@@ -144,8 +153,8 @@ func (w *waiting) take(rows []int32) ([]arrow.Array, error) {
 	return columns, nil
 }
 
-// widest returns an upper bound of the bytes of a row.
-func (w *waiting) widest() (bytes int) {
+// Widest returns an upper bound of the bytes of a row.
+func (w *Waiting) Widest() (bytes int) {
 	for i := range w.parts {
 		bytes = max(bytes, w.parts[i].widest)
 	}
@@ -153,7 +162,7 @@ func (w *waiting) widest() (bytes int) {
 }
 
 // end marks a row as one that does not wait any more.
-func (w *waiting) end(row int32) {
+func (w *Waiting) end(row int32) {
 	w.rows[row].ended = true
 	w.live--
 	for w.oldest < len(w.rows) && w.rows[w.oldest].ended {
@@ -165,7 +174,7 @@ func (w *waiting) end(row int32) {
 const waitingSlack = 256
 
 // compact forgets the rows that ended, once they are many.
-func (w *waiting) compact() {
+func (w *Waiting) compact() {
 	switch ended := len(w.rows) - w.live; {
 	case w.live == 0:
 		w.rows, w.oldest, w.parts, w.index = nil, 0, nil, hashIndex{}
@@ -175,7 +184,7 @@ func (w *waiting) compact() {
 }
 
 // forget forgets the rows that ended.
-func (w *waiting) forget() {
+func (w *Waiting) forget() {
 	kept := make([]waitingRow, 0, w.live+w.live/4)
 	parts := w.parts[:0]
 	for _, part := range w.parts {
@@ -198,8 +207,8 @@ func (w *waiting) forget() {
 	}
 }
 
-// flatten makes one part of the rows that wait, so that their places are those in its columns; see join.
-func (w *waiting) flatten() error {
+// Flatten makes one part of the rows that wait, so that their places are those in its columns; see join.
+func (w *Waiting) Flatten() error {
 	if w.live < len(w.rows) {
 		w.forget()
 	}
@@ -207,7 +216,7 @@ func (w *waiting) flatten() error {
 }
 
 // size is the memory of the rows in bytes.
-func (w *waiting) size() int64 {
+func (w *Waiting) size() int64 {
 	bytes := int64(len(w.rows))*int64(unsafe.Sizeof(waitingRow{})) + int64(len(w.index.slots))*int64(unsafe.Sizeof(hashSlot{}))
 	for i := range w.parts {
 		bytes += w.parts[i].bytes
@@ -215,104 +224,8 @@ func (w *waiting) size() int64 {
 	return bytes
 }
 
-// hashIndex is an open-addressing table of the hashes of waiting rows. The rows of one hash are a chain
-// in the order of their arrival. Ended rows are removed lazily, during lookups.
-type hashIndex struct {
-	slots []hashSlot // a power of two
-	used  int
-}
-
-// hashSlot has the first and the last row of a chain, counted from 1. A free slot has zeros, and that of
-// a chain without rows a negative first.
-type hashSlot struct {
-	hash        uint64
-	first, last int32
-}
-
-// find returns the slot of a hash, or the free one where it belongs. Some slot is always free.
-func (x *hashIndex) find(hash uint64) *hashSlot {
-	mask := uint64(len(x.slots) - 1)
-	for place := hash & mask; ; place = (place + 1) & mask {
-		if slot := &x.slots[place]; slot.first == 0 || slot.hash == hash {
-			return slot
-		}
-	}
-}
-
-// add puts the last of the rows into the index.
-func (x *hashIndex) add(rows []waitingRow, row int) {
-	if (x.used+1)*4 > len(x.slots)*3 {
-		x.rebuild(rows)
-		return
-	}
-	x.link(rows, row)
-}
-
-func (x *hashIndex) link(rows []waitingRow, row int) {
-	place := int32(row) + 1
-	rows[row].next = 0
-	slot := x.find(rows[row].hash)
-	switch {
-	case slot.first > 0:
-		rows[slot.last-1].next = place
-	case slot.first == 0:
-		x.used++
-		fallthrough
-	default:
-		slot.hash, slot.first = rows[row].hash, place
-	}
-	slot.last = place
-}
-
-// rebuild indexes the rows that wait, with room for as many again.
-func (x *hashIndex) rebuild(rows []waitingRow) {
-	live := 0
-	for i := range rows {
-		if !rows[i].ended {
-			live++
-		}
-	}
-	size := smallestIndex
-	for size*3 < live*8 {
-		size *= 2
-	}
-	*x = hashIndex{slots: make([]hashSlot, size)}
-	for i := range rows {
-		if !rows[i].ended {
-			x.link(rows, i)
-		}
-	}
-}
-
-// appendRows appends the rows of a hash that wait, in the order of their arrival.
-func (x *hashIndex) appendRows(list []int32, rows []waitingRow, hash uint64) []int32 {
-	if len(x.slots) == 0 {
-		return list
-	}
-	slot := x.find(hash)
-	before := int32(0)
-	for place := max(slot.first, 0); place > 0; place = rows[place-1].next {
-		next := rows[place-1].next
-		switch {
-		case !rows[place-1].ended:
-			list, before = append(list, place-1), place
-			continue
-		case before > 0:
-			rows[before-1].next = next
-		case next > 0:
-			slot.first = next
-		default:
-			slot.first = -1
-		}
-		if next == 0 {
-			slot.last = before
-		}
-	}
-	return list
-}
-
-// alive appends the rows that wait.
-func (w *waiting) alive(list []int32) []int32 {
+// Alive appends the rows that wait.
+func (w *Waiting) Alive(list []int32) []int32 {
 	list = slices.Grow(list, w.live)
 	for row := w.oldest; row < len(w.rows); row++ {
 		if !w.rows[row].ended {
@@ -320,4 +233,26 @@ func (w *waiting) alive(list []int32) []int32 {
 		}
 	}
 	return list
+}
+
+// Len returns the number of rows that wait.
+func (w *Waiting) Len() int { return w.live }
+
+// Ended reports whether a row waits no more.
+func (w *Waiting) Ended(row int32) bool { return w.rows[row].ended }
+
+// Times returns the bounds of the event times of a row.
+func (w *Waiting) Times(row int32) (low, high int64) { return w.rows[row].low, w.rows[row].high }
+
+// WithHash appends the rows that wait with a hash, in the order of their arrival.
+func (w *Waiting) WithHash(list []int32, hash uint64) []int32 {
+	return w.index.appendRows(list, w.rows, hash)
+}
+
+// TakeAscending is Take for rows in the order of their arrival. It copies nothing when they are all.
+func (w *Waiting) TakeAscending(rows []int32) ([]arrow.Array, error) {
+	if len(rows) == len(w.rows) && len(w.parts) == 1 {
+		return w.parts[0].columns, nil
+	}
+	return w.Take(rows)
 }

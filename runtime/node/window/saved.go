@@ -1,4 +1,4 @@
-package node
+package window
 
 import (
 	"maps"
@@ -10,12 +10,13 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/store/nodestate"
 )
 
-// savedWindows is what a window processor knows of its saved form: for every branch incarnation the
+// savedWindows is what a set knows of its saved form: for every branch incarnation the
 // rows of its open window and the values that left it and still count.
 // A write adds the rows that came since the last one. Those of closed ALIGNED windows are left out on restore.
 type savedWindows struct {
@@ -100,8 +101,6 @@ func seriesType(t datatype.Type) arrow.DataType {
 		return arrow.PrimitiveTypes.Uint64
 	case datatype.KindF32, datatype.KindF64:
 		return arrow.PrimitiveTypes.Float64
-	case datatype.KindString, datatype.KindArray, datatype.KindVec:
-		return columnar.ArrowType(t)
 	}
 	return columnar.ArrowType(t)
 }
@@ -115,10 +114,14 @@ type capturedWindows struct {
 	branches     []int64
 }
 
-func (w *windowProcessor) savedPart() savedTransform { return w }
-func (w *windowProcessor) saving(bool)               {}
+// Saving does nothing: no source waits for the windows alone.
+func (*Set) Saving(bool) {}
 
-func (w *windowProcessor) capture(whole bool) nodestate.Changes {
+// Stop tells that Running changes no more, so that the next capture saves it.
+func (w *Set) Stop() { w.saved.stopped = true }
+
+// Capture returns what changed since the previous call, or everything.
+func (w *Set) Capture(whole bool) nodestate.Changes {
 	saved := &w.saved
 	changes := nodestate.Changes{Live: w.rows + 2*len(w.windows), Gone: saved.gone}
 	if whole {
@@ -137,11 +140,11 @@ func (w *windowProcessor) capture(whole bool) nodestate.Changes {
 		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return c.tables(windowShape(w.plan).Rows) }
 		changes.AddIntegers(branchesTable, savedBranches, c.branches)
 	}
-	silence := w.running.total - saved.running
+	silence := w.Running - saved.running
 	aged := w.rows > 0 && silence > 0 && (saved.stopped || silence >= w.plan.Width.Duration/16)
-	if w.plan.Width.Duration > 0 && (whole || aged || len(saved.fresh) > 0 || w.late != saved.late) {
-		changes.AddIntegers(clockTable, savedClock, []int64{w.running.total, w.closed, w.latest, w.arrived, int64(w.origin), w.late})
-		saved.running, saved.late = w.running.total, w.late
+	if w.plan.Width.Duration > 0 && (whole || aged || len(saved.fresh) > 0 || w.Late != saved.late) {
+		changes.AddIntegers(clockTable, savedClock, []int64{w.Running, w.Closed, w.Latest, w.arrived, int64(w.origin), w.Late})
+		saved.running, saved.late = w.Running, w.Late
 	}
 	if whole || saved.sources {
 		var cells []int64
@@ -170,7 +173,7 @@ func (c *capturedWindows) add(w *window, all bool) {
 		c.addRows(w, p, all)
 	}
 	if w.rows() > 0 || len(w.panes) > 0 {
-		c.branches = append(c.branches, int64(w.key.Life()), w.start, w.latest, w.arrived, flag(w.pinned))
+		c.branches = append(c.branches, int64(w.key.Life()), w.start, w.latest, w.arrived, nodestate.Flag(w.pinned))
 	}
 	w.unsaved, w.rewritten, w.grown = false, false, nil
 }
@@ -202,15 +205,15 @@ func (s *series) size() int64 {
 func (s *series) keep(rows []int32) {
 	switch {
 	case s.integers != nil:
-		s.integers = take(s.integers, rows)
+		s.integers = batch.Pick(s.integers, rows)
 	case s.naturals != nil:
-		s.naturals = take(s.naturals, rows)
+		s.naturals = batch.Pick(s.naturals, rows)
 	case s.reals != nil:
-		s.reals = take(s.reals, rows)
+		s.reals = batch.Pick(s.reals, rows)
 	case s.texts != nil:
-		s.texts = take(s.texts, rows)
+		s.texts = batch.Pick(s.texts, rows)
 	case s.lists != nil:
-		s.lists = take(s.lists, rows)
+		s.lists = batch.Pick(s.lists, rows)
 	}
 }
 
@@ -254,23 +257,24 @@ func (s *series) column(kind arrow.DataType) (arrow.Array, error) {
 	return to.NewArray(), nil
 }
 
-// restoredWindows collects saved windows by incarnation.
-type restoredWindows struct {
-	keptWindows
+// Restoring collects saved windows by incarnation.
+type Restoring struct {
+	set  *Set
 	list map[uint64]*window
 }
 
-func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restoredTransform {
-	states := newWindowStates()
-	states.meaning = windowMeaning(r.planned, plan)
-	return &restoredWindows{keptWindows: keptWindows{plan, states}, list: map[uint64]*window{}}
+// NewRestoring begins to restore the windows of a plan.
+func NewRestoring(plan *revision.WindowProcessor) *Restoring {
+	return &Restoring{set: NewSet(plan, 0), list: map[uint64]*window{}}
 }
 
-func (r *restoredWindows) shape() (nodestate.Shape, map[string]*arrow.Schema) {
-	return windowShape(r.plan), map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock, sourcesTable: savedSources}
+// Shape returns the columns of the rows and of the named tables.
+func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
+	return windowShape(r.set.plan), map[string]*arrow.Schema{branchesTable: savedBranches, clockTable: savedClock, sourcesTable: savedSources}
 }
 
-func (r *restoredWindows) add(from nodestate.Section) {
+// Add applies one section.
+func (r *Restoring) Add(from nodestate.Section) {
 	for _, incarnation := range from.Gone {
 		delete(r.list, incarnation)
 	}
@@ -292,22 +296,22 @@ func (r *restoredWindows) add(from nodestate.Section) {
 			}
 		case sourcesTable:
 			for row, name := range cell(0) {
-				r.sources[name] = cell(1)[row]
+				r.set.sources[name] = cell(1)[row]
 			}
 		case clockTable:
-			r.running.total, r.closed, r.latest, r.arrived = cell(0)[0], cell(1)[0], cell(2)[0], cell(3)[0]
-			r.origin, r.late = uint64(cell(4)[0]), cell(5)[0]
+			r.set.Running, r.set.Closed, r.set.Latest, r.set.arrived = cell(0)[0], cell(1)[0], cell(2)[0], cell(3)[0]
+			r.set.origin, r.set.Late = uint64(cell(4)[0]), cell(5)[0]
 		}
 	}
 }
 
 // addRows also finds the start and the latest time of a window of release 1, whose rows count as just arrived.
-func (r *restoredWindows) addRows(from nodestate.Table) {
-	incarnations, firsts := from.Columns[savedIncarnation].(*array.Uint64), savedArguments+len(r.plan.ArgumentTypes)
-	values, aligned := newArguments(from.Columns[savedArguments:firsts]), gridOf(r.plan)
+func (r *Restoring) addRows(from nodestate.Table) {
+	incarnations, firsts := from.Columns[savedIncarnation].(*array.Uint64), savedArguments+len(r.set.plan.ArgumentTypes)
+	values, aligned := newArguments(from.Columns[savedArguments:firsts]), gridOf(r.set.plan)
 	for row, at := range from.Integers(savedTime) {
 		w := r.window(incarnations.Value(row))
-		if r.plan.Alignment != nil {
+		if r.set.plan.Alignment != nil {
 			w.paneOf(from.Integers(firsts)[row], aligned.last(at), len(values), new(sparePanes)).append(at, values, row)
 			continue
 		}
@@ -318,46 +322,47 @@ func (r *restoredWindows) addRows(from nodestate.Table) {
 	}
 }
 
-func (r *restoredWindows) addDeparted(from nodestate.Table) {
+func (r *Restoring) addDeparted(from nodestate.Table) {
 	columns := from.Columns
 	incarnations, accumulators := columns[departedIncarnation].(*array.Uint64), columns[departedAccumulator].(*array.Uint32)
 	until, values := columns[departedUntil].(*array.Int64), columns[departedValue].(*array.Float64)
 	for row := range from.Rows() {
 		accumulator := int(accumulators.Value(row))
-		if accumulator >= len(r.plan.Accumulators) {
+		if accumulator >= len(r.set.plan.Accumulators) {
 			continue // of another plan, which the fingerprint excludes
 		}
 		w := r.window(incarnations.Value(row))
 		if w.departed == nil {
-			w.departed = make([]departures, len(r.plan.Accumulators))
+			w.departed = make([]departures, len(r.set.plan.Accumulators))
 		}
 		kept := &w.departed[accumulator]
 		kept.until, kept.values = append(kept.until, until.Value(row)), append(kept.values, values.Value(row))
 	}
 }
 
-func (r *restoredWindows) window(incarnation uint64) *window {
+func (r *Restoring) window(incarnation uint64) *window {
 	w := r.list[incarnation]
 	if w == nil {
-		w = newWindow(nil, len(r.plan.Arguments.Blocks))
+		w = newWindow(nil, len(r.set.plan.Arguments.Blocks))
 		r.list[incarnation] = w
 	}
 	return w
 }
 
-// finish returns the windows of branches that are still alive.
-func (r *restoredWindows) finish(live map[uint64]*branch.Key) keptTransform {
+// Finish returns the windows of branches that are still alive.
+func (r *Restoring) Finish(live map[uint64]*branch.Key) *Set {
 	for incarnation, w := range r.list {
 		key, alive := live[incarnation]
 		if !alive {
 			continue
 		}
-		size := w.size()
-		w.key, r.windows[key] = key, w
-		if r.rows, r.bytes = r.rows+size.Rows, r.bytes+size.Bytes; w.pinned {
+		_, rows, bytes := w.size()
+		w.key, r.set.windows[key] = key, w
+		r.set.rows, r.set.bytes = r.set.rows+rows, r.set.bytes+bytes
+		if w.pinned {
 			key.Pin()
-			r.pins++
+			r.set.pins++
 		}
 	}
-	return &r.keptWindows
+	return r.set
 }

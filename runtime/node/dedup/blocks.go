@@ -1,4 +1,4 @@
-package node
+package dedup
 
 // blocks is a queue of values in blocks of 1<<bits. Values are numbered from the first one ever; a
 // block goes once all its values were released.

@@ -1,4 +1,4 @@
-package node
+package dedup
 
 import (
 	"bytes"
@@ -13,11 +13,11 @@ import (
 	"nervix/runtime/branch"
 )
 
-// recentKeys remembers keys with the time at which they were first seen, oldest first. Because a
+// Keys remembers keys with the time at which they were first seen, oldest first. Because a
 // repetition never refreshes a key, expiry order is insertion order: the keys form a queue with an
 // open-addressing index over it. The queue lies in blocks, so that it grows without being copied and
 // shrinks from its old end; nothing is allocated per key.
-type recentKeys struct {
+type Keys struct {
 	// mu is held by users: failed rows take their key back from other goroutines. It goes with the
 	// keys to the next task, because rows of the previous one may still fail then.
 	mu sync.Mutex
@@ -29,13 +29,14 @@ type recentKeys struct {
 	index        []uint64 // open-addressing table of slots; see slotOf
 	live         int
 	// reserved are the batches of rows on their way that sources await, in the order of their entries.
-	reserved []*reservation
+	reserved []*Reservation
 	saved    savedRecent
 	urge     func() // asks for a write
+	scratch  []byte
 }
 
-// reservation are consecutive entries for the ascending rows of a batch.
-type reservation struct {
+// Reservation are consecutive entries for the ascending rows of a batch.
+type Reservation struct {
 	first uint64
 	rows  []int32
 	acks  ack.Set // of the batch
@@ -64,22 +65,30 @@ const (
 	slotMask = 1<<slotBits - 1
 )
 
-func newRecentKeys() *recentKeys {
-	return &recentKeys{
+// NewKeys returns an empty history.
+func NewKeys() *Keys {
+	return &Keys{
 		index: make([]uint64, smallestIndex), entries: blocks[recentEntry]{bits: entryBits}, text: blocks[byte]{bits: textBits},
 		urge: func() {},
 	}
 }
 
-// size is the memory of the history in bytes.
-func (k *recentKeys) size() int64 {
+// Urge sets what asks for a write.
+func (k *Keys) Urge(urge func()) {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.urge = urge
+}
+
+// Size is the memory of the history in bytes.
+func (k *Keys) Size() int64 {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	return int64(k.entries.room)*int64(unsafe.Sizeof(recentEntry{})) + int64(k.text.room) + 8*int64(len(k.index))
 }
 
 // prefix starts a key with its branch.
-func (k *recentKeys) prefix(buffer []byte, key *branch.Key) []byte {
+func (k *Keys) prefix(buffer []byte, key *branch.Key) []byte {
 	if key == nil {
 		return append(buffer, 0)
 	}
@@ -87,7 +96,7 @@ func (k *recentKeys) prefix(buffer []byte, key *branch.Key) []byte {
 }
 
 // insert remembers a key unless it is known, and returns the number of its entry.
-func (k *recentKeys) insert(key []byte, now int64) (uint64, bool) {
+func (k *Keys) insert(key []byte, now int64) (uint64, bool) {
 	if (k.live+1)*4 > len(k.index)*3 {
 		k.rehash(len(k.index) * 2)
 	}
@@ -114,10 +123,10 @@ func (k *recentKeys) insert(key []byte, now int64) (uint64, bool) {
 
 func slotOf(hash, number uint64) uint64 { return hash&^slotMask | number + 1 }
 
-func (k *recentKeys) entry(number uint64) *recentEntry { return k.entries.at(number) }
+func (k *Keys) entry(number uint64) *recentEntry { return k.entries.at(number) }
 
 // write appends the bytes of a key, which lie in one block, and gives their place.
-func (k *recentKeys) write(key []byte) uint64 {
+func (k *Keys) write(key []byte) uint64 {
 	if room := k.text.left(k.textAt); room < len(key) {
 		k.textAt = k.text.open(k.textAt, len(key))
 	}
@@ -127,12 +136,12 @@ func (k *recentKeys) write(key []byte) uint64 {
 	return start
 }
 
-func (k *recentKeys) key(entry *recentEntry) []byte {
+func (k *Keys) key(entry *recentEntry) []byte {
 	return k.text.from(entry.offset)[:entry.length]
 }
 
 // remove forgets one entry; numbers that have expired are ignored.
-func (k *recentKeys) remove(number uint64) {
+func (k *Keys) remove(number uint64) {
 	if k.lives(number) {
 		// The slot stays occupied until the entry expires, so that probing passes over it.
 		k.entry(number).removed = true
@@ -140,8 +149,8 @@ func (k *recentKeys) remove(number uint64) {
 }
 
 // reserve marks the latest entries as those of rows on their way.
-func (k *recentKeys) reserve(rows []int32, acks ack.Set) *reservation {
-	r := &reservation{first: k.next - uint64(len(rows)), rows: rows, acks: acks, open: len(rows)}
+func (k *Keys) reserve(rows []int32, acks ack.Set) *Reservation {
+	r := &Reservation{first: k.next - uint64(len(rows)), rows: rows, acks: acks, open: len(rows)}
 	for number := r.first; number < k.next; number++ {
 		k.entry(number).open = true
 	}
@@ -151,11 +160,11 @@ func (k *recentKeys) reserve(rows []int32, acks ack.Set) *reservation {
 
 // find returns the reservation of an entry and the place of its row there; nil when its row is not on its way,
 // nobody awaits it, or it is reserved only by the batch in process.
-func (k *recentKeys) find(number uint64) (r *reservation, at int) {
+func (k *Keys) find(number uint64) (r *Reservation, at int) {
 	if !k.lives(number) || !k.entry(number).open {
 		return nil, 0
 	}
-	index, exact := slices.BinarySearchFunc(k.reserved, number, func(r *reservation, number uint64) int { return cmp.Compare(r.first, number) })
+	index, exact := slices.BinarySearchFunc(k.reserved, number, func(r *Reservation, number uint64) int { return cmp.Compare(r.first, number) })
 	if !exact {
 		index--
 	}
@@ -168,7 +177,7 @@ func (k *recentKeys) find(number uint64) (r *reservation, at int) {
 
 // abandoned reports whether an entry belongs to a row on its way that nobody waits for any more: its
 // record and all repetitions have failed elsewhere, and are redelivered.
-func (k *recentKeys) abandoned(number uint64) bool {
+func (k *Keys) abandoned(number uint64) bool {
 	r, at := k.find(number)
 	if r == nil || !r.acks.Row(int(r.rows[at])).Abandoned() {
 		return false
@@ -178,7 +187,7 @@ func (k *recentKeys) abandoned(number uint64) bool {
 
 // follow lets the share of a repetition wait for the row of an entry, and reports whether it does. A row
 // that has arrived is not waited for, nor is one whose own record the share belongs to: that waits anyway.
-func (k *recentKeys) follow(number uint64, share ack.Share) bool {
+func (k *Keys) follow(number uint64, share ack.Share) bool {
 	r, at := k.find(number)
 	if r == nil || share.Within(r.acks.Row(int(r.rows[at]))) {
 		return false
@@ -191,19 +200,19 @@ func (k *recentKeys) follow(number uint64, share ack.Share) bool {
 }
 
 // release forgets a reservation once all of its rows have settled.
-func (k *recentKeys) release(r *reservation) {
+func (k *Keys) release(r *Reservation) {
 	if r.open--; r.open == 0 {
-		k.reserved = slices.DeleteFunc(k.reserved, func(other *reservation) bool { return other == r })
+		k.reserved = slices.DeleteFunc(k.reserved, func(other *Reservation) bool { return other == r })
 	}
 }
 
 // lives reports whether an entry has not expired.
-func (k *recentKeys) lives(number uint64) bool {
+func (k *Keys) lives(number uint64) bool {
 	return number >= k.oldest && number < k.next
 }
 
 // expire forgets the keys that were seen at the horizon or earlier.
-func (k *recentKeys) expire(horizon int64) {
+func (k *Keys) expire(horizon int64) {
 	before := k.oldest
 	for k.oldest < k.next && k.entry(k.oldest).seen <= horizon {
 		k.free(k.oldest)
@@ -223,7 +232,7 @@ func (k *recentKeys) expire(horizon int64) {
 }
 
 // shrink halves an index while less than an eighth of it is used; it grows again at three quarters.
-func (k *recentKeys) shrink() {
+func (k *Keys) shrink() {
 	size := len(k.index)
 	for size > keptIndex && k.live*8 < size {
 		size /= 2
@@ -233,8 +242,8 @@ func (k *recentKeys) shrink() {
 	}
 }
 
-// rewind clamps the times of the keys, after the domain clock was set back.
-func (k *recentKeys) rewind(now int64) {
+// Rewind clamps the times of the keys, after the domain clock was set back.
+func (k *Keys) Rewind(now int64) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for number := k.next; number > k.oldest && k.entry(number-1).seen > now; number-- {
@@ -243,7 +252,7 @@ func (k *recentKeys) rewind(now int64) {
 }
 
 // free empties the slot of an entry by shifting later entries of its probe run back.
-func (k *recentKeys) free(number uint64) {
+func (k *Keys) free(number uint64) {
 	mask := uint64(len(k.index) - 1)
 	at := k.entry(number).hash & mask
 	for k.index[at]&slotMask != number+1 {
@@ -259,7 +268,7 @@ func (k *recentKeys) free(number uint64) {
 	k.index[at] = 0
 }
 
-func (k *recentKeys) rehash(size int) {
+func (k *Keys) rehash(size int) {
 	k.index = make([]uint64, size)
 	mask := uint64(size - 1)
 	for number := k.oldest; number < k.next; number++ {

@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
+	"nervix/runtime/node/outbox"
 )
 
 func TestSavedResultHoldsAWideKeyOnce(t *testing.T) {
@@ -15,6 +16,6 @@ func TestSavedResultHoldsAWideKeyOnce(t *testing.T) {
 	wide, _ := d.batch(order{strings.Repeat("x", 1<<20), 1})
 	b := unpaired(d.task.env, 200)
 	b.Keys = wide.Keys
-	r := &result{count: b.Rows, out: d.task.outputs[0], rows: b}
-	require.Less(t, columnar.Bytes(r.saved().Columns), int64(8<<20))
+	r := &outbox.Result{Count: b.Rows, Route: d.task.outputs[0], Rows: b}
+	require.Less(t, columnar.Bytes(r.Saved().Columns), int64(8<<20))
 }

@@ -1,4 +1,4 @@
-package node
+package dedup
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 // The queue with its index agrees with a plain map at every step.
 func TestRecentKeysAgainstMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		recent := newRecentKeys()
+		recent := NewKeys()
 		recent.entries.bits, recent.text.bits = 2, 3 // many blocks, and keys larger than one
 		model := map[string]int64{}
 		numbers := map[string]uint64{}
@@ -48,7 +48,7 @@ func TestRecentKeysAgainstMap(t *testing.T) {
 // A history of constant length reuses its memory.
 func TestRecentKeysSteadyMemory(t *testing.T) {
 	const length, key = 20_000, 26
-	recent, next := newRecentKeys(), uint64(0)
+	recent, next := NewKeys(), uint64(0)
 	add := func(count int) {
 		for range count {
 			text := fmt.Appendf(nil, "%0*d", key, next)
@@ -68,7 +68,7 @@ func TestRecentKeysSteadyMemory(t *testing.T) {
 
 func TestIndexShrinksAfterABurst(t *testing.T) {
 	const burst, left = 100_000, 100
-	k := newRecentKeys()
+	k := NewKeys()
 	for i := range int64(burst) {
 		k.insert(fmt.Append(nil, i), i)
 	}

@@ -1,4 +1,4 @@
-package node
+package window
 
 import (
 	"math"
@@ -13,7 +13,7 @@ import (
 )
 
 // histograms is a window over one F64 argument with percentiles of ten buckets from 0 to 100.
-func histograms(delay int64, percents ...float64) *windowProcessor {
+func histograms(delay int64, percents ...float64) *Set {
 	plan := &revision.WindowProcessor{}
 	for _, percent := range percents {
 		plan.Accumulators = append(plan.Accumulators, revision.Accumulator{
@@ -21,7 +21,7 @@ func histograms(delay int64, percents ...float64) *windowProcessor {
 			Histogram: &revision.Histogram{Percent: percent, Buckets: 10, Minimum: 0, Maximum: 100, Delay: delay},
 		})
 	}
-	return newWindowProcessor(nil, plan, nil)
+	return NewSet(plan, 0)
 }
 
 func arrived(state *window, list ...float64) {
@@ -31,7 +31,7 @@ func arrived(state *window, list ...float64) {
 }
 
 // percentiles returns the values of all accumulators at a time of the window's clock.
-func percentiles(w *windowProcessor, state *window, clock int64) []float64 {
+func percentiles(w *Set, state *window, clock int64) []float64 {
 	var found []float64
 	for i := range w.plan.Accumulators {
 		out := &outcome{builder: array.NewFloat64Builder(memory.DefaultAllocator)}

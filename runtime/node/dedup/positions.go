@@ -1,12 +1,17 @@
-package node
+package dedup
 
 import (
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/runtime/ack"
 	"nervix/runtime/store/nodestate"
 )
 
-// positions are those of the rows that a state has taken over, until their source has committed them.
-type positions map[trackID]*track
+// Positions are those of the rows that a state has taken over, until their source has committed them.
+type Positions struct {
+	tracks map[trackID]*track
+	last   *track // that of the previous row of the batch
+}
 
 type trackID struct {
 	log  uint64
@@ -36,22 +41,28 @@ type track struct {
 	id   wordID
 }
 
-func (p positions) track(id trackID) *track {
-	if p[id] == nil {
-		p[id] = &track{trackID: id, words: map[wordID]*uint64{}}
+func (p *Positions) track(id trackID) *track {
+	if p.tracks == nil {
+		p.tracks = map[trackID]*track{}
 	}
-	return p[id]
+	if p.tracks[id] == nil {
+		p.tracks[id] = &track{trackID: id, words: map[wordID]*uint64{}}
+	}
+	return p.tracks[id]
 }
 
-// add remembers a position and reports whether it is new. last caches the track of the previous row.
-func (p positions) add(at ack.Position, last **track) bool {
+// BeginBatch makes the next Add look at what its source has committed.
+func (p *Positions) BeginBatch() { p.last = nil }
+
+// Add remembers a position and reports whether it is new.
+func (p *Positions) Add(at ack.Position) bool {
 	if at.Log == nil {
 		return true
 	}
-	t := *last
+	t := p.last
 	if t == nil || t.source != at.Log || t.path != at.Path || t.items != (at.Item != 0) {
 		t = p.track(trackID{at.Log.ID, at.Path, at.Item != 0})
-		t.source, *last = at.Log, t
+		t.source, p.last = at.Log, t
 		t.prune()
 	}
 	if at.Offset < t.floor {
@@ -108,9 +119,10 @@ var (
 	savedItems     = nodestate.IntegerSchema("log", "path", "floor", "offset", "bits", "word")
 )
 
-func (p positions) capture(changes *nodestate.Changes, whole bool) {
+// Capture adds the tracks that have changed, or all.
+func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 	var records, items []int64
-	for id, t := range p {
+	for id, t := range p.tracks {
 		switch t.prune(); {
 		case !t.changed && !whole:
 		case t.items:
@@ -120,7 +132,7 @@ func (p positions) capture(changes *nodestate.Changes, whole bool) {
 		}
 		changes.Live += 1 + len(t.words)
 		if t.changed = false; len(t.words) == 0 {
-			delete(p, id)
+			delete(p.tracks, id)
 		}
 	}
 	changes.AddIntegers(positionsTable, savedPositions, records)
@@ -140,7 +152,13 @@ func (t *track) appendRows(cells []int64) []int64 {
 	return cells
 }
 
-func (p positions) restore(from nodestate.Named) {
+// PositionsShape returns the columns of a table of positions; nil for any other table.
+func PositionsShape(name string) *arrow.Schema {
+	return map[string]*arrow.Schema{positionsTable: savedPositions, itemsTable: savedItems}[name]
+}
+
+// Restore applies such a table.
+func (p *Positions) Restore(from nodestate.Named) {
 	logs, paths, floors, indexes, bits := from.Integers(0), from.Integers(1), from.Integers(2), from.Integers(3), from.Integers(4)
 	for row := range logs {
 		t, id := p.track(trackID{uint64(logs[row]), uint32(paths[row]), from.Name == itemsTable}), wordID{index: indexes[row]}

@@ -1,9 +1,10 @@
-package node
+package window
 
 import (
 	"math"
 
 	"nervix/generated/revision"
+	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 )
 
@@ -45,7 +46,7 @@ func owners(list []revision.Accumulator) []int {
 }
 
 // depart keeps the values of the rows that leave the window now.
-func (w *windowProcessor) depart(state *window, rows *pane, leaving int, at int64) {
+func (w *Set) depart(state *window, rows *pane, leaving int, at int64) {
 	for i, owner := range w.owners {
 		if owner != i {
 			continue
@@ -64,7 +65,7 @@ func (w *windowProcessor) depart(state *window, rows *pane, leaving int, at int6
 }
 
 // percentile appends the midpoint of the bucket that holds the rank. There is at least one row.
-func (w *windowProcessor) percentile(state *window, rows *pane, index int, at int64, out *outcome) {
+func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *outcome) {
 	accumulator := &w.plan.Accumulators[index]
 	h := accumulator.Histogram
 	if uint64(cap(w.buckets)) < h.Buckets {
@@ -92,7 +93,7 @@ func (w *windowProcessor) percentile(state *window, rows *pane, index int, at in
 		}
 	}
 	middle := h.Minimum + (float64(found)+0.5)*bucketWidth(h)
-	appendValue(out.builder, accumulator.Type.Kind, min(max(middle, h.Minimum), h.Maximum))
+	branch.AppendValue(out.builder, accumulator.Type.Kind, min(max(middle, h.Minimum), h.Maximum))
 }
 
 // nearestRank returns the rank of a percentile among count values, from 0; halves round up. The last

@@ -1,10 +1,13 @@
-package node
+package window
 
 import (
+	"maps"
+	"math"
 	"slices"
 
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
+	"nervix/runtime/watermark"
 )
 
 // A window with a duration covers [start, start + width). Invariant: no retained row lies at or after that
@@ -70,4 +73,71 @@ func (w *window) leaving(step revision.WindowBound, full bool) int {
 		w.keep(rows)
 	}
 	return count
+}
+
+// Deadline returns the time, of the kind of Closed, at which the next window ends.
+func (w *Set) Deadline() (int64, bool) { return w.due.Next() }
+
+// DueAt reports whether a window ends at or before such a time.
+func (w *Set) DueAt(at int64) bool { return w.due.Expired(at) != nil }
+
+// CloseDue finishes the windows that are over, until most wait for Take.
+func (w *Set) CloseDue(now int64, most int) {
+	for state := w.due.Expired(w.Closed); state != nil && len(w.emitted.Low) < most; state = w.due.Expired(w.Closed) {
+		if w.plan.Alignment != nil {
+			w.closeAligned(state, now)
+		} else if due := state.silent(w.plan.Width); due > w.Closed {
+			w.due.Arm(state, due)
+		} else {
+			w.close(state, clock.Add(state.latest, w.Closed-state.arrived), now)
+			w.arm(state)
+		}
+	}
+}
+
+// OwnWatermark lets restored windows close as if their source had gone on idling.
+func (w *Set) OwnWatermark(now int64) int64 {
+	if w.Latest != watermark.None {
+		return min(now, clock.Add(w.Latest, w.Running-w.arrived))
+	}
+	if w.due.Expired(now) != nil {
+		return now // all rows were from the future
+	}
+	return watermark.None
+}
+
+// Earliest returns a time that no later emission is older than.
+func (w *Set) Earliest() int64 {
+	if w.plan.Alignment != nil {
+		if state := w.due.Expired(w.Closed); state != nil {
+			return state.start
+		}
+		if w.rows == 0 && w.Closed == watermark.None {
+			return math.MaxInt64 // like a source that has delivered nothing
+		}
+		return w.grid.first(w.Closed)
+	}
+	low := int64(math.MaxInt64)
+	for _, state := range w.windows {
+		low = min(low, state.lowest())
+	}
+	return low
+}
+
+// Source returns the latest time of one of several sources, by the hash of its name.
+func (w *Set) Source(name int64) (latest int64, known bool) {
+	latest, known = w.sources[name]
+	return latest, known
+}
+
+// SetSource remembers it.
+func (w *Set) SetSource(name, latest int64) {
+	if latest != watermark.None && latest != w.sources[name] {
+		w.sources[name], w.saved.sources = latest, true
+	}
+}
+
+// KeepSources forgets all others.
+func (w *Set) KeepSources(names []int64) {
+	maps.DeleteFunc(w.sources, func(name, _ int64) bool { return !slices.Contains(names, name) })
 }

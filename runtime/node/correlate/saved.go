@@ -1,0 +1,185 @@
+package correlate
+
+import (
+	"errors"
+	"slices"
+	"sort"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/revision"
+	"nervix/runtime/branch"
+	"nervix/runtime/columnar"
+	"nervix/runtime/program"
+	"nervix/runtime/store/nodestate"
+)
+
+// saved is what a set knows of its saved form: the rows of each side, and the serials of those that
+// have ended since they were saved.
+type saved struct {
+	kept   bool
+	serial int64 // later rows are not saved
+	fresh  []*Waiting
+	ended  []int64
+}
+
+const endedTable = "ended"
+
+var (
+	sideTables = [2]string{Left: "left", Right: "right"}
+	savedEnded = nodestate.IntegerSchema("serial")
+	// savedHead begins the columns of a side; those of its relays follow.
+	savedHead = nodestate.IntegerSchema("incarnation", "serial", "low", "high", "pinned")
+)
+
+func savedSide(schema *revision.Schema) *arrow.Schema {
+	return arrow.NewSchema(append(savedHead.Fields(), columnar.ArrowSchema(schema).Fields()...), nil)
+}
+
+// Saving does nothing: no source waits for the rows alone.
+func (*Set) Saving(bool) {}
+
+// Capture returns what changed since the previous call, or everything.
+func (s *Set) Capture(whole bool) nodestate.Changes {
+	last := s.saved
+	s.saved = saved{kept: true, serial: s.serial}
+	if whole {
+		last = saved{}
+		for _, sides := range s.branches {
+			last.fresh = append(last.fresh, sides[:]...)
+		}
+	}
+	changes := nodestate.Changes{Live: s.rows}
+	changes.AddIntegers(endedTable, savedEnded, last.ended)
+	var sides [2]capturedSide
+	for _, w := range last.fresh {
+		w.unsaved = false
+		sides[w.Side].add(w, last.serial)
+	}
+	for side := range sides {
+		if captured := &sides[side]; captured.cells != nil {
+			changes.Named = append(changes.Named, func() (nodestate.Named, error) {
+				table, err := captured.table(savedSide(s.schemas[side]))
+				return nodestate.Named{Name: sideTables[side], Table: table}, err
+			})
+		}
+	}
+	return changes
+}
+
+// capturedSide refers to rows of many branches. Their columns never change, and are copied beside the flow.
+type capturedSide struct {
+	cells []int64
+	parts []Waiting
+	rows  [][]int32
+}
+
+// add captures the waiting rows that came after a serial.
+func (s *capturedSide) add(w *Waiting, after int64) {
+	var rows []int32
+	for row := sort.Search(len(w.rows), func(i int) bool { return w.rows[i].serial > after }); row < len(w.rows); row++ {
+		if waits := &w.rows[row]; !waits.ended {
+			rows = append(rows, int32(row))
+			s.cells = append(s.cells, int64(w.Key.Life()), waits.serial, waits.low, waits.high, nodestate.Flag(w.pinned))
+		}
+	}
+	if rows != nil {
+		s.parts, s.rows = append(s.parts, Waiting{parts: slices.Clone(w.parts)}), append(s.rows, rows)
+	}
+}
+
+func (s *capturedSide) table(schema *arrow.Schema) (nodestate.Table, error) {
+	var all Waiting
+	for i := range s.parts {
+		columns, err := s.parts[i].Take(s.rows[i])
+		if err != nil {
+			return nodestate.Table{}, err
+		}
+		all.parts = append(all.parts, waitingPart{columns: columns})
+	}
+	err := all.join(0)
+	return nodestate.Table{Schema: schema, Columns: append(nodestate.IntegerColumns(savedHead.NumFields(), s.cells), all.parts[0].columns...)}, err
+}
+
+// Restoring collects saved rows. They wait again only once their keys are hashed, which takes a program.
+type Restoring struct {
+	shapes map[string]*arrow.Schema
+	tables []nodestate.Named
+	ended  map[int64]bool
+}
+
+// NewRestoring begins to restore rows that have the schemas of their sides.
+func NewRestoring(left, right *revision.Schema) *Restoring {
+	return &Restoring{ended: map[int64]bool{}, shapes: map[string]*arrow.Schema{
+		sideTables[Left]: savedSide(left), sideTables[Right]: savedSide(right), endedTable: savedEnded,
+	}}
+}
+
+// Shape returns the columns of the named tables.
+func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
+	return nodestate.Shape{}, r.shapes
+}
+
+// Add applies one section.
+func (r *Restoring) Add(from nodestate.Section) {
+	for _, table := range from.Named {
+		switch table.Name {
+		case sideTables[Left], sideTables[Right]:
+			r.tables = append(r.tables, table)
+		case endedTable:
+			for _, serial := range table.Integers(0) {
+				r.ended[serial] = true
+			}
+		}
+	}
+}
+
+// waiting lists the rows of a table that still wait, by branch.
+func (r *Restoring) waiting(table nodestate.Named, live map[uint64]*branch.Key) map[*branch.Key][]int32 {
+	found, serials := map[*branch.Key][]int32{}, table.Integers(1)
+	for row, incarnation := range table.Integers(0) {
+		if key, alive := live[uint64(incarnation)]; alive && !r.ended[serials[row]] {
+			found[key] = append(found[key], int32(row))
+		}
+	}
+	return found
+}
+
+// Size returns the rows of living branches, and the bytes of all.
+func (r *Restoring) Size(live map[uint64]*branch.Key) (count int, bytes int64) {
+	for _, table := range r.tables {
+		bytes += columnar.Bytes(table.Columns)
+		for _, rows := range r.waiting(table, live) {
+			count += len(rows)
+		}
+	}
+	return count, bytes
+}
+
+// Hash computes the hashes of the keys of some rows of a side. It returns program.ErrSplit when they are too large together.
+type Hash func(side, rows int, columns []arrow.Array) ([]uint64, error)
+
+// Into lets the rows of living branches wait in a set from now on. Their hashes are no part of the saved form. failed
+// learns of the rows that have none.
+func (r *Restoring) Into(s *Set, live map[uint64]*branch.Key, now int64, hash Hash, failed func(err error, rows int)) {
+	for tables := slices.Clone(r.tables); len(tables) > 0; {
+		table := tables[0]
+		tables = tables[1:]
+		side, columns := slices.Index(sideTables[:], table.Name), table.Columns[savedHead.NumFields():]
+		switch hashes, err := hash(side, table.Rows(), columns); {
+		case errors.Is(err, program.ErrSplit):
+			for i, selected := range (&program.Frame{Rows: table.Rows()}).Halves() {
+				half := table
+				half.Columns = columnar.TakeAll(table.Columns, selected)
+				tables = slices.Insert(tables, i, half)
+			}
+		case err != nil:
+			failed(err, table.Rows())
+		default:
+			rows, pinned := Arrivals{columns, table.Integers(2), table.Integers(3), hashes, now}, table.Integers(4)
+			for key, selected := range r.waiting(table, live) {
+				s.Wait(s.Sides(key)[side], rows, selected, pinned[selected[0]] != 0)
+			}
+		}
+	}
+}

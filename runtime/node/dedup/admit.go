@@ -1,0 +1,76 @@
+package dedup
+
+import (
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/clock"
+	"nervix/runtime/columnar"
+)
+
+// Rows are the selected rows of a batch. Values has read the key of each of them.
+type Rows struct {
+	Values    *columnar.RowKeys
+	Selection []int32
+	Count     int
+	Branches  batch.Keys
+}
+
+// Admit lists the rows whose key is new or older than maxTime, and remembers their keys. It takes the shares of the
+// repetitions that must wait out of acks.
+func (k *Keys) Admit(r Rows, acks *ack.Set, now, maxTime int64) (fresh []int32, reserved *Reservation) {
+	fresh = make([]int32, 0, r.Count)
+	var repeated []repetition
+	observed := acks.Tracked() && !acks.Unobserved()
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	k.expire(clock.Sub(now, maxTime))
+	for i := range r.Count {
+		row := batch.RowAt(r.Selection, i)
+		k.scratch = k.prefix(k.scratch[:0], r.Branches.Key(int(row)))
+		k.scratch = r.Values.Append(k.scratch, i)
+		id, inserted := k.insert(k.scratch, now)
+		if !inserted && k.abandoned(id) {
+			k.remove(id)
+			_, inserted = k.insert(k.scratch, now)
+		}
+		switch {
+		case inserted:
+			fresh = append(fresh, row)
+		case observed:
+			repeated = append(repeated, repetition{id, row})
+		}
+	}
+	if observed && len(fresh) > 0 {
+		reserved = k.reserve(fresh, *acks)
+	}
+	for _, repetition := range repeated {
+		if share := acks.Row(int(repetition.row)); k.follow(repetition.of, share) || k.awaitSave(repetition.of, share) {
+			acks.Remove(int(repetition.row))
+		}
+	}
+	return fresh, reserved
+}
+
+// repetition is a row whose key has an entry.
+type repetition struct {
+	of  uint64
+	row int32
+}
+
+// Guard takes the keys of rows that fail downstream back, so that their repetition by the source
+// is not suppressed. Those of rows that succeed are saved before their source hears of it: a key is
+// saved neither too early, which would suppress a repetition after a crash, nor too late.
+func (k *Keys) Guard(acks ack.Set, rows int, reserved *Reservation) ack.Set {
+	if reserved == nil {
+		return acks
+	}
+	return ack.Intercept(acks, rows, func(row int, err error, share ack.Share) {
+		taken, followers := k.settle(reserved, int32(row), err, share)
+		if !taken {
+			share.Resolve(err)
+		}
+		for _, follower := range followers {
+			follower.Resolve(err)
+		}
+	})
+}

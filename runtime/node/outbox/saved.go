@@ -1,0 +1,121 @@
+package outbox
+
+import (
+	"slices"
+	"sort"
+	"strings"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/runtime/columnar"
+	"nervix/runtime/store/nodestate"
+)
+
+// Tables of an outbox. That of a route is named by the prefix and the route.
+const (
+	outboxTable   = "outbox"
+	takenTable    = "taken"
+	ResultsPrefix = "results of "
+)
+
+var (
+	savedOutbox = nodestate.IntegerSchema("log", "next")
+	savedTaken  = nodestate.IntegerSchema("first", "end")
+	// ResultHead begins the columns of results. The branch key follows, then the row, then the tuple of a reorderer.
+	// Results keep their keys by value, because they outlive the eviction of their branches. A key may be wide,
+	// so the first rows of its columns hold each key once, and "branch" is the number of such a row.
+	ResultHead = nodestate.IntegerSchema("offset", "low", "high", "branch")
+)
+
+// Capture adds the changes of the outbox, and returns its committed offset once they are written.
+func (o *Outbox) Capture(changes *nodestate.Changes, whole bool) (committed int64) {
+	o.collect()
+	if whole {
+		o.saved, o.taken = 0, nil
+	}
+	if o.saved < o.next {
+		changes.AddIntegers(outboxTable, savedOutbox, []int64{int64(o.log.ID), o.next})
+	}
+	begun := len(changes.Named)
+	for at := o.open.Back(); at != nil && at.Value.(*Result).First >= o.saved; at = at.Prev() {
+		r := *at.Value.(*Result)
+		changes.Named = append(changes.Named, func() (nodestate.Named, error) { return r.Saved(), nil })
+	}
+	slices.Reverse(changes.Named[begun:])
+	changes.AddIntegers(takenTable, savedTaken, o.taken)
+	changes.Live += o.rows
+	o.saved, o.taken = o.next, nil
+	return o.oldest()
+}
+
+// oldest returns the offset of the first row that is stored.
+func (o *Outbox) oldest() int64 {
+	if first := o.open.Front(); first != nil {
+		return first.Value.(*Result).First
+	}
+	return o.next
+}
+
+// Commit tells state downstream that no row before an offset comes again. It is safe for concurrent use.
+func (o *Outbox) Commit(offset int64) { o.log.Committed.Store(offset) }
+
+// Saved returns the saved form of a result.
+func (r *Result) Saved() nodestate.Named {
+	if r.Route == nil {
+		return r.table
+	}
+	return r.Route.Table(r)
+}
+
+// Fits reports whether saved values can stand in a field.
+func Fits(saved, field arrow.Field) bool {
+	return saved.Name == field.Name && arrow.TypeEqual(saved.Type, field.Type) && (field.Nullable || !saved.Nullable)
+}
+
+// Restoring collects the saved tables of an outbox.
+type Restoring struct {
+	into    *Outbox
+	results []*Result // by offset; those that were taken have no table
+}
+
+// Restore begins to restore an empty outbox.
+func (o *Outbox) Restore() *Restoring { return &Restoring{into: o} }
+
+// Shape returns the columns of a table of an outbox; nil for any other table.
+func Shape(name string, found *arrow.Schema) *arrow.Schema {
+	head := ResultHead.Fields()
+	if strings.HasPrefix(name, ResultsPrefix) && found.NumFields() >= len(head) && slices.EqualFunc(found.Fields()[:len(head)], head, Fits) {
+		return found // the route checks the other columns
+	}
+	return map[string]*arrow.Schema{outboxTable: savedOutbox, takenTable: savedTaken}[name]
+}
+
+// Add applies a table, if it is one of an outbox.
+func (c *Restoring) Add(from nodestate.Named) {
+	switch {
+	case from.Name == outboxTable:
+		c.into.log.ID, c.into.next = uint64(from.Integers(0)[0]), from.Integers(1)[0]
+	case from.Name == takenTable:
+		for row, first := range from.Integers(0) {
+			at := sort.Search(len(c.results), func(i int) bool { return c.results[i].First >= first })
+			for end := from.Integers(1)[row]; at < len(c.results) && c.results[at].First < end; at++ {
+				c.results[at].table = nodestate.Named{}
+			}
+		}
+	case strings.HasPrefix(from.Name, ResultsPrefix):
+		c.results = append(c.results, &Result{
+			First: from.Integers(0)[0], Count: from.Rows(), bytes: columnar.Bytes(from.Columns), low: slices.Min(from.Integers(1)), table: from,
+		})
+	}
+}
+
+// Finish ends the restore. The results are due at once.
+func (c *Restoring) Finish() {
+	for _, r := range c.results {
+		if r.table.Rows() > 0 {
+			c.into.add(r)
+			c.into.again = append(c.into.again, r)
+		}
+	}
+	c.into.Commit(c.into.oldest())
+}

@@ -1,0 +1,181 @@
+package node
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
+	"nervix/runtime/columnar"
+	"nervix/runtime/node/outbox"
+	"nervix/runtime/store/nodestate"
+)
+
+// stage takes the output of a route during a change of the transform.
+func (t *Task) stage(out *output, chunk *batch.Batch) {
+	if t.owing {
+		t.owed += t.custody.outbox.Store(out, chunk, t.custody.want())
+	} else {
+		t.custody.outbox.Stage(out, chunk)
+	}
+}
+
+// release gives the routes what is durable or due again.
+func (t *Task) release(ctx context.Context) {
+	c := t.custody
+	if c == nil {
+		return
+	}
+	if !t.env.Saves {
+		c.skipWrite()
+	}
+	for first := true; ctx.Err() == nil; first = false {
+		c.mu.Lock()
+		next, found := c.outbox.Next(c.durable, first && !t.in(Frozen))
+		if next.Result != nil {
+			next.Rows = t.attempt(next.Result)
+			next.Route = next.Result.Route
+		}
+		c.mu.Unlock()
+		if !found {
+			return
+		}
+		if next.Rows != nil {
+			next.Route.(*output).add(ctx, next.Rows)
+		}
+	}
+}
+
+// attempt returns the rows of a result that are not taken yet, with new shares; nil when their route is gone.
+func (t *Task) attempt(r *outbox.Result) *batch.Batch {
+	c := t.custody
+	// A first publication revives no branch: it would evict another one for rows that may need none.
+	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, (*branch.Key).Evicted)
+	if stale && !t.reroute(r) {
+		t.discarded(r.Count, ack.ErrStopped)
+		c.outbox.Remove(r)
+		return nil
+	}
+	return c.outbox.Attempt(r, c.settled)
+}
+
+// untilAgain returns the time until results are published again.
+func (t *Task) untilAgain() (wait time.Duration, pending bool) {
+	c := t.custody
+	if c == nil || t.in(Frozen) {
+		return 0, false
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.outbox.UntilAgain()
+}
+
+// tupleField names the columns of a tuple; no field of a schema has this name.
+const tupleField = "(by)"
+
+// savedFields returns the columns of the route's results, without a tuple.
+func (o *output) savedFields() []arrow.Field {
+	fields := outbox.ResultHead.Fields()
+	if key := o.task.key; key != nil {
+		for _, field := range columnar.ArrowSchema(key).Fields() {
+			fields = append(fields, arrow.Field{Name: "(key) " + field.Name, Type: field.Type, Nullable: true})
+		}
+	}
+	return append(fields, o.target.Schema.Fields()...)
+}
+
+// Table implements outbox.Route.
+func (o *output) Table(r *outbox.Result) nodestate.Named {
+	cells := make([]int64, 0, outbox.ResultHead.NumFields()*r.Count)
+	distinct, branches := distinctOf(r.Rows.Keys.Row, r.Count)
+	for row := range r.Count {
+		cells = append(cells, r.First+int64(row), r.Rows.Low[row], r.Rows.High[row], int64(branches[row]))
+	}
+	fields, columns := o.savedFields(), nodestate.IntegerColumns(outbox.ResultHead.NumFields(), cells)
+	if key := o.task.key; key != nil {
+		for _, column := range branchColumns(key, batch.Keys{Table: r.Rows.Keys.Table, Row: distinct}, len(distinct)) {
+			// Arrays of one type join, and nulls add no bytes that could overflow.
+			padded, _ := columnar.Concat([]arrow.Array{column, columnar.Nulls(column.DataType(), r.Count-len(distinct))})
+			columns = append(columns, padded)
+		}
+	}
+	columns = append(columns, r.Rows.Columns...)
+	for _, column := range columns[len(fields):] {
+		fields = append(fields, arrow.Field{Name: tupleField, Type: column.DataType(), Nullable: true})
+	}
+	return nodestate.Named{Name: outbox.ResultsPrefix + o.name, Table: nodestate.Table{Schema: arrow.NewSchema(fields, nil), Columns: columns}}
+}
+
+// distinctOf returns the distinct ones of some small numbers, and the place of each number among them. No numbers
+// stand for count zeros.
+func distinctOf[N int32 | uint32](numbers []N, count int) (distinct []N, places []uint32) {
+	if places = make([]uint32, count); len(numbers) == 0 {
+		return make([]N, min(count, 1)), places
+	}
+	seen := make([]uint32, slices.Max(numbers)+1) // places from 1
+	for i, n := range numbers {
+		if seen[n] == 0 {
+			distinct = append(distinct, n)
+			seen[n] = uint32(len(distinct))
+		}
+		places[i] = seen[n] - 1
+	}
+	return distinct, places
+}
+
+// reroute binds a result to the route of the same name and shape in this task, and to living branches.
+func (t *Task) reroute(r *outbox.Result) bool {
+	table := r.Saved()
+	fields := slices.DeleteFunc(table.Schema.Fields(), func(field arrow.Field) bool { return field.Name == tupleField })
+	for out := range t.buffered() {
+		if outbox.ResultsPrefix+out.name != table.Name || !slices.EqualFunc(fields, out.savedFields(), outbox.Fits) {
+			continue
+		}
+		keys, row := outbox.ResultHead.NumFields(), len(fields)-out.target.Schema.NumFields()
+		rows := &batch.Batch{
+			Schema: out.target.Schema, Rows: r.Count, Low: table.Integers(1), High: table.Integers(2),
+			Columns: slices.Concat(table.Columns[row:len(fields)], out.tuples(table.Columns[len(fields):], r.Count)),
+		}
+		if t.branches != nil {
+			rows.Keys = t.revive(table.Columns[keys:row], table.Integers(3), r)
+		}
+		r.Bind(out, rows)
+		return true
+	}
+	return false
+}
+
+// revive returns the branches of a result. Only rows that are not taken yet bring theirs back to life: all of them
+// together may be more than MAX INSTANCES allows, and would evict each other for ever.
+func (t *Task) revive(columns []arrow.Array, branches []int64, r *outbox.Result) batch.Keys {
+	var wanted []int32
+	for _, row := range r.Left {
+		wanted = append(wanted, int32(branches[row]))
+	}
+	if r.Left == nil {
+		for _, number := range branches {
+			wanted = append(wanted, int32(number))
+		}
+	}
+	distinct, places := distinctOf(wanted, len(wanted))
+	table, index, evictions := t.branches.Assign(columnar.TakeAll(columns, distinct), len(distinct), t.env.Clock.Now())
+	if len(evictions) > 0 {
+		t.env.Evicted(evictions)
+	}
+	living, keys := batch.Keys{Table: table, Row: index}, make([]*branch.Key, r.Count)
+	for row := range keys {
+		if r.Left == nil {
+			keys[row] = living.Key(int(places[row]))
+		} else {
+			keys[row] = r.Rows.Keys.Key(row)
+		}
+	}
+	for i, row := range r.Left {
+		keys[row] = living.Key(int(places[i]))
+	}
+	return tableOf(keys)
+}
