@@ -15,6 +15,10 @@ import (
 // connectors binds every source and sink that spec/connector marks as running to its package.
 type connectors struct{ table *intake.Table }
 
+func newRegistry(table *intake.Table) connector.Registry {
+	return connector.NewRegistry(connectors{table})
+}
+
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
 func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }
 func (connectors) WebsocketsSource() connector.SourceOpener { return web.OpenSocket }

@@ -16,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"nervix/cmd/manpage"
+	"nervix/controlplane/server"
 	"nervix/generated/failure"
 	"nervix/generated/setting"
 )
@@ -122,14 +123,33 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 		stop()
 		os.Exit(insist(signals, settings.ShutdownTimeout+lastGrace))
 	}()
-	n, err := openNode(ctx, settings, newLogger(settings, log))
+	node, err := server.Open(ctx, server.Config{
+		Settings: settings, Version: version, Logger: newLogger(settings, log), Connectors: newRegistry, Fatal: exit,
+	})
 	if err != nil {
 		return err
 	}
 	if _, set := os.LookupEnv("GOMEMLIMIT"); !set {
-		debug.SetMemoryLimit(n.budget.Limit() / 10 * collectorTenths)
+		debug.SetMemoryLimit(node.MemoryLimit() / 10 * collectorTenths)
 	}
-	return n.run(ctx, out)
+	return node.Run(ctx, func(at server.Addresses) { greet(out, settings, at) })
+}
+
+// greet prints what to do next.
+func greet(out io.Writer, settings *setting.Server, at server.Addresses) {
+	fmt.Fprintf(out, "nervix-server %s: node '%s' is ready\n\n", version, settings.NodeID)
+	for _, line := range []struct{ format, address string }{
+		{"  sessions       %s\n", at.Sessions},
+		{"  HTTP endpoints http://%s\n", at.HTTP},
+		{"                 https://%s\n", at.HTTPS},
+		{"  observability  http://%s/metrics\n", at.Observability},
+		{"  interconnect   %s\n", at.Interconnect},
+	} {
+		if line.address != "" {
+			fmt.Fprintf(out, line.format, line.address)
+		}
+	}
+	fmt.Fprintf(out, "  store          %s\n\nNext: nervix-cli --address %s\n", settings.DBPath, at.Sessions)
 }
 
 // lastGrace is what an ordered stop has, past its deadline, to report the failure itself.

@@ -39,11 +39,13 @@ var guarded = []struct {
 	{"runtime/connector/connectortest", nil},
 	{"runtime/connector/table", []string{"runtime/connector/*"}},
 	{"runtime/connector/servertest", []string{"runtime/connector/*/*test"}},
+	// The server owns the listeners of the endpoints.
+	{"runtime/connector/intake", []string{"controlplane/server", "cmd", "tools"}},
 	// The engine reaches connectors through the registry, and no connector knows another.
 	{"runtime/connector/*", []string{"cmd", "tools"}},
 	// The client library and the server share only what has a package of its own.
 	{"controlplane/client", []string{"cmd/nervix-cli", "tools"}},
-	{"controlplane/resource", []string{"controlplane/resource/contentcheck", "controlplane/resource/distribution", "controlplane/frontend", "controlplane/inspect", "cmd/nervix-server", "tools"}},
+	{"controlplane/resource", []string{"controlplane/resource/contentcheck", "controlplane/resource/distribution", "controlplane/frontend", "controlplane/inspect", "controlplane/server", "tools"}},
 	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
 	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
 }

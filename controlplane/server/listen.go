@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"net"
@@ -41,16 +41,16 @@ func listen(at addresses) (*listeners, error) {
 
 // boundListeners fits the bounds of all listeners into the descriptors of the process. The session and
 // intake servers apply theirs themselves.
-func (n *node) boundListeners() {
-	c := &n.config
+func (s *Server) boundListeners() {
+	c := &s.config
 	if limit := descriptorLimit(); c.fitConnections(limit) {
-		n.log.Warn("the limit of open files lowers the bounds on connections; raise it with ulimit -n or LimitNOFILE", "files", limit,
+		s.log.Warn("the limit of open files lowers the bounds on connections; raise it with ulimit -n or LimitNOFILE", "files", limit,
 			"session-limit", c.sessions.Sessions, "session-login-limit", c.sessions.Strangers, "http-max-connections", c.intake.Connections)
 	}
-	if n.listeners.observability != nil {
+	if s.listeners.observability != nil {
 		// No connection counts as busy: its requests are short, and can be repeated.
-		n.listeners.observability = connlimit.Listen(n.listeners.observability, connlimit.Config{
-			Name: metric.ListenerObservability, Metrics: n.metrics, Places: connlimit.NewPlaces(c.observers),
+		s.listeners.observability = connlimit.Listen(s.listeners.observability, connlimit.Config{
+			Name: metric.ListenerObservability, Metrics: s.metrics, Places: connlimit.NewPlaces(c.observers),
 			Grace: observerGrace, WriteTimeout: observerTimeout,
 		})
 	}

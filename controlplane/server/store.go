@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -59,37 +59,37 @@ func (s store) directories() []string {
 
 // openStores opens the content of resources, the state machine's store, the log over it and the store
 // of node state. The databases share one block cache, and the first one that fails ends the process.
-func (n *node) openStores(ctx context.Context) (err error) {
-	s := n.config.store
-	n.announceStore()
-	n.makePrivate()
-	if n.resources, err = resource.Open(s.resources, s.limits, s.uploads); err != nil {
+func (s *Server) openStores(ctx context.Context) (err error) {
+	files := s.config.store
+	s.announceStore()
+	s.makePrivate()
+	if s.resources, err = resource.Open(files.resources, files.limits, files.uploads); err != nil {
 		return err
 	}
-	if n.attempts, err = crashloop.OpenAttempts(filepath.Join(s.root, attemptsName)); err != nil {
-		return database.Unavailable(s.root, err)
+	if s.attempts, err = crashloop.OpenAttempts(filepath.Join(files.root, attemptsName)); err != nil {
+		return database.Unavailable(files.root, err)
 	}
 	fatal := func(err error) {
-		n.attempts.Close() // A failing disk is not the fault of what runs.
-		exit(err)
+		s.attempts.Close() // A failing disk is not the fault of what runs.
+		s.program.Fatal(err)
 	}
-	env := &database.Environment{Cache: pebble.NewCache(s.cache), Logger: n.log, Fatal: fatal, Directories: &n.directories}
+	env := &database.Environment{Cache: pebble.NewCache(files.cache), Logger: s.log, Fatal: fatal, Directories: &s.directories}
 	// The databases hold the cache for as long as they are open.
 	defer env.Cache.Unref()
-	if n.state, err = state.OpenIn(nil, s.state, env); err != nil {
+	if s.state, err = state.OpenIn(nil, files.state, env); err != nil {
 		return err
 	}
-	if n.nodes, err = nodestate.Open(nil, s.nodes, env); err != nil {
+	if s.nodes, err = nodestate.Open(nil, files.nodes, env); err != nil {
 		return err
 	}
-	config := n.config.consensus
-	config.StateMachine, config.Environment, config.Events = n.state, env, n.consensusEvents()
-	if n.consensus, err = n.openLog(ctx, config); err != nil {
+	config := s.config.consensus
+	config.StateMachine, config.Environment, config.Events = s.state, env, s.consensusEvents()
+	if s.consensus, err = s.openLog(ctx, config); err != nil {
 		return err
 	}
-	n.directories.Reserve = s.minFree
-	for _, dir := range s.directories() {
-		if err := n.directories.Add(dir); err != nil {
+	s.directories.Reserve = files.minFree
+	for _, dir := range files.directories() {
+		if err := s.directories.Add(dir); err != nil {
 			return err
 		}
 	}
@@ -97,41 +97,41 @@ func (n *node) openStores(ctx context.Context) (err error) {
 }
 
 // announceStore writes the first line of the log. It shows a wrong path or a volume that is not mounted.
-func (n *node) announceStore() {
-	s := n.config.store
-	path, err := filepath.Abs(s.root)
+func (s *Server) announceStore() {
+	files := s.config.store
+	path, err := filepath.Abs(files.root)
 	if err != nil {
-		path = s.root
+		path = files.root
 	}
-	if !s.exists() {
-		n.log.Info("creating a new store", "path", path)
+	if !files.exists() {
+		s.log.Info("creating a new store", "path", path)
 		return
 	}
-	n.log.Info("opening the existing store", "path", path)
+	s.log.Info("opening the existing store", "path", path)
 	// The log is created last, so that no interrupted first start leaves it without the others.
-	if !database.Exists(s.consensus) {
+	if !database.Exists(files.consensus) {
 		return
 	}
-	if !database.Exists(s.state) {
-		n.log.Warn("the state store is missing: it is built again if the consensus log holds all of it", "path", s.state)
+	if !database.Exists(files.state) {
+		s.log.Warn("the state store is missing: it is built again if the consensus log holds all of it", "path", files.state)
 	}
-	if !database.Exists(s.nodes) {
-		n.log.Warn("the node state is missing: recent keys, windows, materialized rows and offsets start empty", "path", s.nodes)
+	if !database.Exists(files.nodes) {
+		s.log.Warn("the node state is missing: recent keys, windows, materialized rows and offsets start empty", "path", files.nodes)
 	}
 }
 
 // openLog starts consensus, over a new log if the old one is damaged and the operator asked for that.
-func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error) {
-	opened, damage := n.openMember(ctx, config)
-	rebuild := n.config.store.rebuildLog
+func (s *Server) openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error) {
+	opened, damage := s.openMember(ctx, config)
+	rebuild := s.config.store.rebuildLog
 	switch {
 	case damage == nil && rebuild:
-		n.log.Warn("the consensus log is sound and stays; start without --rebuild-consensus-log")
+		s.log.Warn("the consensus log is sound and stays; start without --rebuild-consensus-log")
 		return opened, nil
 	case !errors.Is(damage, failure.CodeStoreDamaged):
 		return opened, damage
 	}
-	if err := n.requireWholeState(damage); err != nil {
+	if err := s.requireWholeState(damage); err != nil {
 		return nil, err
 	}
 	if !rebuild {
@@ -141,15 +141,15 @@ func (n *node) openLog(ctx context.Context, config consensus.Config) (*consensus
 	if err != nil {
 		return nil, err
 	}
-	n.log.Warn("the consensus log was rebuilt from the state", "old", aside, "error", damage)
-	return n.openMember(ctx, config)
+	s.log.Warn("the consensus log was rebuilt from the state", "old", aside, "error", damage)
+	return s.openMember(ctx, config)
 }
 
 // requireWholeState refuses to give up a damaged log while the state lacks commands. Only the start that
 // cuts the state's journal knows of that, so it leaves a file for the automatic restarts that follow.
-func (n *node) requireWholeState(damage error) error {
-	note := filepath.Join(n.config.store.state, "INCOMPLETE")
-	if !n.state.Whole() {
+func (s *Server) requireWholeState(damage error) error {
+	note := filepath.Join(s.config.store.state, "INCOMPLETE")
+	if !s.state.Whole() {
 		damage = errors.Join(damage, os.WriteFile(note, nil, 0o600))
 	} else if _, err := os.Stat(note); err != nil {
 		return nil
@@ -162,26 +162,26 @@ func (n *node) requireWholeState(damage error) error {
 
 // sweepResources reports versions whose content is missing or damaged, and removes content that no recorded
 // version and no unfinished upload names. Everything committed must be applied.
-func (n *node) sweepResources() {
-	view := n.state.View()
+func (s *Server) sweepResources() {
+	view := s.state.View()
 	for _, r := range view.Declared() {
 		for i := range r.Versions {
-			if !n.resources.Has(r.Versions[i].Root) {
+			if !s.resources.Has(r.Versions[i].Root) {
 				missing := &failure.ResourceMissing{Resource: r.Name, Version: uint64(i + 1)}
-				n.log.Error("a resource is not usable", "domain", r.Domain, "error", missing)
+				s.log.Error("a resource is not usable", "domain", r.Domain, "error", missing)
 			}
 		}
 	}
-	n.removeUnusedContent()
+	s.removeUnusedContent()
 }
 
 // warnOfClientFiles tells of stored clients that name files which a new client may not name.
-func (n *node) warnOfClientFiles() {
-	for _, d := range n.state.View().Domains() {
+func (s *Server) warnOfClientFiles() {
+	for _, d := range s.state.View().Domains() {
 		for _, m := range d.Schedule.Models {
 			if client, is := m.(*model.Client); is {
-				for _, outside := range n.config.folders.Outside(client, nil) {
-					n.log.Warn("a stored client keeps a file that a new one may not name", "domain", d.Record.Name, "cause", outside.Error())
+				for _, outside := range s.config.folders.Outside(client, nil) {
+					s.log.Warn("a stored client keeps a file that a new one may not name", "domain", d.Record.Name, "cause", outside.Error())
 				}
 			}
 		}

@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -20,33 +20,33 @@ var ways = map[string]func(interconnect.Stats) interconnect.Traffic{
 }
 
 // watchCluster exposes the members and what the interconnect holds.
-func (n *node) watchCluster() {
-	m := n.metrics
-	m.ClusterVoters.Watch(func() float64 { return float64(len(n.consensus.Status().Membership.Voters)) })
-	m.ClusterUnavailableMembers.Watch(n.unavailableMembers)
-	if n.hub == nil {
+func (s *Server) watchCluster() {
+	m := s.metrics
+	m.ClusterVoters.Watch(func() float64 { return float64(len(s.consensus.Status().Membership.Voters)) })
+	m.ClusterUnavailableMembers.Watch(s.unavailableMembers)
+	if s.hub == nil {
 		return
 	}
-	m.InterconnectCredentialsExpirySeconds.Watch(func() float64 { return float64(n.hub.Expires().Unix()) })
-	m.InterconnectCredentialsGeneration.Watch(func() float64 { return float64(n.hub.Stats().Generation) })
+	m.InterconnectCredentialsExpirySeconds.Watch(func() float64 { return float64(s.hub.Expires().Unix()) })
+	m.InterconnectCredentialsGeneration.Watch(func() float64 { return float64(s.hub.Stats().Generation) })
 	for i, budget := range operation.Budgets {
-		m.InterconnectMemoryBytes.Watch(metric.BudgetLabels{Budget: budget.Name}, func() float64 { return float64(n.hub.Stats().Memory[i]) })
+		m.InterconnectMemoryBytes.Watch(metric.BudgetLabels{Budget: budget.Name}, func() float64 { return float64(s.hub.Stats().Memory[i]) })
 	}
 	for i, crew := range operation.Crews {
-		m.InterconnectJobs.Watch(metric.CrewLabels{Crew: crew.Name}, func() float64 { return float64(n.hub.Stats().Jobs[i]) })
+		m.InterconnectJobs.Watch(metric.CrewLabels{Crew: crew.Name}, func() float64 { return float64(s.hub.Stats().Jobs[i]) })
 	}
 	for way, of := range ways {
 		for i, class := range operation.Classes {
-			m.InterconnectConnections.Watch(metric.PoolLabels{Pool: class.Name, Way: way}, func() float64 { return float64(of(n.hub.Stats()).Connections[i]) })
+			m.InterconnectConnections.Watch(metric.PoolLabels{Pool: class.Name, Way: way}, func() float64 { return float64(of(s.hub.Stats()).Connections[i]) })
 		}
 		for i, quota := range operation.Quotas {
-			m.InterconnectExchanges.Watch(metric.QuotaLabels{Quota: quota.Name, Way: way}, func() float64 { return float64(of(n.hub.Stats()).Admitted[i]) })
+			m.InterconnectExchanges.Watch(metric.QuotaLabels{Quota: quota.Name, Way: way}, func() float64 { return float64(of(s.hub.Stats()).Admitted[i]) })
 		}
 	}
 }
 
-func (n *node) unavailableMembers() (count float64) {
-	status := n.status()
+func (s *Server) unavailableMembers() (count float64) {
+	status := s.status()
 	for _, m := range status.Members {
 		if m.Name != status.Self && !slices.ContainsFunc(status.Peers, func(p cluster.Peer) bool { return p.Node == m.Name && p.Available }) {
 			count++
@@ -56,21 +56,21 @@ func (n *node) unavailableMembers() (count float64) {
 }
 
 // countInterconnect carries the totals of the hub into counters, until the context ends.
-func (n *node) countInterconnect(ctx context.Context) {
+func (s *Server) countInterconnect(ctx context.Context) {
 	ticker := time.NewTicker(countInterval)
 	defer ticker.Stop()
 	for before := (interconnect.Stats{}); ctx.Err() == nil; {
-		now := n.hub.Stats()
+		now := s.hub.Stats()
 		is, was := now.Failures, before.Failures
 		for reason, more := range map[string]int{
 			metric.ReasonResolution: is.Resolution - was.Resolution, metric.ReasonSetup: is.Setup - was.Setup,
 			metric.ReasonHandshake: is.Handshake - was.Handshake, metric.ReasonCapacity: is.Capacity - was.Capacity, metric.ReasonClosed: is.Closed - was.Closed,
 		} {
-			n.metrics.InterconnectConnectionFailuresTotal.With(metric.ReasonLabels{Reason: reason}).Add(float64(more))
+			s.metrics.InterconnectConnectionFailuresTotal.With(metric.ReasonLabels{Reason: reason}).Add(float64(more))
 		}
 		for way, of := range ways {
 			for i, quota := range operation.Quotas {
-				n.metrics.InterconnectRefusedTotal.With(metric.QuotaLabels{Quota: quota.Name, Way: way}).Add(float64(of(now).Refused[i] - of(before).Refused[i]))
+				s.metrics.InterconnectRefusedTotal.With(metric.QuotaLabels{Quota: quota.Name, Way: way}).Add(float64(of(now).Refused[i] - of(before).Refused[i]))
 			}
 		}
 		before = now

@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"errors"
@@ -21,29 +21,29 @@ type transport struct {
 }
 
 // secureSessions loads the TLS files, or decides whether sessions may go without.
-func (n *node) secureSessions() (err error) {
-	switch files := n.config.transport.files; {
+func (s *Server) secureSessions() (err error) {
+	switch files := s.config.transport.files; {
 	case files == session.TLSFiles{}:
-		return n.permitPlaintext()
+		return s.permitPlaintext()
 	case files.Certificate == "" || files.Key == "":
 		return &failure.TLSFilesUnusable{Reason: "TLS needs both --grpc-tls-cert-file and --grpc-tls-key-file"}
 	}
-	if n.config.sessions.TLS, err = n.config.transport.files.Load(n.log); err != nil {
+	if s.config.sessions.TLS, err = s.config.transport.files.Load(s.log); err != nil {
 		return &failure.TLSFilesUnusable{Reason: err.Error()}
 	}
 	return nil
 }
 
-func (n *node) permitPlaintext() error {
-	refusal := n.settings.ValidatePlaintext()
-	if refusal == nil || n.config.transport.allowPlaintext {
+func (s *Server) permitPlaintext() error {
+	refusal := s.settings.ValidatePlaintext()
+	if refusal == nil || s.config.transport.allowPlaintext {
 		return nil
 	}
-	if _, err := os.Stat(filepath.Join(n.config.store.root, strictName)); !n.config.store.exists() || !errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(filepath.Join(s.config.store.root, strictName)); !s.config.store.exists() || !errors.Is(err, fs.ErrNotExist) {
 		return refusal
 	}
-	n.log.Warn("sessions and their passwords cross the network in plain text; "+
-		"set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext", "address", n.config.listen.sessions)
+	s.log.Warn("sessions and their passwords cross the network in plain text; "+
+		"set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext", "address", s.config.listen.sessions)
 	return nil
 }
 

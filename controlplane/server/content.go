@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -11,15 +11,15 @@ import (
 )
 
 // openDistribution lets a node of several fetch and serve the content of resources.
-func (n *node) openDistribution() (err error) {
-	if n.cluster == nil {
+func (s *Server) openDistribution() (err error) {
+	if s.cluster == nil {
 		return nil
 	}
-	n.distributor, err = distribution.New(distribution.Config{
-		Self: n.settings.NodeID, Hub: n.hub, Store: n.resources, Nodes: n.holders, Writable: n.directories.Check, Logger: n.log,
-		Arrived: func() { n.fleet.ContentArrived() },
+	s.distributor, err = distribution.New(distribution.Config{
+		Self: s.settings.NodeID, Hub: s.hub, Store: s.resources, Nodes: s.holders, Writable: s.directories.Check, Logger: s.log,
+		Arrived: func() { s.fleet.ContentArrived() },
 		Watch: func() (distribution.Named, <-chan struct{}) {
-			view, changed := n.state.Watch()
+			view, changed := s.state.Watch()
 			return distribution.Named{Index: view.Position.Index, Roots: view.Roots()}, changed
 		},
 	})
@@ -27,10 +27,10 @@ func (n *node) openDistribution() (err error) {
 }
 
 // holders is distribution.Config.Nodes. A node that is no member gets no state, and so would never fetch.
-func (n *node) holders() []distribution.Node {
-	nodes := []distribution.Node{{Name: n.settings.NodeID, Available: true}}
-	peers := n.cluster.Peers()
-	for _, m := range n.consensus.Status().Membership.Members {
+func (s *Server) holders() []distribution.Node {
+	nodes := []distribution.Node{{Name: s.settings.NodeID, Available: true}}
+	peers := s.cluster.Peers()
+	for _, m := range s.consensus.Status().Membership.Members {
 		// A node that replaces its store is a member twice.
 		if slices.ContainsFunc(nodes, func(known distribution.Node) bool { return known.Name == m.Node }) {
 			continue
@@ -48,10 +48,10 @@ func (n *node) holders() []distribution.Node {
 
 // sweepWhenCurrent removes what a crash has left and what was dropped while this node was down. It waits until
 // the state is current, because this node may be the only one that has the content of the newest upload.
-func (n *node) sweepWhenCurrent(ctx context.Context) {
-	for n.usable.await(ctx) {
-		if _, err := n.consensus.ReadIndex(ctx); err == nil {
-			n.removeUnusedContent()
+func (s *Server) sweepWhenCurrent(ctx context.Context) {
+	for s.usable.await(ctx) {
+		if _, err := s.consensus.ReadIndex(ctx); err == nil {
+			s.removeUnusedContent()
 			return
 		}
 		select {
@@ -63,8 +63,8 @@ func (n *node) sweepWhenCurrent(ctx context.Context) {
 }
 
 // removeUnusedContent removes what no recorded version and no unfinished upload names.
-func (n *node) removeUnusedContent() {
-	if err := n.resources.Sweep(func() [][]byte { return n.state.View().Roots() }); err != nil {
-		n.log.Warn("unused content of resources stays", "error", err)
+func (s *Server) removeUnusedContent() {
+	if err := s.resources.Sweep(func() [][]byte { return s.state.View().Roots() }); err != nil {
+		s.log.Warn("unused content of resources stays", "error", err)
 	}
 }

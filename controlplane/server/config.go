@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"path/filepath"
@@ -109,7 +109,7 @@ func configure(s *setting.Server) configuration {
 
 func sessions(s *setting.Server) session.Config {
 	c := session.DefaultConfig()
-	c.Version, c.Node = version, s.NodeID
+	c.Node = s.NodeID
 	c.Sessions, c.Commands, c.Notices, c.Window = s.SessionLimit, s.SessionRequestQueue, s.SessionNoticeQueue, s.SessionRowWindow
 	c.FrameBytes, c.Strangers = int(s.SessionFrameLimit), s.SessionLoginLimit
 	// A silent peer is probed before the timeout, and has the rest of it to answer.

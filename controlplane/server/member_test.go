@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"crypto/rand"
@@ -65,7 +65,7 @@ func TestStoreOfSeveralNodesNeedsTheInterconnect(t *testing.T) {
 		})
 		require.NoError(t, err)
 	})
-	_, err := openNode(t.Context(), settings, quiet())
+	_, err := open(t, settings)
 	requireInvalid(t, err, "--interconnect-listen")
 }
 
@@ -94,7 +94,7 @@ func TestStoreOfAnotherNodeIsRefused(t *testing.T) {
 		return path
 	}
 	settings.InterconnectCertificate, settings.InterconnectKey, settings.InterconnectCa = file(certificate), file(key), file(authority.PEM)
-	_, err := openNode(t.Context(), settings, quiet())
+	_, err := open(t, settings)
 	require.ErrorIs(t, err, failure.CodeConsensusMismatch)
 	require.ErrorContains(t, err, "belongs to node '"+former+"'")
 }

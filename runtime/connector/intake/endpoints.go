@@ -1,4 +1,4 @@
-package main
+package intake
 
 import (
 	"crypto/tls"
@@ -8,25 +8,24 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/connector/intake"
 	"nervix/runtime/net/certificate"
 	"nervix/runtime/store/content"
 )
 
-// endpoints publishes the endpoints of revisions in the intake table, and their certificates
+// Endpoints publishes the endpoints of revisions in the intake table, and their certificates
 // on the HTTPS listener.
-type endpoints struct {
-	table        *intake.Table
-	certificates *intake.Certificates // nil when the node has no HTTPS listener
-	senders      *intake.Senders
-	content      content.Library
-	log          *slog.Logger
+type Endpoints struct {
+	Table        *Table
+	Certificates *Certificates // nil when the node has no HTTPS listener
+	Senders      *Senders
+	Content      content.Library
+	Logger       *slog.Logger
 }
 
 // Prepare implements execution.Endpoints. It fails with failure.SecureListenerOff or like
 // certificate.Load.
-func (e endpoints) Prepare(desired *revision.ExecutionRevision) (install func(), err error) {
-	e.table.Announce(desired.Domain, routesOf(desired))
+func (e Endpoints) Prepare(desired *revision.ExecutionRevision) (install func(), err error) {
+	e.Table.Announce(desired.Domain, routesOf(desired))
 	present, err := e.loadCertificates(desired)
 	if err != nil {
 		return nil, err
@@ -37,20 +36,20 @@ func (e endpoints) Prepare(desired *revision.ExecutionRevision) (install func(),
 	}
 	return func() {
 		present()
-		e.senders.Trust(desired.Domain, trusted)
-		e.table.Define(desired.Domain, routesOf(desired))
+		e.Senders.Trust(desired.Domain, trusted)
+		e.Table.Define(desired.Domain, routesOf(desired))
 	}, nil
 }
 
-func (e endpoints) loadCertificates(desired *revision.ExecutionRevision) (present func(), err error) {
-	if e.certificates == nil {
+func (e Endpoints) loadCertificates(desired *revision.ExecutionRevision) (present func(), err error) {
+	if e.Certificates == nil {
 		return func() {}, needless(desired)
 	}
-	files := content.Files{Library: e.content, Domain: desired.Domain}
-	return e.certificates.Prepare(desired.Domain, desired.Certificates, func(version revision.ResourceVersion) (*tls.Certificate, error) {
+	files := content.Files{Library: e.Content, Domain: desired.Domain}
+	return e.Certificates.Prepare(desired.Domain, desired.Certificates, func(version revision.ResourceVersion) (*tls.Certificate, error) {
 		loaded, err := certificate.Load(files, version)
 		if err == nil && time.Now().After(loaded.Leaf.NotAfter) {
-			e.log.Warn("a certificate has expired; clients will refuse it", "domain", desired.Domain,
+			e.Logger.Warn("a certificate has expired; clients will refuse it", "domain", desired.Domain,
 				"resource", version.Resource, "version", version.Version, "expired", loaded.Leaf.NotAfter)
 		}
 		return loaded, err
@@ -58,18 +57,18 @@ func (e endpoints) loadCertificates(desired *revision.ExecutionRevision) (presen
 }
 
 // loadAuthorities returns the client authorities of the virtual hosts whose endpoints ask for certificates.
-func (e endpoints) loadAuthorities(desired *revision.ExecutionRevision) (trusted []intake.Trusted, _ error) {
+func (e Endpoints) loadAuthorities(desired *revision.ExecutionRevision) (trusted []Trusted, _ error) {
 	for _, bundle := range desired.Certificates {
 		if !slices.ContainsFunc(desired.Endpoints, func(p revision.Endpoint) bool {
 			return p.Vhost == bundle.Vhost && p.Senders != nil && p.Senders.Certificate
 		}) {
 			continue
 		}
-		clients, err := certificate.LoadClients(content.Files{Library: e.content, Domain: desired.Domain}, bundle.Content)
+		clients, err := certificate.LoadClients(content.Files{Library: e.Content, Domain: desired.Domain}, bundle.Content)
 		if err != nil {
 			return nil, err
 		}
-		trusted = append(trusted, intake.Trusted{Vhost: bundle.Vhost, Hosts: bundle.Hosts, Clients: clients})
+		trusted = append(trusted, Trusted{Vhost: bundle.Vhost, Hosts: bundle.Hosts, Clients: clients})
 	}
 	return trusted, nil
 }
@@ -88,19 +87,19 @@ func needless(desired *revision.ExecutionRevision) error {
 }
 
 // Replace implements execution.Endpoints.
-func (e endpoints) Replace(domain string, running *revision.ExecutionRevision) {
+func (e Endpoints) Replace(domain string, running *revision.ExecutionRevision) {
 	if running == nil {
-		e.table.Replace(domain, nil)
+		e.Table.Replace(domain, nil)
 		return
 	}
-	e.table.Replace(domain, routesOf(running))
+	e.Table.Replace(domain, routesOf(running))
 }
 
-func routesOf(r *revision.ExecutionRevision) []intake.Route {
-	routes := make([]intake.Route, len(r.Endpoints))
+func routesOf(r *revision.ExecutionRevision) []Route {
+	routes := make([]Route, len(r.Endpoints))
 	for i := range r.Endpoints {
 		declared := &r.Endpoints[i]
-		routes[i] = intake.Route{Hosts: declared.Hosts, Path: declared.Path, Secure: declared.Secure}
+		routes[i] = Route{Hosts: declared.Hosts, Path: declared.Path, Secure: declared.Secure}
 	}
 	for i := range r.Nodes {
 		if index, bound := endpointIndex(&r.Nodes[i]); bound {
@@ -110,7 +109,7 @@ func routesOf(r *revision.ExecutionRevision) []intake.Route {
 	return routes
 }
 
-// endpointIndex returns the endpoint that a node takes its records from.
+// endpointIndex returns the endpoint that a step takes its records from.
 func endpointIndex(node *revision.Node) (index uint32, bound bool) {
 	plan, isIngestor := node.Plan.(*revision.Ingestor)
 	if !isIngestor {

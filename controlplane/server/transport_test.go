@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"bytes"
@@ -20,9 +20,9 @@ func TestPlaintextOffLoopback(t *testing.T) {
 	// judge decides about an open address without binding it.
 	judge := func(allow bool, want error) string {
 		var log bytes.Buffer
-		open := *settings
-		open.GRPCListen, open.GRPCAllowPlaintext = "0.0.0.0:0", allow
-		n := &node{settings: &open, config: configure(&open), log: slog.New(slog.NewTextHandler(&log, nil))}
+		public := *settings
+		public.GRPCListen, public.GRPCAllowPlaintext = "0.0.0.0:0", allow
+		n := &Server{settings: &public, config: configure(&public), log: slog.New(slog.NewTextHandler(&log, nil))}
 		require.ErrorIs(t, n.secureSessions(), want)
 		return log.String()
 	}
@@ -46,7 +46,7 @@ func TestTwoSettingsTurnTLSOn(t *testing.T) {
 	require.NoError(t, bundle.Write(files))
 	settings.GRPCTLSCertFile = filepath.Join(files, "tls.crt")
 	for _, settings.GRPCTLSKeyFile = range []string{"", filepath.Join(files, "missing"), settings.GRPCTLSCertFile} {
-		_, err = openNode(t.Context(), settings, quiet())
+		_, err = open(t, settings)
 		require.ErrorIs(t, err, failure.CodeTLSFilesUnusable)
 	}
 	settings.GRPCTLSKeyFile = filepath.Join(files, "tls.key")

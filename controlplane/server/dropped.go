@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -9,13 +9,13 @@ import (
 
 // clearDropped frees the disk of dropped domains and resources, whether or not this node leads, until the context ends.
 // That a namesake inherits nothing does not depend on it.
-func (n *node) clearDropped(ctx context.Context) {
+func (s *Server) clearDropped(ctx context.Context) {
 	var before *state.View
 	for ctx.Err() == nil {
-		view, changed := n.state.Watch()
+		view, changed := s.state.Watch()
 		if before == nil || before.Revision != view.Revision {
-			if err := errors.Join(n.clearState(view), n.clearContent(before, view)); err != nil {
-				n.log.Warn("files of a dropped domain or resource stay", "error", err)
+			if err := errors.Join(s.clearState(view), s.clearContent(before, view)); err != nil {
+				s.log.Warn("files of a dropped domain or resource stay", "error", err)
 			}
 			before = view
 		}
@@ -27,15 +27,15 @@ func (n *node) clearDropped(ctx context.Context) {
 }
 
 // clearState forgets the saved state of dropped domains. A view that is older than a claim says nothing about it.
-func (n *node) clearState(view *state.View) error {
-	return n.nodes.Release(func(domain string, claimed uint64) bool {
+func (s *Server) clearState(view *state.View) error {
+	return s.nodes.Release(func(domain string, claimed uint64) bool {
 		d, dropped := view.Domain(domain)
 		return claimed <= view.Revision && (dropped != nil || claimed < d.Record.Born)
 	})
 }
 
 // clearContent removes the content of the resources that went between two views.
-func (n *node) clearContent(before, view *state.View) error {
+func (s *Server) clearContent(before, view *state.View) error {
 	if before == nil {
 		return nil
 	}
@@ -51,5 +51,5 @@ func (n *node) clearContent(before, view *state.View) error {
 	if len(roots) == 0 {
 		return nil
 	}
-	return n.resources.Remove(roots, func() [][]byte { return n.state.View().Roots() })
+	return s.resources.Remove(roots, func() [][]byte { return s.state.View().Roots() })
 }

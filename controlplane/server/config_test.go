@@ -1,10 +1,8 @@
-package main
+package server
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
-	"regexp"
 	"testing"
 
 	"github.com/spf13/pflag"
@@ -66,8 +64,7 @@ func TestEverySettingCounts(t *testing.T) {
 			case "superuser-password-file":
 				_, err := superuserPassword(settings)
 				require.ErrorIs(t, err, failure.CodeInvalidSetting)
-			case "log-level", "log-format":
-				require.NotEqual(t, logged(t, setting.NewServer()), logged(t, settings))
+			case "log-level", "log-format": // The program makes the logger, and tests these.
 			default:
 				require.NotEqual(t, base, configure(settings))
 			}
@@ -75,18 +72,6 @@ func TestEverySettingCounts(t *testing.T) {
 	}
 	require.Len(t, others, len(setting.ServerSettings()))
 }
-
-// logged returns what a debug and an info line look like, without the digits of their time.
-func logged(t *testing.T, settings *setting.Server) string {
-	t.Helper()
-	var text bytes.Buffer
-	log := newLogger(settings, &text)
-	log.Debug("detail")
-	log.Info("event")
-	return digits.ReplaceAllString(text.String(), "0")
-}
-
-var digits = regexp.MustCompile(`[0-9]+`)
 
 func TestPasswordFileIsReadToItsFirstLineEnd(t *testing.T) {
 	name := filepath.Join(t.TempDir(), "password")

@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"cmp"
@@ -68,8 +68,8 @@ func advertised(given, configured string, bound net.Listener, interconnectEndpoi
 }
 
 // openHub reads the credentials and prepares the transport. A cluster of one has none.
-func (n *node) openHub() error {
-	c, l := &n.config, n.listeners
+func (s *Server) openHub() error {
+	c, l := &s.config, s.listeners
 	if l.interconnect == nil {
 		return nil
 	}
@@ -78,10 +78,10 @@ func (n *node) openHub() error {
 	if err != nil {
 		return err
 	}
-	if n.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Logger: n.log}); err != nil {
+	if s.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Logger: s.log}); err != nil {
 		return err
 	}
-	n.hub.Watch(c.identity.Read)
+	s.hub.Watch(c.identity.Read)
 	c.consensus.Self.Address = endpoint
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
@@ -92,9 +92,9 @@ func (n *node) openHub() error {
 }
 
 // openMember starts consensus, alone or over the interconnect.
-func (n *node) openMember(ctx context.Context, config consensus.Config) (_ *consensus.Node, err error) {
-	membership := n.state.View().Membership
-	if n.hub == nil {
+func (s *Server) openMember(ctx context.Context, config consensus.Config) (_ *consensus.Node, err error) {
+	membership := s.state.View().Membership
+	if s.hub == nil {
 		if len(membership.Members) > 1 {
 			return nil, invalid("interconnect-listen", "is needed, because the store belongs to a cluster of several nodes")
 		}
@@ -103,56 +103,56 @@ func (n *node) openMember(ctx context.Context, config consensus.Config) (_ *cons
 		}
 		return consensus.Open(ctx, config)
 	}
-	member := n.config.member
-	member.Hub, member.Consensus, member.Logger = n.hub, config, n.log
-	if n.cluster, err = cluster.Start(ctx, member); err != nil {
+	member := s.config.member
+	member.Hub, member.Consensus, member.Logger = s.hub, config, s.log
+	if s.cluster, err = cluster.Start(ctx, member); err != nil {
 		return nil, err
 	}
-	n.hub.Start()
+	s.hub.Start()
 	if membership.IsZero() && !member.Found {
-		n.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", member.Seeds)
+		s.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", member.Seeds)
 	}
-	return n.cluster.Node(), nil
+	return s.cluster.Node(), nil
 }
 
 // closeMember ends consensus and the transport.
-func (n *node) closeMember() (err error) {
-	if n.cluster != nil {
-		err = n.cluster.Close()
-	} else if n.consensus != nil {
-		err = n.consensus.Close()
+func (s *Server) closeMember() (err error) {
+	if s.cluster != nil {
+		err = s.cluster.Close()
+	} else if s.consensus != nil {
+		err = s.consensus.Close()
 	}
-	if n.hub != nil {
-		n.hub.Close()
+	if s.hub != nil {
+		s.hub.Close()
 	}
 	return err
 }
 
 // memberErr returns why consensus has ended by itself.
-func (n *node) memberErr() error {
-	if behind, is := errors.AsType[*failure.StoreBehind](n.consensus.Err()); is {
+func (s *Server) memberErr() error {
+	if behind, is := errors.AsType[*failure.StoreBehind](s.consensus.Err()); is {
 		return behind // It has the advice.
 	}
-	if n.cluster != nil {
-		return cmp.Or(n.consensus.Err(), n.cluster.Err())
+	if s.cluster != nil {
+		return cmp.Or(s.consensus.Err(), s.cluster.Err())
 	}
-	return n.consensus.Err()
+	return s.consensus.Err()
 }
 
 // members are the cluster nodes that count for schedules.
-func (n *node) members() scheduler.Members {
-	if n.attendance != nil {
-		return n.attendance.Members()
+func (s *Server) members() scheduler.Members {
+	if s.attendance != nil {
+		return s.attendance.Members()
 	}
-	return scheduler.Members{Live: []string{n.settings.NodeID}, Eligible: []string{n.settings.NodeID}}
+	return scheduler.Members{Live: []string{s.settings.NodeID}, Eligible: []string{s.settings.NodeID}}
 }
 
 // redirect is command.Config.Redirect.
-func (n *node) redirect() error {
-	switch leader, at := n.cluster.Leader(); {
+func (s *Server) redirect() error {
+	switch leader, at := s.cluster.Leader(); {
 	case leader == "":
 		return &failure.NoLeaderAddress{Reason: "no leader is known"}
-	case leader == n.settings.NodeID:
+	case leader == s.settings.NodeID:
 		return &failure.NoLeaderAddress{Leader: leader, Reason: fmt.Sprintf("node '%s' is about to lead, or to hand over", leader)}
 	case at.Session == "":
 		return &failure.NoLeaderAddress{Leader: leader, Reason: fmt.Sprintf("node '%s' leads, at an unknown address", leader)}
@@ -162,9 +162,9 @@ func (n *node) redirect() error {
 }
 
 // sessionAddresses is session.Config.Nodes. It leaves out nodes that were dropped.
-func (n *node) sessionAddresses() (addresses []string) {
-	membership := n.consensus.Status().Membership
-	for _, p := range n.cluster.Peers() {
+func (s *Server) sessionAddresses() (addresses []string) {
+	membership := s.consensus.Status().Membership
+	for _, p := range s.cluster.Peers() {
 		if _, isMember := membership.Member(p.Member); p.Addresses.Session != "" && (isMember || p.Available) {
 			addresses = append(addresses, p.Addresses.Session)
 		}
@@ -173,10 +173,10 @@ func (n *node) sessionAddresses() (addresses []string) {
 }
 
 // status describes the cluster for SHOW CLUSTER STATUS.
-func (n *node) status() *inspect.Cluster {
-	status := n.consensus.Status()
+func (s *Server) status() *inspect.Cluster {
+	status := s.consensus.Status()
 	c := &inspect.Cluster{
-		ID: n.config.cluster, Self: n.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
+		ID: s.config.cluster, Self: s.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
 		Index: status.LastIndex, Applied: status.Applied.Index,
 	}
 	for _, m := range status.Membership.Members {
@@ -185,17 +185,17 @@ func (n *node) status() *inspect.Cluster {
 			c.Leader = m.Node
 		}
 	}
-	for _, d := range n.state.View().Domains() {
-		if _, here := n.application.Installation(d.Record.Name); n.commands.Failure(d.Record.Name) != nil || n.cluster != nil && here != nil {
+	for _, d := range s.state.View().Domains() {
+		if _, here := s.application.Installation(d.Record.Name); s.commands.Failure(d.Record.Name) != nil || s.cluster != nil && here != nil {
 			c.Failed = append(c.Failed, d.Record.Name)
 		}
 	}
-	if n.cluster != nil {
-		c.Seeds, c.UnavailabilityInterval = n.config.member.Seeds, n.config.member.Unavailability
-		c.Peers = slices.DeleteFunc(n.cluster.Peers(), func(p cluster.Peer) bool {
+	if s.cluster != nil {
+		c.Seeds, c.UnavailabilityInterval = s.config.member.Seeds, s.config.member.Unavailability
+		c.Peers = slices.DeleteFunc(s.cluster.Peers(), func(p cluster.Peer) bool {
 			return p.Node == c.Self || status.Membership.Excludes(p.Node, p.Incarnation) && !p.Available
 		})
-		c.Now, c.Expiring = time.Now(), n.expiring()
+		c.Now, c.Expiring = time.Now(), s.expiring()
 	}
 	return c
 }

@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -16,32 +16,32 @@ type everyLevel struct{ slog.Handler }
 func (everyLevel) Enabled(context.Context, slog.Level) bool { return true }
 
 // openAudit returns the audit log: its file, or else the log of the server.
-func (n *node) openAudit() (*audit.Log, error) {
-	if n.config.audit == "" {
-		return &audit.Log{To: slog.New(everyLevel{n.log.Handler()}), Metrics: n.metrics}, nil
+func (s *Server) openAudit() (*audit.Log, error) {
+	if s.config.audit == "" {
+		return &audit.Log{To: slog.New(everyLevel{s.log.Handler()}), Metrics: s.metrics}, nil
 	}
-	file := audit.File{Path: n.config.audit, Failed: func(line []byte, err error) {
-		n.metrics.AuditWriteFailuresTotal.Inc()
-		n.log.Error("the audit log cannot be written", "error", err, "line", string(line))
+	file := audit.File{Path: s.config.audit, Failed: func(line []byte, err error) {
+		s.metrics.AuditWriteFailuresTotal.Inc()
+		s.log.Error("the audit log cannot be written", "error", err, "line", string(line))
 	}}
 	if err := file.Check(); err != nil {
 		return nil, (&failure.InvalidSetting{Flag: "--audit-log", Environment: "NERVIX_AUDIT_LOG", Reason: "the file cannot be written"}).WithCause(err)
 	}
-	return &audit.Log{To: slog.New(slog.NewJSONHandler(file, nil)), Metrics: n.metrics}, nil
+	return &audit.Log{To: slog.New(slog.NewJSONHandler(file, nil)), Metrics: s.metrics}, nil
 }
 
 // mayPost is intake.Senders.Token.
-func (n *node) mayPost(token, domain string, users []string) (valid, allowed bool) {
-	view := n.state.View()
+func (s *Server) mayPost(token, domain string, users []string) (valid, allowed bool) {
+	view := s.state.View()
 	who, valid := access.Token(view, token, time.Now())
 	return valid, valid && access.MayPost(view, who.User, domain, users)
 }
 
 // warnOfOpenUsers names the stored users without a password. The superuser has a rule of its own.
-func (n *node) warnOfOpenUsers() {
-	for _, u := range n.state.View().Users() {
-		if u.Secret == nil && u.Name != n.settings.SuperuserName {
-			n.log.Warn("a user has no password and gets in from this machine only; use ALTER USER or DROP USER", "user", u.Name)
+func (s *Server) warnOfOpenUsers() {
+	for _, u := range s.state.View().Users() {
+		if u.Secret == nil && u.Name != s.settings.SuperuserName {
+			s.log.Warn("a user has no password and gets in from this machine only; use ALTER USER or DROP USER", "user", u.Name)
 		}
 	}
 }

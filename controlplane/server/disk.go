@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -15,30 +15,30 @@ const diskCheckInterval = time.Second
 
 // makePrivate closes the directories that exist already to other users. A directory that this user
 // does not own, such as the root of a volume, must not keep the server from starting.
-func (n *node) makePrivate() {
-	for _, dir := range n.config.store.directories() {
+func (s *Server) makePrivate() {
+	for _, dir := range s.config.store.directories() {
 		info, err := os.Stat(dir)
 		if err != nil || !info.IsDir() || info.Mode().Perm() == database.Private {
 			continue
 		}
 		if info.Mode()&fs.ModeSticky != 0 {
 			// Closing a directory like /tmp would break the machine.
-			n.log.Warn("the store is in a directory that users share; only the directories below it are private", "path", dir)
+			s.log.Warn("the store is in a directory that users share; only the directories below it are private", "path", dir)
 		} else if err := os.Chmod(dir, database.Private); err != nil {
-			n.log.Warn("a directory of the store stays open to other users", "error", err)
+			s.log.Warn("a directory of the store stays open to other users", "error", err)
 		}
 	}
 }
 
 // watchDisk checks the directories of the store until the context ends.
-func (n *node) watchDisk(ctx context.Context) {
+func (s *Server) watchDisk(ctx context.Context) {
 	ticker := time.NewTicker(diskCheckInterval)
 	defer ticker.Stop()
 	for {
 		select {
 		case <-ticker.C:
-			n.checkDisk()
-			n.yieldIfUnfit(ctx)
+			s.checkDisk()
+			s.yieldIfUnfit(ctx)
 		case <-ctx.Done():
 			return
 		}
@@ -46,26 +46,26 @@ func (n *node) watchDisk(ctx context.Context) {
 }
 
 // checkDisk publishes the condition of the store, and logs it when it has changed.
-func (n *node) checkDisk() {
-	now, _ := errors.AsType[*failure.StoreUnfit](n.directories.Check())
-	switch before := n.health.unfit.Swap(now); {
+func (s *Server) checkDisk() {
+	now, _ := errors.AsType[*failure.StoreUnfit](s.directories.Check())
+	switch before := s.health.unfit.Swap(now); {
 	case now != nil && (before == nil || before.Condition != now.Condition):
-		n.log.Warn(now.Error(), "code", now.Code(), "advice", now.Hint())
+		s.log.Warn(now.Error(), "code", now.Code(), "advice", now.Hint())
 	case now == nil && before != nil:
-		n.log.Info("the store takes changes again")
+		s.log.Info("the store takes changes again")
 	default:
 		return
 	}
-	if n.cluster != nil {
-		n.cluster.SetUnfit(now != nil)
+	if s.cluster != nil {
+		s.cluster.SetUnfit(now != nil)
 	}
 }
 
 // yieldIfUnfit hands the lead over while the store takes no changes, so that one disk does not stop all commands.
-func (n *node) yieldIfUnfit(ctx context.Context) {
-	if n.cluster != nil && n.health.unfit.Load() != nil {
+func (s *Server) yieldIfUnfit(ctx context.Context) {
+	if s.cluster != nil && s.health.unfit.Load() != nil {
 		ctx, cancel := context.WithTimeout(ctx, handoverLimit)
 		defer cancel()
-		n.cluster.HandOver(ctx)
+		s.cluster.HandOver(ctx)
 	}
 }

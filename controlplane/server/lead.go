@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -8,7 +8,6 @@ import (
 
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
-	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 )
 
@@ -37,31 +36,31 @@ func (m *milestone) await(ctx context.Context) bool {
 
 // lead executes commands whenever this node leads, until the context ends. A tenure that is in progress then
 // stays until the stop ends it.
-func (n *node) lead(ctx context.Context) error {
+func (s *Server) lead(ctx context.Context) error {
 	for {
-		leadership, ok := n.awaitLeadership(ctx, func(l consensus.Leadership) bool { return l.Established })
+		leadership, ok := s.awaitLeadership(ctx, func(l consensus.Leadership) bool { return l.Established })
 		if !ok {
 			return nil
 		}
-		if err := n.serveTerm(ctx, leadership.Term); err != nil || ctx.Err() != nil {
+		if err := s.serveTerm(ctx, leadership.Term); err != nil || ctx.Err() != nil {
 			return stopped(ctx, err)
 		}
-		n.log.Warn("this node no longer leads")
-		n.commands.Resign()
-		n.fleet.Resign()
+		s.log.Warn("this node no longer leads")
+		s.commands.Resign()
+		s.fleet.Resign()
 	}
 }
 
 // awaitLeadership returns the first leadership that is wanted; false when the context or consensus ends first.
-func (n *node) awaitLeadership(ctx context.Context, wanted func(consensus.Leadership) bool) (consensus.Leadership, bool) {
+func (s *Server) awaitLeadership(ctx context.Context, wanted func(consensus.Leadership) bool) (consensus.Leadership, bool) {
 	for {
-		leadership, changed := n.consensus.Leadership()
+		leadership, changed := s.consensus.Leadership()
 		if wanted(leadership) {
 			return leadership, true
 		}
 		select {
 		case <-changed:
-		case <-n.consensus.Done():
+		case <-s.consensus.Done():
 			<-ctx.Done() // The owner of the context reports the fault.
 			return leadership, false
 		case <-ctx.Done():
@@ -71,61 +70,61 @@ func (n *node) awaitLeadership(ctx context.Context, wanted func(consensus.Leader
 }
 
 // serveTerm begins a tenure and returns when the term or the context has ended.
-func (n *node) serveTerm(ctx context.Context, term uint64) error {
+func (s *Server) serveTerm(ctx context.Context, term uint64) error {
 	var watching sync.WaitGroup
 	defer watching.Wait()
 	ctx, end := context.WithCancel(ctx)
 	defer end()
 	// A single server has no successor. When its consensus ends, the process stops with that reason.
-	if n.cluster != nil {
+	if s.cluster != nil {
 		watching.Go(func() {
-			n.awaitLeadership(ctx, func(l consensus.Leadership) bool { return !l.Leading || l.Term != term })
+			s.awaitLeadership(ctx, func(l consensus.Leadership) bool { return !l.Leading || l.Term != term })
 			end()
 		})
 	}
-	if err := n.beginTenure(ctx); err != nil {
+	if err := s.beginTenure(ctx); err != nil {
 		return stopped(ctx, err)
 	}
-	n.recovered.reach()
-	if n.cluster != nil {
-		n.log.Info("this node leads", "term", term)
-		n.fleet.Lead(ctx, term)
+	s.recovered.reach()
+	if s.cluster != nil {
+		s.log.Info("this node leads", "term", term)
+		s.fleet.Lead(ctx, term)
 		return nil
 	}
 	// A domain that failed is in the log and does not hold up the others.
-	if _ = n.commands.AwaitDomains(ctx); ctx.Err() == nil {
-		n.setCurrent()
+	if _ = s.commands.AwaitDomains(ctx); ctx.Err() == nil {
+		s.setCurrent()
 	}
 	<-ctx.Done()
 	return nil
 }
 
 // setCurrent tells that every domain is up on this node, or has failed.
-func (n *node) setCurrent() {
-	n.intake.Starting.Store(false)
-	n.health.ready.Store(true)
-	n.usable.reach()
+func (s *Server) setCurrent() {
+	s.intake.Starting.Store(false)
+	s.health.ready.Store(true)
+	s.usable.reach()
 }
 
 // led reports whether this node is a member that knows of a leader, or has begun to lead alone.
-func (n *node) led() bool {
-	if n.cluster == nil {
-		return n.commands.Leading() == nil
+func (s *Server) led() bool {
+	if s.cluster == nil {
+		return s.commands.Leading() == nil
 	}
-	status := n.consensus.Status()
+	status := s.consensus.Status()
 	_, isMember := status.Membership.Member(status.Self)
 	return isMember && status.Leader != 0
 }
 
 // beginTenure begins to bring the committed domains up.
-func (n *node) beginTenure(ctx context.Context) error {
-	if err := n.reviewStore(); err != nil {
+func (s *Server) beginTenure(ctx context.Context) error {
+	if err := s.reviewStore(); err != nil {
 		return err
 	}
 	for {
-		err := n.commands.Recover(ctx)
+		err := s.commands.Recover(ctx)
 		// The log refuses proposals while leadership is being handed over, and the handover may fail.
-		if !errors.Is(err, failure.ClassRedirect) && !errors.Is(err, failure.ClassOutcomeUnknown) || n.cluster == nil {
+		if !errors.Is(err, failure.ClassRedirect) && !errors.Is(err, failure.ClassOutcomeUnknown) || s.cluster == nil {
 			return err
 		}
 		select {
@@ -137,27 +136,27 @@ func (n *node) beginTenure(ctx context.Context) error {
 }
 
 // reviewStore checks what is stored against the settings and the disk. That is done before the first tenure only.
-func (n *node) reviewStore() error {
+func (s *Server) reviewStore() error {
 	select {
-	case <-n.recovered.reached:
+	case <-s.recovered.reached:
 		return nil
 	default:
 	}
-	if u, exists := n.state.View().User(n.settings.SuperuserName); !exists || u.Secret == nil {
-		if err := n.settings.ValidateWithoutStoredPassword(); err != nil {
+	if u, exists := s.state.View().User(s.settings.SuperuserName); !exists || u.Secret == nil {
+		if err := s.settings.ValidateWithoutStoredPassword(); err != nil {
 			return err
 		}
 	}
-	if n.cluster == nil { // A node of several fetches what it lacks, and sweeps whether or not it leads.
-		n.sweepResources()
+	if s.cluster == nil { // A node of several fetches what it lacks, and sweeps whether or not it leads.
+		s.sweepResources()
 	}
-	n.warnOfClientFiles()
-	n.warnOfOpenUsers()
+	s.warnOfClientFiles()
+	s.warnOfOpenUsers()
 	return nil
 }
 
-func (n *node) newHost() *execution.Host {
-	config := n.config.host
-	config.Connectors = connector.NewRegistry(connectors{n.table})
+func (s *Server) newHost() *execution.Host {
+	config := s.config.host
+	config.Connectors = s.program.Connectors(s.table)
 	return execution.NewHost(config)
 }

@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -15,6 +15,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/setting"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/intake"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -29,16 +31,23 @@ func local(t *testing.T) *setting.Server {
 	return settings
 }
 
-func quiet() *slog.Logger { return slog.New(slog.DiscardHandler) }
+func open(t *testing.T, settings *setting.Server) (*Server, error) {
+	return Open(t.Context(), Config{
+		Settings: settings, Logger: slog.New(slog.DiscardHandler), Fatal: func(err error) { panic(err) },
+		Connectors: func(table *intake.Table) connector.Registry {
+			return connector.Registry{intake.Name: intake.System(table)}
+		},
+	})
+}
 
 // start runs a node until the test ends.
-func start(t *testing.T, settings *setting.Server) *node {
+func start(t *testing.T, settings *setting.Server) *Server {
 	t.Helper()
-	n, err := openNode(t.Context(), settings, quiet())
+	n, err := open(t, settings)
 	require.NoError(t, err)
 	ctx, stop := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
-	go func() { ended <- n.run(ctx, io.Discard) }()
+	go func() { ended <- n.Run(ctx, func(Addresses) {}) }()
 	t.Cleanup(func() {
 		stop()
 		select {
@@ -53,7 +62,7 @@ func start(t *testing.T, settings *setting.Server) *node {
 	return n
 }
 
-func get(t *testing.T, n *node, path string) string {
+func get(t *testing.T, n *Server, path string) string {
 	t.Helper()
 	answer, err := http.Get("http://" + address(n.listeners.observability) + path)
 	require.NoError(t, err)
@@ -66,7 +75,7 @@ func get(t *testing.T, n *node, path string) string {
 func TestOneProcessHoldsAStore(t *testing.T) {
 	settings := local(t)
 	start(t, settings)
-	_, err := openNode(t.Context(), settings, quiet())
+	_, err := open(t, settings)
 	require.ErrorIs(t, err, failure.CodeStoreLocked)
 	require.ErrorContains(t, err, "is in use by another process")
 }

@@ -1,4 +1,4 @@
-package main
+package intake
 
 import (
 	"bytes"
@@ -10,7 +10,6 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/connector/intake"
 	"nervix/runtime/net/certificate/certificatetest"
 )
 
@@ -40,7 +39,7 @@ func secured(mode revision.BuildMode, version uint64) *revision.ExecutionRevisio
 
 // Without an HTTPS listener a revision that needs none is prepared, and certificates are not even read.
 func TestNodesWithoutSecureListener(t *testing.T) {
-	plain := endpoints{table: intake.NewTable(0), senders: &intake.Senders{}, log: quiet()}
+	plain := Endpoints{Table: NewTable(0), Senders: &Senders{}, Logger: slog.New(slog.DiscardHandler)}
 	_, err := plain.Prepare(secured(revision.BuildModeRunning, 9))
 	require.ErrorIs(t, err, failure.CodeSecureListenerOff)
 	require.EqualError(t, err, "ingestor 'i' needs the HTTPS listener, which is off")
@@ -64,8 +63,8 @@ func TestCertificatesAreLoaded(t *testing.T) {
 		require.NoError(t, bundle.Write(library[i]))
 	}
 	var text bytes.Buffer
-	secure := endpoints{
-		table: intake.NewTable(0), senders: &intake.Senders{}, certificates: intake.NewCertificates(), content: library, log: slog.New(slog.NewTextHandler(&text, nil)),
+	secure := Endpoints{
+		Table: NewTable(0), Senders: &Senders{}, Certificates: NewCertificates(), Content: library, Logger: slog.New(slog.NewTextHandler(&text, nil)),
 	}
 	for version, fails := range map[uint64]bool{1: false, 2: false, 3: true} {
 		text.Reset()

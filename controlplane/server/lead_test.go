@@ -1,4 +1,4 @@
-package main
+package server
 
 import (
 	"context"
@@ -66,7 +66,7 @@ func TestNothingOfADomainOutlivesItsEnd(t *testing.T) {
 
 // Its commands then fail with the reason, and are not sent to a leader that cannot exist.
 func TestSingleServerKeepsItsTenureWhenConsensusEnds(t *testing.T) {
-	var n *node
+	var n *Server
 	t.Run("until the stop", func(t *testing.T) {
 		n = start(t, local(t))
 		require.NoError(t, n.consensus.Close())

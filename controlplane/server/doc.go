@@ -1,0 +1,2 @@
+// Package server assembles and runs one node.
+package server
