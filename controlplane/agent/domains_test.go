@@ -29,6 +29,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
 
@@ -42,7 +43,7 @@ CREATE JUNCTION j FROM r UNBRANCHED TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE 
 
 // cluster is the committed state of one node and what the node applies of it.
 type cluster struct {
-	*Application
+	*Domains
 	t       *testing.T
 	fs      vfs.FS
 	machine *state.Machine
@@ -64,7 +65,7 @@ func open(t *testing.T, fs vfs.FS) *cluster {
 	})
 	position, _ := machine.Applied()
 	c.index = position.Index
-	c.Application = New(func() *state.View { c.reads++; return machine.View() }, host, families, slog.New(slog.DiscardHandler))
+	c.Domains = NewDomains(func() *state.View { c.reads++; return machine.View() }, host, families, slog.New(slog.DiscardHandler))
 	return c
 }
 
@@ -77,7 +78,7 @@ func start(t *testing.T) *cluster {
 }
 
 func (c *cluster) close() {
-	c.Host().Close(context.Background())
+	c.Host.Close(context.Background())
 	require.NoError(c.t, c.machine.Close())
 }
 
@@ -85,7 +86,7 @@ func (c *cluster) close() {
 func (c *cluster) reopen() {
 	c.close()
 	again := open(c.t, c.fs)
-	c.Application, c.machine, c.index = again.Application, again.machine, again.index
+	c.Domains, c.machine, c.index = again.Domains, again.machine, again.index
 }
 
 // sink opens a sink that drops everything, unless it is to fail.
@@ -152,11 +153,11 @@ func (c *cluster) digest() []byte {
 }
 
 func (c *cluster) prepare() error {
-	_, err := c.Prepare(c.t.Context(), "d")
+	_, err := c.Prepare(c.t.Context(), pause.Alone, nil, "d")
 	return err
 }
 
-func (c *cluster) installed() *execution.Snapshot { return c.Host().Domain("d").Snapshot() }
+func (c *cluster) installed() *execution.Snapshot { return c.Host.Domain("d").Snapshot() }
 
 // A change that cannot be applied in place is widened to a rebuild of the domain, which the caller is told,
 // also when that fails (CP-134).
@@ -169,14 +170,14 @@ func TestWideningIsTold(t *testing.T) {
 	for i, subject := range []string{"a", "b", "c"} {
 		c.commit(`DROP EMITTER x; CREATE EMITTER x` + strings.Replace(sink, "SUBJECT x", "SUBJECT "+subject, 1))
 		c.broken.Store(int64(i))
-		widened, err := c.Prepare(t.Context(), "d")
+		widened, err := c.Prepare(t.Context(), pause.Alone, nil, "d")
 		require.Equal(t, i > 0, widened)
 		if i < 2 {
 			require.NoError(t, err)
 			continue
 		}
 		require.ErrorIs(t, err, failure.CodeBuildFailed)
-		widened, err = c.Prepare(t.Context(), "d")
+		widened, err = c.Prepare(t.Context(), pause.Alone, nil, "d")
 		require.NoError(t, err)
 		require.False(t, widened, "nothing is left to be widened")
 	}
@@ -214,7 +215,7 @@ func TestRestartRebuildsTheRevision(t *testing.T) {
 	before, err := c.installed().Revision.Encode()
 	require.NoError(t, err)
 	c.reopen()
-	require.Nil(t, c.Host().Domain("d"), "nothing runs before it is applied")
+	require.Nil(t, c.Host.Domain("d"), "nothing runs before it is applied")
 	require.NoError(t, c.prepare())
 	after, err := c.installed().Revision.Encode()
 	require.NoError(t, err)
@@ -254,7 +255,7 @@ func TestFailedPlanLeavesWhatRuns(t *testing.T) {
 	c.effect(&record.ModelChange{Domain: "d", Base: d.Record.Revision, Put: []model.Model{wider}, Nodes: nodes})
 	committed, err := c.machine.View().Domain("d")
 	require.NoError(t, err)
-	_, delta, err := plan(applied, committed, c.machine.View().Revision, false)
+	_, delta, err := plan(applied, committed, c.machine.View().Revision)
 	require.NoError(t, err)
 	require.Equal(t, before.Revision.SourceDigest, delta.PredecessorDigest)
 	require.IsType(t, &revision.Dynamic{}, delta.Change)

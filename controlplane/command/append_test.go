@@ -220,7 +220,8 @@ func TestAppendingRequestIsNotFenced(t *testing.T) {
 func TestCommitAnswersWithItsLevel(t *testing.T) {
 	live := "n1"
 	n := start(t, func(c *Config) {
-		c.Members = func() scheduler.Members { return scheduler.Members{Live: []string{live}, Eligible: []string{live}} }
+		clusterOf(c).others = []string{"n2"} // No failover comes before the plan.
+		c.members = func() scheduler.Members { return scheduler.Members{Live: []string{live}, Eligible: []string{live}} }
 	})
 	n.must("1", "", `CREATE DOMAIN d;`)
 	for _, text := range split(t, graph) {

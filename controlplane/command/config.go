@@ -8,16 +8,12 @@ import (
 	"nervix/controlplane/access/audit"
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
-	"nervix/generated/failure"
 	"nervix/generated/metric"
-	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/setting"
-	"nervix/runtime/pause"
 )
 
 // Log makes commands durable. *consensus.Node implements it.
@@ -28,45 +24,14 @@ type Log interface {
 	ReadIndex(ctx context.Context) (consensus.Position, error)
 }
 
-// Runtime applies committed state on the nodes. Every method is idempotent, because a command that
-// was interrupted is applied again, and is called for one change of a domain at a time. Failures are
-// definitive unless the context has ended.
-type Runtime interface {
-	// Engage pauses what a model change asks for and returns once the affected work is drained. It is
-	// called before anything is recorded, for running domains and levels above DYNAMIC only. On failure
-	// the old graph has resumed; unless the failure is a timeout, nothing had paused.
-	Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error
-	// Status returns what the participants know of a pause.
-	Status(ctx context.Context, id pause.Identity) (pause.Status, error)
-	// Release ends a pause, with whatever graph is then installed. It follows every Engage, also a failed
-	// one, and takes effect even if the context has ended.
-	Release(ctx context.Context, id pause.Identity) error
-	// Prepare brings every live node to the committed state of a domain, running or passive, with
-	// no source started that did not run before. A stopped domain has no running source or task
-	// afterwards. Widened tells that a change could not be applied in place and that the domain was
-	// rebuilt instead, also when that failed in the end. Of a dropped domain nothing is left afterwards.
-	Prepare(ctx context.Context, domain string) (widened bool, err error)
-	// Activate starts the sources and listeners of a prepared running domain and returns when all
-	// are past their startup boundary.
-	Activate(ctx context.Context, domain string) error
-}
-
 // Config says how a Service runs.
 type Config struct {
 	// Node is the name of this cluster node; pauses are engaged under it.
 	Node string
-	// Log, State and Runtime are what commands go through.
+	// Log, State and Cluster are what commands go through.
 	Log     Log
 	State   *state.Machine
-	Runtime Runtime
-	// Members captures the cluster nodes that count for schedules.
-	Members func() scheduler.Members
-	// Spread tells that Runtime runs domains on all of them. Otherwise this node takes the domains over.
-	Spread bool
-	// Silent reports whether Runtime waits for a member that does not answer and is not lost yet. Default: never.
-	Silent func() bool
-	// Gather returns once the members that have restarted run a domain again. It fails only with the context. It may be nil.
-	Gather func(ctx context.Context, domain string) error
+	Cluster Cluster
 	// Settings are the limits that the cluster goes by once this node leads.
 	Settings record.Settings
 	// DeriveQuiesce is the setting of the same name.
@@ -84,18 +49,6 @@ type Config struct {
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error
-	// Redirect returns failure.NotLeader or failure.NoLeaderAddress for a request that needs the leader.
-	// Default: no leader is known.
-	Redirect func() error
-	// Remove takes a cluster node out of the membership. It fails with failure.LiveNode for one that is
-	// available. A cluster of one needs none.
-	Remove func(ctx context.Context, node string) error
-	// Distribute returns once every available cluster node has the content of an upload. Its failures are
-	// definitive unless the context has ended. A cluster of one needs none.
-	Distribute func(ctx context.Context, upload *record.ResourceVersion) error
-	// Forget removes what this cluster node has saved under the names of nodes of a domain. Namesakes may have
-	// been dropped under another leader. Default: nothing is saved.
-	Forget func(domain string, nodes []model.Key) error
 	// Clock gives the time of the leader. Default: time.Now.
 	Clock func() time.Time
 	// Metrics count executions and changes; nil exposes nothing.
@@ -107,10 +60,13 @@ type Config struct {
 	// Maintenance is the interval of fence, expiry and the pick-up of interrupted executions.
 	// Default 5s.
 	Maintenance time.Duration
-	// Attempts counts the deaths of the process during commands and installations. Default: none are known.
-	Attempts *crashloop.Attempts
-	// Patience is how long reads and repairs wait for a domain that is coming up. Default 5s.
-	Patience time.Duration
+	// Crashes counts the crashes of the process during commands and installations. Default: none are known.
+	Crashes *crashloop.Guard
+	// ComingUpTimeout is how long repairs wait for a domain that is coming up. Default 5s.
+	ComingUpTimeout time.Duration
+
+	// members are those that plans see. Default: Cluster.Members.
+	members func() scheduler.Members
 }
 
 func (c *Config) prepare() {
@@ -120,11 +76,8 @@ func (c *Config) prepare() {
 	if c.Writable == nil {
 		c.Writable = func() error { return nil }
 	}
-	if c.Redirect == nil {
-		c.Redirect = func() error { return &failure.NoLeaderAddress{Reason: "no leader is known"} }
-	}
-	if c.Forget == nil {
-		c.Forget = func(string, []model.Key) error { return nil }
+	if c.members == nil {
+		c.members = c.Cluster.Members
 	}
 	if c.Metrics == nil {
 		// Without a registry nothing can collide.
@@ -136,14 +89,11 @@ func (c *Config) prepare() {
 	if c.Concurrent <= 0 {
 		c.Concurrent = 256
 	}
-	if c.Attempts == nil {
-		c.Attempts = new(crashloop.Attempts)
+	if c.Crashes == nil {
+		c.Crashes = new(crashloop.Guard)
 	}
-	if c.Silent == nil {
-		c.Silent = func() bool { return false }
-	}
-	if c.Patience <= 0 {
-		c.Patience = 5 * time.Second
+	if c.ComingUpTimeout <= 0 {
+		c.ComingUpTimeout = 5 * time.Second
 	}
 	if c.Maintenance <= 0 {
 		c.Maintenance = 5 * time.Second

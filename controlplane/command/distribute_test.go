@@ -14,7 +14,7 @@ import (
 func distributing(t *testing.T) (n *node, entered <-chan struct{}, verdict chan<- error) {
 	enter, verdicts := make(chan struct{}, 8), make(chan error)
 	n = start(t, func(c *Config) {
-		c.Distribute = func(ctx context.Context, _ *record.ResourceVersion) error {
+		clusterOf(c).distribute = func(ctx context.Context, _ *record.ResourceVersion) error {
 			enter <- struct{}{}
 			select {
 			case err := <-verdicts:

@@ -4,9 +4,8 @@
 // admitted commands whether or not somebody waits, the rule that a result is OK only when its effect
 // is durable and usable, the queueing and committing of transactions, recovery after a restart, and
 // the maintenance of retention. It plans with package transaction, stores through package state, and
-// applies committed state through Runtime. It hands out views and checks passwords for sessions.
-// It parses nothing and decides nothing
-// about models.
+// asks package rollout to pause and install. It hands out views and checks passwords for sessions. It parses
+// nothing and decides nothing about models.
 //
 // # The life of a command
 //
@@ -27,10 +26,10 @@
 //
 // All of that runs inside a tenure (tenure.go), which Recover begins and Resign ends. Outside of one the
 // service plans, pauses and proposes nothing: it redirects, also a command that it finds admitted. A
-// command does not install its effect. The rollout.Installer of the tenure does, and the command waits.
+// command does not install its effect. The rollout of the tenure does, and the command waits.
 //
-// Domains come up beside the sessions (startup.go). A command or an installation during which the process
-// died twice is not tried again.
+// Domains come up beside the sessions (install.go). A command or an installation during which the process
+// crashed twice is not tried again.
 //
-// Main types: Service, Config, Runtime, Request, Item, Result.
+// Main types: Service, Config, Cluster, Request, Item, Result.
 package command

@@ -160,7 +160,7 @@ type stall struct{ asked, ended chan struct{} }
 func stallAt(call string) (*stall, func(*Config)) {
 	s := &stall{make(chan struct{}), make(chan struct{})}
 	return s, func(c *Config) {
-		c.Runtime.(*fakeRuntime).set(func(f *fakeRuntime) {
+		clusterOf(c).runtime.(*fakeRuntime).set(func(f *fakeRuntime) {
 			f.hook = func(text string) {
 				if text == call {
 					close(s.asked)

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 
-	"nervix/controlplane/rollout"
+	"nervix/controlplane/agent/crashloop"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
@@ -37,7 +37,7 @@ func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, re
 		return err
 	}
 	defer lock.Release()
-	return s.config.Attempts.Run(ctx, performance(e.Reference), func() (err error) {
+	return s.config.Crashes.Run(ctx, crashloop.Command(e.Reference), func() (err error) {
 		for ; e != nil && err == nil; e = s.unfinished(e.Reference) {
 			if next := s.View().NextStep(e); next != nil {
 				err = (&stepRun{service: s, domain: domain, lock: lock, step: next}).run(ctx, e, o)
@@ -55,8 +55,8 @@ func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, 
 		// It alters nothing that exists, so that it must neither refuse an alteration nor be refused.
 		return new(Locks).Try(domain)
 	}
-	if startup := s.startup(domain); startup != nil {
-		return s.lockBehind(ctx, startup, e, domain, resumed)
+	if s.rollout().ComingUp(domain) {
+		return s.lockComingUp(ctx, e, domain, resumed)
 	}
 	switch e.Statement.(type) {
 	case *statement.StartDomain, *statement.StopDomain:
@@ -159,7 +159,7 @@ func (r *stepRun) finish(ctx context.Context, e *record.Execution, o origin, cau
 		s.measures.changed(executed(step))
 	}
 	if restore {
-		if _, err := s.installed(ctx, r.domain); err != nil && ctx.Err() == nil {
+		if _, err := s.rollout().Await(ctx, r.domain); err != nil && ctx.Err() == nil {
 			s.config.Logger.Error("restored models cannot be installed", "domain", r.domain, "error", err)
 		}
 	}
@@ -181,49 +181,4 @@ func unpublished(ctx context.Context, domain string, step *record.Step, err erro
 		return err
 	}
 	return new(failure.PublicationFailed{Domain: domain}).WithCause(err)
-}
-
-// installed waits until the installer has applied the committed state of a domain.
-func (s *Service) installed(ctx context.Context, domain string) (widened bool, err error) {
-	result := s.tenure.Load().installer.Await(ctx, domain)
-	return result.Widened, result.Err
-}
-
-// installNow applies the committed state of a domain: every node is prepared before any source starts.
-func (s *Service) installNow(ctx context.Context, domain string) (result rollout.Installation) {
-	install := func() (err error) {
-		result.Widened, err = s.installEverywhere(ctx, domain)
-		return err
-	}
-	var err error
-	if s.config.Spread {
-		err = install() // each node counts its own attempts
-	} else {
-		err = s.config.Attempts.Run(ctx, s.installation(domain), install)
-	}
-	if err != nil {
-		result.Err = new(failure.ActivationFailed{Domain: domain}).WithCause(err)
-	} else if former := s.Failure(domain); former != nil && !errors.Is(former, context.Canceled) {
-		s.config.Logger.Info("a domain that had failed is installed", "domain", domain)
-	}
-	return result
-}
-
-// installEverywhere installs until the schedule fits the live nodes: one may be lost while it is waited for.
-func (s *Service) installEverywhere(ctx context.Context, domain string) (widened bool, err error) {
-	// Without an eligible node the rest of the domain is installed all the same. The leader keeps trying.
-	_, _ = s.reassign(ctx, domain)
-	for again := true; again; again, _ = s.reassign(ctx, domain) {
-		rebuilt, err := s.config.Runtime.Prepare(ctx, domain)
-		if widened = widened || rebuilt; err != nil {
-			return widened, err
-		}
-		if d, dropped := s.View().Domain(domain); dropped != nil || !d.Running() {
-			break
-		}
-		if err := s.config.Runtime.Activate(ctx, domain); err != nil {
-			return widened, err
-		}
-	}
-	return widened, nil
 }

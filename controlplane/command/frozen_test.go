@@ -13,7 +13,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/quiesce"
 	"nervix/controlplane/scheduler"
+	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/model"
@@ -47,8 +49,8 @@ func (n *node) referenceNow() string {
 func TestPlansCaptureTheirInputsOnce(t *testing.T) {
 	var captured atomic.Int64
 	n := start(t, func(c *Config) {
-		members := c.Members
-		c.Members = func() scheduler.Members {
+		members := c.Cluster.Members
+		c.members = func() scheduler.Members {
 			captured.Add(1)
 			return members()
 		}
@@ -93,7 +95,7 @@ func TestFrozenPlansIgnoreWhatChangesLater(t *testing.T) {
 
 	captured := atomic.Int64{}
 	n.reopen(func(c *Config) {
-		c.Members = func() scheduler.Members {
+		c.members = func() scheduler.Members {
 			captured.Add(1)
 			return scheduler.Members{Live: []string{"n1", "n2"}, Eligible: []string{"n2"}}
 		}
@@ -127,6 +129,16 @@ func TestStepsPauseWhatTheirReportNames(t *testing.T) {
 	n.must("1", "d", `ALTER SCHEMA s ADD FIELD b I64 OPTIONAL;`)
 	planned, err := n.inspect("1", "", 0)
 	require.NoError(t, err)
+	var changes []*quiesce.Result
+	n.runtime.set(func(f *fakeRuntime) {
+		f.hook = func(call string) {
+			if view := n.service.View(); strings.HasPrefix(call, "pause") {
+				d, _ := view.Domain("d")
+				change, _ := transaction.Change(d, view.NextStep(view.Unfinished()[0]).Effect)
+				changes = append(changes, change)
+			}
+		}
+	})
 	n.must("1", "d", `COMMIT;`)
 	var reported []record.Impact
 	for _, step := range planned.Steps {
@@ -136,7 +148,10 @@ func TestStepsPauseWhatTheirReportNames(t *testing.T) {
 	}
 	require.Len(t, reported, 3)
 	require.Len(t, n.runtime.paused, 3)
-	for i, change := range n.runtime.paused {
+	require.Len(t, changes, 3)
+	for i, change := range changes {
+		require.Equal(t, relaysOf(&reported[i]), n.runtime.paused[i].Relays)
+		require.Equal(t, change.Pause("d"), n.runtime.paused[i])
 		require.Equal(t, relaysOf(&reported[i]), change.Scope.Relays)
 		require.Equal(t, reported[i].Ingestors, change.Scope.Ingestors)
 		require.Equal(t, reported[i].Paused, change.Scope.Nodes)

@@ -17,11 +17,12 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
+	"nervix/controlplane/agent"
 	"nervix/controlplane/consensus"
-	"nervix/controlplane/quiesce"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/setting"
 	"nervix/grammar"
@@ -30,7 +31,7 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-// fakeRuntime records what a service asks for and fails or blocks on demand.
+// fakeRuntime is below the shipped rollout and agent. It records what it is asked for and fails or blocks on demand.
 type fakeRuntime struct {
 	mu    sync.Mutex
 	calls []string
@@ -39,8 +40,8 @@ type fakeRuntime struct {
 	hook  func(call string)
 	// widens makes the next Prepare tell that it rebuilt the domain.
 	widens bool
-	// paused are the changes that it was asked to pause for.
-	paused []*quiesce.Result
+	// paused are the scopes that it was asked to pause.
+	paused []pause.Scope
 	// engaged has the domains of the pauses that are not released.
 	engaged sync.Map
 }
@@ -63,28 +64,33 @@ func (f *fakeRuntime) call(ctx context.Context, text string) error {
 	return err
 }
 
-func (f *fakeRuntime) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
-	f.set(func(f *fakeRuntime) { f.paused = append(f.paused, change) })
-	err := f.call(ctx, fmt.Sprintf("pause %s %s", domain, change.Level))
+func (f *fakeRuntime) Engage(ctx context.Context, _ pause.Barrier, id pause.Identity, scope pause.Scope) error {
+	f.set(func(f *fakeRuntime) { f.paused = append(f.paused, scope) })
+	level := model.LevelEntityPause
+	if scope.Whole {
+		level = model.LevelDomainPause
+	}
+	err := f.call(ctx, fmt.Sprintf("pause %s %s", scope.Domain, level))
 	if err == nil {
-		f.engaged.Store(id, domain)
+		f.engaged.Store(id, scope.Domain)
 	}
 	return err
 }
 
 // Status lets every forced emitter that the latest pause affects hand over seven rows.
-func (f *fakeRuntime) Status(context.Context, pause.Identity) (status pause.Status, _ error) {
+func (f *fakeRuntime) Status(pause.Identity) (status pause.Status) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	change := f.paused[len(f.paused)-1]
-	for _, key := range change.Forced {
-		if !slices.Contains(change.Affected, key) {
-			continue
+	scope := f.paused[len(f.paused)-1]
+	for _, name := range scope.Forced {
+		if slices.Contains(scope.Entities, model.KindEmitter.String()+" "+name) {
+			status.Handovers = append(status.Handovers, pause.Handover{Emitter: name, Rows: 7})
 		}
-		status.Handovers = append(status.Handovers, pause.Handover{Emitter: key.Name, Rows: 7})
 	}
-	return status, nil
+	return status
 }
+
+func (f *fakeRuntime) Depose(context.Context, uint64) error { return nil }
 
 func (f *fakeRuntime) Release(ctx context.Context, id pause.Identity) error {
 	if domain, engaged := f.engaged.LoadAndDelete(id); engaged {
@@ -93,7 +99,7 @@ func (f *fakeRuntime) Release(ctx context.Context, id pause.Identity) error {
 	return nil
 }
 
-func (f *fakeRuntime) Prepare(ctx context.Context, domain string) (bool, error) {
+func (f *fakeRuntime) Prepare(ctx context.Context, _ pause.Barrier, _ *state.View, domain string) (bool, error) {
 	err := f.call(ctx, "prepare "+domain)
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -121,19 +127,45 @@ func (f *fakeRuntime) set(change func(f *fakeRuntime)) {
 	change(f)
 }
 
-// clock is a time that only tests move.
-type clock struct {
+// fakeCluster is a cluster of one, of which a test may replace parts before the node starts.
+type fakeCluster struct {
+	Single
+	runtime    agent.Runtime
+	remove     func(context.Context, string) error
+	distribute func(context.Context, *record.ResourceVersion) error
+	silent     func() bool
+	// others are further live nodes, for which the agent of this one answers.
+	others []string
+}
+
+func clusterOf(c *Config) *fakeCluster { return c.Cluster.(*fakeCluster) }
+
+func (c *fakeCluster) Remove(ctx context.Context, node string) error { return c.remove(ctx, node) }
+func (c *fakeCluster) Silent() bool                                  { return c.Single.Silent() || c.silent != nil && c.silent() }
+
+func (c *fakeCluster) Members() scheduler.Members {
+	members := c.Single.Members()
+	members.Live = append(members.Live, c.others...)
+	return members
+}
+
+func (c *fakeCluster) Distribute(ctx context.Context, upload *record.ResourceVersion) error {
+	return c.distribute(ctx, upload)
+}
+
+// fakeClock is a time that only tests move.
+type fakeClock struct {
 	mu  sync.Mutex
 	now time.Time
 }
 
-func (c *clock) Now() time.Time {
+func (c *fakeClock) Now() time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return c.now
 }
 
-func (c *clock) advance(d time.Duration) {
+func (c *fakeClock) advance(d time.Duration) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.now = c.now.Add(d)
@@ -146,7 +178,8 @@ type node struct {
 	machine *state.Machine
 	raft    *consensus.Node
 	runtime *fakeRuntime
-	clock   *clock
+	clock   *fakeClock
+	agent   *agent.Agent
 	service *Service
 }
 
@@ -154,7 +187,7 @@ func settings() record.Settings { return SettingsOf(setting.NewServer()) }
 
 func openNode(t testing.TB, fs vfs.FS, change func(*Config)) *node {
 	t.Helper()
-	n := &node{t: t, fs: fs, runtime: &fakeRuntime{fail: map[string]error{}}, clock: &clock{now: time.Now()}}
+	n := &node{t: t, fs: fs, runtime: &fakeRuntime{fail: map[string]error{}}, clock: &fakeClock{now: time.Now()}}
 	machine, err := state.Open(fs, "state")
 	require.NoError(t, err)
 	n.machine = machine
@@ -164,20 +197,32 @@ func openNode(t testing.TB, fs vfs.FS, change func(*Config)) *node {
 	})
 	require.NoError(t, err)
 	n.lead()
+	cluster := &fakeCluster{runtime: n.runtime, remove: Single{}.Remove, distribute: Single{}.Distribute}
+	cluster.Node, cluster.Forget = "n1", func(string, []model.Key) error { return nil }
 	config := Config{
-		Log: n.raft, State: machine, Runtime: n.runtime, Settings: settings(), Clock: n.clock.Now,
-		Members:   func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: []string{"n1"}} },
+		Node: "n1", Log: n.raft, State: machine, Cluster: cluster, Settings: settings(), Clock: n.clock.Now,
 		Superuser: "admin", Logger: slog.New(slog.NewTextHandler(io.Discard, nil)), Maintenance: time.Hour,
 	}
 	if change != nil {
 		change(&config)
 	}
+	n.agent = agent.New(agent.Config{State: machine, Runtime: cluster.runtime, Crashes: config.Crashes})
+	cluster.Local = n.agent
 	n.service = New(config)
 	require.NoError(t, n.service.Recover(t.Context()))
-	if config.Patience == 0 { // Tests that set it look at domains that are coming up.
-		require.NoError(t, n.service.AwaitDomains(t.Context()))
+	if config.ComingUpTimeout == 0 { // Tests that set it look at domains that are coming up.
+		require.NoError(t, n.awaitDomains())
 	}
 	return n
+}
+
+// awaitDomains waits until no domain is coming up, and returns why those that are not up have failed.
+func (n *node) awaitDomains() (failed error) {
+	for _, d := range n.service.View().Domains() {
+		n.service.rollout().AwaitUp(n.t.Context(), d.Record.Name)
+		failed = errors.Join(failed, n.service.Failure(d.Record.Name))
+	}
+	return failed
 }
 
 func start(t testing.TB, change func(*Config)) *node {
@@ -209,6 +254,7 @@ func (n *node) stop() {
 		return
 	}
 	n.service.Close()
+	n.agent.Close()
 	n.service = nil
 	require.NoError(n.t, errors.Join(n.raft.Close(), n.machine.Close()))
 }

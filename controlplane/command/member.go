@@ -15,7 +15,7 @@ import (
 // isMember reports whether a cluster node is in the committed membership, or counts for schedules.
 func (s *Service) isMember(node string) bool {
 	return slices.ContainsFunc(s.View().Membership.Members, func(m consensus.Member) bool { return m.Node == node }) ||
-		slices.Contains(s.config.Members().Live, node)
+		slices.Contains(s.config.members().Live, node)
 }
 
 func (s *Service) member(node, path string) error {
@@ -43,7 +43,7 @@ func (s *Service) cordon(node string, on bool) route {
 // finds no member has done its work.
 func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 	live := &failure.LiveNode{Node: m.Node, Place: failure.AtPath("node")}
-	if slices.Contains(s.config.Members().Live, m.Node) {
+	if slices.Contains(s.config.members().Live, m.Node) {
 		return route{refusal: live}
 	}
 	if m.IfExists && !s.isMember(m.Node) {
@@ -62,14 +62,14 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 		if err := s.permitted(s.View(), e); err != nil {
 			return nil, done, err
 		}
-		switch err := s.redirected(s.config.Remove(ctx, m.Node)); {
+		switch err := s.redirected(s.config.Cluster.Remove(ctx, m.Node)); {
 		case errors.Is(err, failure.CodeLiveNode):
 			return nil, done, live
 		case err != nil:
 			return nil, done, interrupted{err}
 		}
-		if err := s.follow(ctx); undecided(ctx, err) {
-			return nil, done, err
+		if err := s.rollout().Repair(ctx); err != nil {
+			return nil, done, interrupted{err}
 		}
 		return nil, done, nil
 	}}

@@ -22,13 +22,11 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	if level == model.LevelDynamic || d == nil || state.Outdated(r.step, d) {
 		return nil
 	}
-	if s.config.Gather != nil {
-		if err := s.config.Gather(ctx, r.domain); err != nil {
-			return err
-		}
+	if err := s.rollout().Restore(ctx, r.domain); err != nil {
+		return err
 	}
-	if s.startup(r.domain) != nil && !r.stops() {
-		return nil // A pause would wait for the startup. The installation drains what runs already.
+	if s.rollout().ComingUp(r.domain) && !r.stops() {
+		return nil // A pause would wait until the domain is up. The installation drains what runs already.
 	}
 	change, err := transaction.Change(d, r.step.Effect)
 	if err != nil {
@@ -43,7 +41,7 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	r.lock.Pause(level == model.LevelDomainPause)
 	change.Forced = impact.Forced
 	began := time.Now()
-	err = s.config.Runtime.Engage(ctx, *r.pause, r.domain, change)
+	err = s.rollout().Pause(ctx, *r.pause, change.Pause(r.domain))
 	s.measures.drained(level, time.Since(began))
 	event := machine.EngagementEventConfirmed
 	switch {
@@ -60,7 +58,7 @@ func (r *stepRun) release(ctx context.Context) {
 	if r.pause == nil {
 		return
 	}
-	if err := r.service.config.Runtime.Release(ctx, *r.pause); err != nil && ctx.Err() == nil {
+	if err := r.service.rollout().Release(ctx, *r.pause); err != nil && ctx.Err() == nil {
 		r.service.config.Logger.Warn("a pause stays until its lease ends", "domain", r.domain, "pause", r.pause, "error", err)
 	}
 	r.lock.Pause(false)
@@ -70,9 +68,9 @@ func (r *stepRun) release(ctx context.Context) {
 // in the pause, so a step that was taken up again, or rebuilt its domain, has none.
 func (r *stepRun) handovers(ctx context.Context, widened bool) (lines []string) {
 	if r.pause != nil && len(r.step.Impact.Forced) > 0 && !widened {
-		if status, err := r.service.config.Runtime.Status(ctx, *r.pause); err == nil {
+		if all, err := r.service.rollout().Handovers(ctx, *r.pause); err == nil {
 			for _, key := range r.step.Impact.Forced {
-				lines = append(lines, handover(status, key.Name))
+				lines = append(lines, handover(all, key.Name))
 			}
 			return lines
 		}
@@ -85,8 +83,8 @@ func (r *stepRun) handovers(ctx context.Context, widened bool) (lines []string) 
 }
 
 // handover returns the line of one forced emitter. One that was not replaced sends again what the pause interrupted.
-func handover(status pause.Status, emitter string) string {
-	for _, h := range status.Handovers {
+func handover(all []pause.Handover, emitter string) string {
+	for _, h := range all {
 		if h.Emitter == emitter {
 			return h.String()
 		}

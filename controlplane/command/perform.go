@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
@@ -24,7 +25,7 @@ func (i interrupted) Unwrap() error { return i.cause }
 func (s *Service) inputs(provisional bool) transaction.Inputs {
 	view := s.View()
 	return transaction.Inputs{
-		View: view, Members: s.members(view), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
+		View: view, Members: s.config.members().Without(view.Cordoned), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
 		ContentCheck: s.config.ContentCheck, Provisional: provisional,
 	}
 }
@@ -52,7 +53,7 @@ func (s *Service) perform(ctx context.Context, reference string, resumed bool) e
 		err = s.runPlan(ctx, e, way.origin, resumed)
 	case way.decision != nil:
 		if err = s.fatal(e); err == nil {
-			err = s.config.Attempts.Run(ctx, performance(reference), func() error { return s.decide(ctx, e, way.decision) })
+			err = s.config.Crashes.Run(ctx, crashloop.Command(reference), func() error { return s.decide(ctx, e, way.decision) })
 		}
 	}
 	if err == nil || undecided(ctx, err) {
@@ -63,7 +64,7 @@ func (s *Service) perform(ctx context.Context, reference string, resumed bool) e
 
 // fatal returns failure.CommandFatal for an execution that has ended the process too often.
 func (s *Service) fatal(e *record.Execution) error {
-	if !s.config.Attempts.Exhausted(performance(e.Reference)) {
+	if !s.config.Crashes.Exhausted(crashloop.Command(e.Reference)) {
 		return nil
 	}
 	s.config.Logger.Error("the server died twice during a command; it is not repeated",

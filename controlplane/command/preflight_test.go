@@ -28,7 +28,7 @@ func TestPreflightJudgesEverything(t *testing.T) {
 	eligible := []string{"n1"}
 	n := start(t, func(c *Config) {
 		c.ContentCheck = unreadable{}
-		c.Members = func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: eligible} }
+		c.members = func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: eligible} }
 	})
 	n.must("1", "", `CREATE DOMAIN d;`)
 	n.must("1", "d", `CREATE RESOURCE files;`)

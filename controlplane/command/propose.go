@@ -11,6 +11,7 @@ import (
 	"nervix/generated/canonical"
 	"nervix/generated/failure"
 	"nervix/generated/record"
+	"nervix/runtime/clock"
 )
 
 // Retries of a proposal. Every command may be applied twice without another effect, so that one of
@@ -49,9 +50,9 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 		if errors.Is(err, failure.ClassOutcomeUnknown) {
 			unknown = err
 		}
-		if !passing(err) || attempt == proposals || wait(ctx, backoff) != nil {
+		if !passing(err) || attempt == proposals || !clock.Sleep(ctx, backoff) {
 			if unknown != nil {
-				s.barrier.unknown.Add(1)
+				s.unsettled.unknown.Add(1)
 			}
 			return state.Answer{}, cmp.Or(unknown, err)
 		}
@@ -62,7 +63,7 @@ func (s *Service) propose(ctx context.Context, command record.Command) (state.An
 // proposeInTerm keeps what was planned in one tenure out of the log of a later one.
 func (s *Service) proposeInTerm(ctx context.Context, proposal []byte) (consensus.Result, error) {
 	if s.deposed() {
-		return consensus.Result{}, s.config.Redirect()
+		return consensus.Result{}, s.config.Cluster.Redirect()
 	}
 	applied, err := s.config.Log.Propose(ctx, proposal)
 	return applied, s.redirected(err)
@@ -83,17 +84,6 @@ func unencodable(err error) error {
 		return new(failure.RecordTooLarge{Record: "the change", Size: canonical.MaxBytes + 1, Limit: canonical.MaxBytes}).WithCause(err)
 	}
 	return err
-}
-
-func wait(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }
 
 // now returns the clock in Unix milliseconds.

@@ -15,7 +15,7 @@ const sweepLimit = 4096
 // Recover begins a tenure, and brings this node to what the cluster has acknowledged: it stores settings
 // and superuser where they differ, prepares every domain, starts the running ones, and takes
 // up every unfinished execution and COMMITTING transaction. The server calls it each time this node leads with
-// everything applied, and Resign in between. Domains and executions go on in the background: see AwaitDomains.
+// everything applied, and Resign in between. Domains and executions go on in the background.
 func (s *Service) Recover(ctx context.Context) error {
 	s.term.Store(s.View().Position.Term)
 	for _, step := range []func(context.Context) error{s.configure, s.enrol, s.takeOver} {
@@ -23,19 +23,12 @@ func (s *Service) Recover(ctx context.Context) error {
 			return err
 		}
 	}
-	var domains, works []string
-	for _, d := range s.View().Domains() {
-		domains, works = append(domains, d.Record.Name), append(works, s.installation(d.Record.Name))
-	}
-	for _, e := range s.View().Unfinished() {
-		works = append(works, performance(e.Reference))
-	}
-	s.config.Attempts.Keep(works)
+	s.config.Crashes.Prune(s.View())
 	s.mu.Lock()
 	if s.ctx.Err() == nil && s.tenure.Load().ctx.Err() != nil {
 		t := s.newTenure()
-		s.bringUp(ctx, t, domains)
-		t.group.Go(func() { t.installer.Run(t.ctx) })
+		s.tenure.Store(t)
+		t.group.Go(func() { t.rollout.Run(t.ctx) })
 		t.group.Go(func() { s.maintain(t.ctx) })
 	}
 	s.mu.Unlock()
@@ -69,18 +62,12 @@ func (s *Service) enrol(ctx context.Context) error {
 	return s.settle(ctx, &record.Enrol{User: record.UserCreation{Name: s.config.Superuser, Secret: secret}})
 }
 
-// takeOver schedules all domains to a server that runs alone. It may have had another name, or other members.
 func (s *Service) takeOver(ctx context.Context) error {
-	if s.config.Node == "" || s.config.Spread || !s.View().OwnedElsewhere(s.config.Node) {
-		return nil
+	takeover, err := s.config.Cluster.Takeover(s.View())
+	if takeover == nil {
+		return err
 	}
-	// This comes first: afterwards nothing tells that the nodes are new here.
-	for _, d := range s.View().Domains() {
-		if err := s.config.Forget(d.Record.Name, d.NewTo(s.config.Node)); err != nil {
-			return err
-		}
-	}
-	return s.settle(ctx, &record.Takeover{Node: s.config.Node})
+	return s.settle(ctx, takeover)
 }
 
 func (s *Service) settle(ctx context.Context, command record.Command) error {

@@ -18,13 +18,13 @@ import (
 
 // Service executes ordered commands. Its methods may be called from any goroutine.
 type Service struct {
-	config   Config
-	hasher   *user.Hasher
-	locks    Locks
-	sessions transaction.Sessions
-	barrier  barrier
-	pauses   atomic.Uint64 // numbers the pauses of this run
-	drafts   sync.Map      // of *transaction.Draft, by transaction
+	config    Config
+	hasher    *user.Hasher
+	locks     Locks
+	sessions  transaction.Sessions
+	unsettled unsettled
+	pauses    atomic.Uint64 // numbers the pauses of this run
+	drafts    sync.Map      // of *transaction.Draft, by transaction
 
 	administering chan struct{} // holds a value while a user is changed
 
@@ -229,7 +229,8 @@ func (s *Service) admit(ctx context.Context, r *Request, e *record.Execution) (*
 	if answer.Refusal != nil {
 		return nil, answer.Refusal
 	}
-	if r.admitted = true; answer.Admitted {
+	r.admitted = true
+	if answer.Admitted {
 		r.token = token
 	}
 	return s.await(ctx, r, answer.Execution, !answer.Admitted)

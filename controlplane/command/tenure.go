@@ -19,16 +19,17 @@ type tenure struct {
 	end   context.CancelCauseFunc
 	group sync.WaitGroup // grows under Service.mu, or from one of its own goroutines
 
-	installer *rollout.Installer
-	startups  sync.Map // of *rollout.Startup, by domain
-	heard     sync.Map // has the open sessions that have sent a command or attached a transaction
+	rollout *rollout.Rollout
+	heard   sync.Map // has the open sessions that have sent a command or attached a transaction
 }
 
 func (s *Service) newTenure() *tenure {
 	t := new(tenure)
 	t.ctx, t.end = context.WithCancelCause(s.ctx)
-	t.installer = rollout.NewInstaller(s.config.State, s.installNow, func(domain string) bool {
-		return s.startup(domain) != nil || s.Down(domain) != nil
+	c := &s.config
+	t.rollout = rollout.New(rollout.Config{
+		Self: c.Node, Term: s.term.Load(), State: c.State, Propose: s.propose, Nodes: c.Cluster, Crashes: c.Crashes,
+		ComingUpTimeout: c.ComingUpTimeout, Metrics: c.Metrics, Logger: c.Logger,
 	})
 	return t
 }
@@ -47,7 +48,7 @@ func (s *Service) Resign() {
 // Leading returns nil during a tenure, and otherwise a failure of class Redirect.
 func (s *Service) Leading() error {
 	if context.Cause(s.tenure.Load().ctx) == errResigned || s.deposed() {
-		return s.config.Redirect()
+		return s.config.Cluster.Redirect()
 	}
 	return nil
 }
@@ -68,7 +69,7 @@ func (s *Service) deposed() bool { return s.View().Position.Term != s.term.Load(
 func (s *Service) redirected(err error) error {
 	for _, code := range []failure.Code{failure.CodeNotConsensusLeader, failure.CodeLeaderUnknown, failure.CodeReadInterrupted} {
 		if errors.Is(err, code) && !errors.Is(err, failure.ClassOutcomeUnknown) {
-			return s.config.Redirect()
+			return s.config.Cluster.Redirect()
 		}
 	}
 	return err

@@ -9,7 +9,6 @@ import (
 
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/inspect"
-	"nervix/controlplane/scheduler"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -19,8 +18,7 @@ import (
 // named makes the service that of another cluster node.
 func named(name string) func(*Config) {
 	return func(c *Config) {
-		c.Node = name
-		c.Members = func() scheduler.Members { return scheduler.Members{Live: []string{name}, Eligible: []string{name}} }
+		c.Node, clusterOf(c).Node = name, name
 	}
 }
 
@@ -60,7 +58,7 @@ func TestWorkEndsWithItsTenure(t *testing.T) {
 		_, err := n.service.Execute(t.Context(), r)
 		require.ErrorIs(t, err, failure.CodeNoLeaderAddress)
 		require.NoError(t, n.service.Maintain(t.Context()))
-		require.ErrorIs(t, n.service.AwaitDomain(t.Context(), "d"), failure.ClassRedirect)
+		require.ErrorIs(t, n.service.Leading(), failure.ClassRedirect)
 		require.Empty(t, n.runtime.take())
 		require.Equal(t, at, n.service.View().Position)
 
@@ -167,7 +165,7 @@ func TestDropNodeOutlivesItsLeader(t *testing.T) {
 	var n *node
 	available := true
 	n = start(t, func(c *Config) {
-		c.Remove = func(ctx context.Context, name string) error {
+		clusterOf(c).remove = func(ctx context.Context, name string) error {
 			if available {
 				return &failure.LiveNode{Node: name}
 			}

@@ -10,7 +10,7 @@ import (
 )
 
 // Uploadable reports whether the content of an UPLOAD RESOURCE is wanted: it returns the result of one
-// that was admitted under its reference before, and nil for a new one that may go on. In a cluster it
+// that was admitted under its reference before, and nil for a new one that may go on. It
 // returns nil for an unfinished one too, which Execute then joins. Only the root of the request's content
 // counts. It fails with failure.UnknownResource, failure.NotQueueable beside a transaction, or like Execute.
 func (s *Service) Uploadable(ctx context.Context, r Request) (*Result, error) {
@@ -29,7 +29,7 @@ func (s *Service) uploadable(ctx context.Context, r Request) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if s.config.Distribute != nil && s.unfinished(e.Reference) != nil {
+	if s.unfinished(e.Reference) != nil {
 		// A former leader may have died with the only copy of the content.
 		_, err := s.View().Known(e)
 		return nil, err
@@ -78,14 +78,8 @@ func (s *Service) importVersion(ctx context.Context, e *record.Execution) (recor
 
 // distribute waits for the other nodes. The domain may give way to a namesake meanwhile, so the right is checked again.
 func (s *Service) distribute(ctx context.Context, e *record.Execution) error {
-	if s.config.Distribute == nil {
-		return nil
-	}
-	if err := s.config.Distribute(ctx, e.Upload); err != nil {
+	if err := s.config.Cluster.Distribute(ctx, e.Upload); err != nil {
 		return err
 	}
 	return s.permitted(s.View(), e)
 }
-
-// ContentArrived makes the domains that lacked the content of a resource try again.
-func (s *Service) ContentArrived() { s.tenure.Load().installer.ContentArrived() }

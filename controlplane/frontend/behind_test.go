@@ -2,17 +2,20 @@ package frontend_test
 
 import (
 	"context"
+	"log/slog"
 	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/agent"
 	"nervix/controlplane/client"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
+	"nervix/generated/metric"
 	"nervix/runtime/pause"
 )
 
@@ -81,13 +84,15 @@ func TestReadOfTheRuntimeWaitsForItsExecution(t *testing.T) {
 	c := connect(t, sessions)
 	must(t, c, "CREATE DOMAIN d;")
 	must(t, c, declarations)
-	require.NoError(t, server.Application.Host().Remove(t.Context(), pause.Alone, "d"))
-	// The first look finds no execution, and the barrier of the second one brings it.
+	require.NoError(t, server.Host.Remove(t.Context(), pause.Alone, "d"))
+	// One barrier finds the owner. The first look then finds no execution, and the barrier of the second look brings it.
 	second := func() error {
-		_, err := server.Application.Prepare(t.Context(), "d")
+		metrics, _ := metric.New(nil)
+		_, err := agent.NewDomains(server.Commands.View, server.Host, metrics, slog.New(slog.DiscardHandler)).Prepare(t.Context(), pause.Alone, nil, "d")
 		return err
 	}
-	log.next.Store(new(func() error { log.next.Store(&second); return nil }))
+	first := func() error { log.next.Store(&second); return nil }
+	log.next.Store(new(func() error { log.next.Store(&first); return nil }))
 	must(t, c, "DESCRIBE RELAY r;")
-	require.NotNil(t, server.Application.Host().Domain("d"))
+	require.NotNil(t, server.Host.Domain("d"))
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/resource/distribution"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -26,6 +27,17 @@ type Peers struct {
 	Hub  *interconnect.Hub
 	// Others lists the other members.
 	Others func() []forward.Node
+	// Replicas asks the members which of some contents of resources they have.
+	Replicas func(ctx context.Context, roots [][]byte) []distribution.Replica
+}
+
+// NoPeers returns the peers of a server that runs alone.
+func NoPeers(self string) Peers {
+	return Peers{
+		Self:     self,
+		Others:   func() []forward.Node { return nil },
+		Replicas: func(context.Context, [][]byte) []distribution.Replica { return nil },
+	}
 }
 
 // answering lists the other members that are worth a question.
@@ -49,9 +61,6 @@ func (s *Server) Serve() error {
 
 // survey asks the other nodes what they know of a domain, or without one for their troubles. One that does not answer is left out.
 func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
-	if s.Peers == nil {
-		return nil
-	}
 	nodes := s.Peers.answering()
 	readings := make([]inspect.Reading, len(nodes))
 	var asking sync.WaitGroup
@@ -74,12 +83,11 @@ func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject 
 	for _, v := range s.slowViewers(subject.Domain) {
 		answer.Viewers = append(answer.Viewers, message.Viewer(v))
 	}
-	if local := s.Application.Host().Domain(subject.Domain); local != nil {
+	if local := s.Host.Domain(subject.Domain); local != nil {
 		answer.Waits = local.Snapshot().Waits()
 		answer.Nodes, err = local.Snapshot().Readings()
 	}
-	_, fault := s.Application.Installation(subject.Domain)
-	if fault = cmp.Or(s.Commands.Down(subject.Domain), fault); fault != nil {
+	if fault := cmp.Or(s.Commands.Down(subject.Domain), s.Absent(subject.Domain)); fault != nil {
 		answer.Absent = state.Failure(state.Faults(fault)).Error()
 	}
 	return answer, err
@@ -89,20 +97,17 @@ func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject 
 func (s *Server) troubles() *message.Readings {
 	all := &message.Readings{}
 	for _, d := range s.Commands.View().Domains() {
-		if local := s.Application.Host().Domain(d.Record.Name); local != nil {
+		if local := s.Host.Domain(d.Record.Name); local != nil {
 			all.Waits = append(all.Waits, local.Snapshot().Waits()...)
-			all.Troubles = append(all.Troubles, s.Application.Host().Troubles(d.Record.Name)...)
+			all.Troubles = append(all.Troubles, s.Host.Troubles(d.Record.Name)...)
 		}
 	}
 	return all
 }
 
-// atOwner answers a read about a node of the graph on the cluster node that owns it.
+// atOwner answers a read about a step on the node that owns it.
 func (i immediate) atOwner(key model.Key, read statement.Statement) answer {
 	s := i.server
-	if s.Peers == nil {
-		return linesOf(s.describe(i.ctx, i.domain, read))
-	}
 	view, err := s.read(i.ctx)
 	if err != nil {
 		return answer{err: err}

@@ -165,16 +165,13 @@ func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {
 	})
 }
 
-// replicas asks the nodes of a cluster which versions of a resource they have; nil in a cluster of one.
+// replicas asks the nodes of a cluster which versions of a resource they have.
 func (s *Server) replicas(ctx context.Context, r *record.Resource) []distribution.Replica {
-	if s.Distributor == nil {
-		return nil
-	}
 	roots := make([][]byte, len(r.Versions))
 	for i := range r.Versions {
 		roots[i] = r.Versions[i].Root
 	}
-	return s.Distributor.Replicas(ctx, roots)
+	return s.Peers.Replicas(ctx, roots)
 }
 
 // find returns a model of the domain that a statement names.

@@ -24,7 +24,6 @@ import (
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource"
-	"nervix/controlplane/scheduler"
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
 	"nervix/controlplane/state"
@@ -90,10 +89,12 @@ func assemble(t *testing.T, change func(*command.Config)) (*sessiontest.Server, 
 		Node: "n1", Connectors: connector.Registry{}, Endpoints: endpoints{}, Reporter: notices, Metrics: metrics, DrainTimeout: 5 * time.Second,
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
-	applied := agent.New(machine.View, host, metrics, log)
+	domains := agent.NewDomains(machine.View, host, metrics, log)
+	local := agent.New(agent.Config{State: machine, Runtime: domains})
+	t.Cleanup(local.Close)
 	config := command.Config{
-		Log: raft, State: machine, Runtime: applied, Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin", Password: "pw", Logger: log,
-		Members: func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: []string{"n1"}} }, Maintenance: time.Hour,
+		Log: raft, State: machine, Node: "n1", Cluster: command.NewSingle("n1", local, domains), Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin", Password: "pw", Logger: log,
+		Maintenance: time.Hour,
 	}
 	change(&config)
 	commands := command.New(config)
@@ -103,7 +104,8 @@ func assemble(t *testing.T, change func(*command.Config)) (*sessiontest.Server, 
 	require.NoError(t, err)
 	server := &frontend.Server{
 		Clock:    config.Clock,
-		Commands: commands, Application: applied, Notices: notices, Resources: store,
+		Commands: commands, Agent: local, Host: host, Peers: frontend.NoPeers("n1"), Absent: commands.Failure,
+		Notices: notices, Resources: store,
 		Cluster: func() *inspect.Cluster { return &inspect.Cluster{ID: "c", Self: "n1"} },
 	}
 	var running sync.WaitGroup

@@ -9,25 +9,26 @@ import (
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource"
-	"nervix/controlplane/resource/distribution"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/runtime/clock"
+	"nervix/runtime/execution"
 )
 
 // Server opens conversations. It implements session.Handler.
 type Server struct {
-	Commands    *command.Service
-	Application *agent.Application
-	Notices     *Notices
+	Commands *command.Service
+	Agent    *agent.Agent
+	Host     *execution.Host
+	Notices  *Notices
 	// Audit gets logins and denied reads; it may be nil.
 	Audit *audit.Log
 	// Resources keeps the content of uploads.
 	Resources *resource.Store
-	// Distributor knows what the other nodes keep; nil in a cluster of one.
-	Distributor *distribution.Distributor
-	// Peers is nil in a cluster of one.
-	Peers *Peers
+	Peers     Peers
+	// Absent returns why this node does not run a domain; nil while no installation has failed.
+	Absent func(domain string) error
 	// Cluster gives what SHOW CLUSTER STATUS needs of consensus.
 	Cluster func() *inspect.Cluster
 	// Clock is the wall clock; nil means time.Now.
@@ -113,41 +114,42 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 		return nil, err
 	}
 	subject := &inspect.Subject{Domain: found, Graph: graph, Status: inspect.DomainStatus(view, found.Record), SlowViewers: s.slowViewers(domain)}
-	if local := s.Application.Host().Domain(domain); local != nil {
+	if local := s.Host.Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
-	} else if s.Peers != nil {
-		_, subject.Absent = s.Application.Installation(domain)
 	} else {
-		subject.Absent = s.Commands.Failure(domain)
+		subject.Absent = s.Absent(domain)
 	}
 	return subject, nil
 }
 
 const (
-	// installPatience is how long a read waits for the execution of its domain.
-	installPatience = 5 * time.Second
-	installGlance   = 5 * time.Millisecond
+	// installTimeout is how long a read waits for the execution of its domain.
+	installTimeout = 5 * time.Second
+	installPoll    = 5 * time.Millisecond
 )
 
 // installed is subject for a read that would be wrong without the execution, or without the reason why there is none.
-// An execution is missing before the first installation and during a rebuild. It fails like command.Service.AwaitDomain.
+// An execution is missing before the first installation and during a rebuild. It fails with failure.DomainDown, and
+// with failure.DomainComingUp when the time is over.
 func (s *Server) installed(ctx context.Context, domain string) (*inspect.Subject, error) {
-	err := s.Commands.Down(domain)
-	if s.Peers == nil {
-		err = s.Commands.AwaitDomain(ctx, domain)
+	if err := s.Commands.Down(domain); err != nil {
+		return nil, err
 	}
-	for limit := time.After(installPatience); err == nil; {
-		var subject *inspect.Subject
-		if subject, err = s.subject(ctx, domain); err != nil || subject.Snapshot != nil || subject.Absent != nil {
-			return subject, err
+	for deadline := time.Now().Add(installTimeout); ; {
+		// After a start the execution is there a moment before its sources are.
+		starting := s.Commands.ComingUp(domain) && !s.Agent.Installation(domain).Up
+		subject, err := s.subject(ctx, domain)
+		if err != nil {
+			return nil, err
 		}
-		select {
-		case <-time.After(installGlance):
-		case <-limit:
-			err = &failure.DomainComingUp{Domain: domain}
-		case <-ctx.Done():
-			err = ctx.Err()
+		late := time.Now().After(deadline)
+		switch {
+		case subject.Absent != nil, subject.Snapshot != nil && (late || !starting):
+			return subject, nil
+		case late:
+			return nil, &failure.DomainComingUp{Domain: domain}
+		case !clock.Sleep(ctx, installPoll):
+			return nil, ctx.Err()
 		}
 	}
-	return nil, err
 }

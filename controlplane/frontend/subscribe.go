@@ -46,7 +46,7 @@ func (c *conversation) subscribe(ctx context.Context, domain string, s *statemen
 		conversation: c, name: s.Name, domain: domain, relay: s.Relay, request: s,
 		dropping: s.Delivery == statement.DeliveryDropping, opened: make(chan struct{}),
 	}
-	host := c.server.Application.Host()
+	host := c.server.Host
 	made.delivery, err = host.Subscribe(subscriptions.Request{
 		Domain: domain, Relay: s.Relay, Where: made.predicate, SampleRate: s.SampleRate, Dropping: made.dropping,
 		OneRun: c.peer.OneRun, Reshaped: made.reshaped, Overrun: made.overrun,

@@ -10,11 +10,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/agent"
 	"nervix/controlplane/client"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/rollout"
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	wire "nervix/generated/session"
 )
 
@@ -115,22 +118,29 @@ func TestTransactionsAreListedWithoutALeader(t *testing.T) {
 
 // stalling holds every Prepare until the gate opens.
 type stalling struct {
-	command.Runtime
+	command.Cluster
 	stall   *atomic.Bool
 	entered chan struct{}
 	gate    chan struct{}
 }
 
-func (s stalling) Prepare(ctx context.Context, domain string) (bool, error) {
-	if s.stall.CompareAndSwap(true, false) {
-		close(s.entered)
+func (s stalling) Agent(node string) rollout.Agent { return stalled{s.Cluster.Agent(node), s} }
+
+type stalled struct {
+	rollout.Agent
+	by stalling
+}
+
+func (s stalled) Handle(ctx context.Context, leader string, request agent.Request) (agent.Status, error) {
+	if request.Duty == message.DutyPrepare && s.by.stall.CompareAndSwap(true, false) {
+		close(s.by.entered)
 		select {
-		case <-s.gate:
+		case <-s.by.gate:
 		case <-ctx.Done():
-			return false, ctx.Err()
+			return agent.Status{}, ctx.Err()
 		}
 	}
-	return s.Runtime.Prepare(ctx, domain)
+	return s.Agent.Handle(ctx, leader, request)
 }
 
 // A COMMIT goes on when its waiter's connection is lost; the client comes back to it, attaches the
@@ -138,8 +148,8 @@ func (s stalling) Prepare(ctx context.Context, domain string) (bool, error) {
 func TestCommitWaitersComeBack(t *testing.T) {
 	held := stalling{stall: &atomic.Bool{}, entered: make(chan struct{}), gate: make(chan struct{})}
 	server := startWith(t, func(c *command.Config) {
-		held.Runtime = c.Runtime
-		c.Runtime = held
+		held.Cluster = c.Cluster
+		c.Cluster = held
 	})
 	w, other := &tapped{}, connect(t, server)
 	c := w.connect(t, server)

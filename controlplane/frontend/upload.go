@@ -88,7 +88,7 @@ func (c *conversation) EndUpload(ctx context.Context) (wire.Result, error) {
 		return wire.Result{Transaction: c.binding(), Reference: ended.request.Reference}, err
 	}
 	// Other nodes begin to fetch at the admission, and get only what was read back whole.
-	if c.server.Distributor != nil && !c.server.Resources.Has(version.Root) {
+	if !c.server.Resources.Has(version.Root) {
 		return c.uploaded(&command.Result{Reference: ended.request.Reference}, &failure.StoreWrite{Operation: "the content of a resource"})
 	}
 	return c.importVersion(ctx, ended.request, version)

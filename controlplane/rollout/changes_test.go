@@ -97,6 +97,7 @@ func TestChangesLoseAndRepeatNothing(t *testing.T) {
 		sent := end()
 		w.must("STOP;")
 		require.ElementsMatch(w, sent, w.take(), "%q", w.reported())
+		require.Zero(w, w.mismatches.Load(), "nodes that make the same change name the same phases")
 	})
 }
 

@@ -1,26 +1,33 @@
-// Package rollout makes all nodes of a cluster one runtime.
+// Package rollout brings every domain to its committed state on all nodes. It runs on the leader, for one tenure.
 //
-// It implements command.Runtime on the leader, and obeys the leader on every node. It decides nothing about schedules,
-// and stores nothing.
+// It owns what the leader knows of domains and nodes: which revision was tried last and how that ended, which
+// incarnation of each node has it, and which nodes are lost. It asks the agent of each node to do the work, its own
+// too, so a single server runs the same code as a cluster. It proposes one thing: new owners for what a lost node had
+// (failover.go). It knows no command, and touches no task.
+//
+// # Installing
+//
+// A domain is installed whenever its schedule changes, whether or not a command waits for that. Every node is
+// prepared before any source starts (install.go). The states are those of spec/machine/rollout.yaml, and decide says
+// when an installation begins or begins again (progress.go). Installations of one domain never overlap; those of
+// different domains do.
+//
+// The first installation of a tenure is an ordinary one that waits for its turn, and gives way to any change. While
+// it lasts, the domain is "coming up" (comingup.go).
 //
 // # Who takes part
 //
-// Every voter takes part until it is lost: it has not answered for the unavailability interval (attendance.go). A
+// Every voter takes part until it is lost: it has not answered for the unavailability interval (liveness.go). A
 // command waits for a node that is silent but not lost. It does not wait for one that is lost.
 //
-// The leader calls the roll four times a second (lead.go). A node answers with its run, a number that is new after each
-// start. The leader installs every domain on a run that it has not seen, and has the schedules repaired that count on a
-// lost node. Neither a change of the leader nor a lost connection stops what a node runs (IC-393). A node that was lost
-// gives up what others have taken over when the leader reaches it again.
+// The leader sends a heartbeat four times a second (heartbeat.go). A node answers with its incarnation, and the leader
+// installs every domain on an incarnation that lacks it. Neither a change of the leader nor a lost connection stops
+// what a node runs (IC-393). A node that was lost gives up what others have taken over when the leader reaches it again.
 //
-// # Orders
+// # Barriers
 //
-// An order gives all nodes one duty for one domain (orders.go). Each works on it in the background (duties.go) and is
-// asked again until it is done, so a lost connection costs nothing.
+// A request goes to all live nodes (requests.go). Each works until it waits at a barrier, and the leader lets all go on
+// when the last has come. A domain has one request with barriers at a time.
 //
-// Nodes meet within a duty: each waits until all have come as far, and learns whether any was busy. The first meeting
-// makes sure that all are there and see the same state of the domain. The others pace a drain; see pause.Barrier.
-// A domain has one order with meetings at a time. A node whose leader has changed finishes without meetings.
-//
-// Main types: Fleet, Config.
+// Main types: Rollout, Nodes, Liveness.
 package rollout

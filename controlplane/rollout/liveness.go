@@ -1,6 +1,7 @@
 package rollout
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"sync"
@@ -9,6 +10,7 @@ import (
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/scheduler"
+	"nervix/runtime/clock"
 	"nervix/runtime/forward"
 )
 
@@ -16,11 +18,11 @@ import (
 // notices and viewers pass a silent node over, and one late probe of a busy node must not cause that.
 const silenceShare = 5
 
-// Attendance tells which members of the cluster are lost. It is safe for concurrent use.
+// Liveness tells which members of the cluster are lost. It is safe for concurrent use.
 //
 // Package cluster calls a process unavailable that it does not know yet. That must not cost a node what it owns, so
 // such a node has one interval to appear. This covers its restart and that of the whole cluster (CP-391).
-type Attendance struct {
+type Liveness struct {
 	self       string
 	interval   time.Duration
 	membership func() consensus.Membership
@@ -29,15 +31,22 @@ type Attendance struct {
 	mu sync.Mutex
 	// missed has the members that are not available, with the time since which they are missed.
 	missed map[string]time.Time
-	// answering has the members that have answered the last roll call of this node.
+	// answering has the members that have answered the last heartbeat of this node.
 	answering map[string]bool
 	// outage is when this node last saw no majority of the voters.
 	outage time.Time
 }
 
-// NewAttendance returns the attendance as a node sees it. It must be asked regularly, to notice when a node is missed.
-func NewAttendance(self string, interval time.Duration, membership func() consensus.Membership, peers func() []cluster.Peer) *Attendance {
-	return &Attendance{self: self, interval: interval, membership: membership, peers: peers, missed: map[string]time.Time{}, answering: map[string]bool{}}
+// NewLiveness returns the liveness as a node sees it.
+func NewLiveness(self string, interval time.Duration, membership func() consensus.Membership, peers func() []cluster.Peer) *Liveness {
+	return &Liveness{self: self, interval: interval, membership: membership, peers: peers, missed: map[string]time.Time{}, answering: map[string]bool{}}
+}
+
+// Run looks at the members until the context ends, to notice from when a node is missed also while this one follows.
+func (l *Liveness) Run(ctx context.Context) {
+	for clock.Sleep(ctx, heartbeatInterval) {
+		l.members()
+	}
 }
 
 // member is a node with what is known of it.
@@ -50,32 +59,32 @@ type member struct {
 }
 
 // members lists all members by name, this node included.
-func (a *Attendance) members() (list []member) {
-	membership, peers, now := a.membership(), a.peers(), time.Now()
+func (l *Liveness) members() (list []member) {
+	membership, peers, now := l.membership(), l.peers(), time.Now()
 	voters := map[string]bool{}
 	for _, m := range membership.Members {
 		voters[m.Node] = voters[m.Node] || membership.IsVoter(m.ID) // a node that replaces its store is a member twice
 	}
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	maps.DeleteFunc(a.missed, func(name string, _ time.Time) bool { _, is := voters[name]; return !is })
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	maps.DeleteFunc(l.missed, func(name string, _ time.Time) bool { _, is := voters[name]; return !is })
 	for _, name := range slices.Sorted(maps.Keys(voters)) {
 		var p cluster.Peer
 		if at := slices.IndexFunc(peers, func(p cluster.Peer) bool { return p.Node == name }); at >= 0 {
 			p = peers[at]
 		}
-		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name], answering: a.answering[name]}
+		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name], answering: l.answering[name]}
 		// A new process answers probes before gossip counts it as live.
-		m.available = name == a.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < a.interval
-		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= a.interval/silenceShare
-		m.Lost = a.lost(name, m.available, p.Health, now)
+		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < l.interval
+		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= l.interval/silenceShare
+		m.Lost = l.lost(name, m.available, p.Health, now)
 		list = append(list, m)
 	}
 	if !majority(list) {
-		a.outage = now
+		l.outage = now
 	}
 	for i := range list {
-		list[i].away = list[i].Lost && now.Sub(a.outage) >= a.interval
+		list[i].away = list[i].Lost && now.Sub(l.outage) >= l.interval
 	}
 	return list
 }
@@ -94,56 +103,59 @@ func majority(list []member) bool {
 	return lead > 0
 }
 
-func (a *Attendance) lost(name string, available bool, health cluster.Health, now time.Time) bool {
+func (l *Liveness) lost(name string, available bool, health cluster.Health, now time.Time) bool {
 	if available {
-		delete(a.missed, name)
+		delete(l.missed, name)
 		return false
 	}
-	since, known := a.missed[name]
+	since, known := l.missed[name]
 	if !known {
 		since = now
 	}
 	if health.Outcome == cluster.Failed && health.Since.Before(since) {
 		since = health.Since
 	}
-	a.missed[name] = since
-	return now.Sub(since) >= a.interval
+	l.missed[name] = since
+	return now.Sub(since) >= l.interval
 }
 
-// called notes how a roll call has ended. A restarted node takes orders before the next probe has found it, and may
+// answered notes how a heartbeat has ended. A restarted node takes requests before the next probe has found it, and may
 // become an owner from then on.
-func (a *Attendance) called(name string, answered bool) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.answering[name] = answered; !answered {
-		delete(a.answering, name)
+func (l *Liveness) answered(name string, answered bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if answered {
+		l.answering[name] = true
+	} else {
+		delete(l.answering, name)
 	}
 }
 
 // Others lists the other members.
-func (a *Attendance) Others() (nodes []forward.Node) {
-	for _, m := range a.members() {
-		if m.Name != a.self {
+func (l *Liveness) Others() (nodes []forward.Node) {
+	for _, m := range l.members() {
+		if m.Name != l.self {
 			nodes = append(nodes, m.Node)
 		}
 	}
 	return nodes
 }
 
-// Silent reports whether orders wait for a node that does not answer.
-func (a *Attendance) Silent() bool {
-	return slices.ContainsFunc(a.members(), func(m member) bool { return m.voter && m.Silent && !m.away })
+// Silent reports whether requests wait for a node that does not answer.
+func (l *Liveness) Silent() bool {
+	return slices.ContainsFunc(l.members(), func(m member) bool { return m.voter && m.Silent && !m.away })
 }
 
-// Members returns the nodes that count for schedules. The live ones take part in every order.
-func (a *Attendance) Members() (members scheduler.Members) {
-	for _, m := range a.members() {
+// Members returns the nodes that count for schedules. The live ones take part in every request.
+func (l *Liveness) Members() (members scheduler.Members) {
+	for _, m := range l.members() {
 		switch {
 		case !m.voter:
 		case m.away:
 			members.Away = append(members.Away, m.Name)
 		default:
-			if members.Live = append(members.Live, m.Name); m.available || m.answering {
+			members.Live = append(members.Live, m.Name)
+			if m.available || m.answering {
 				members.Eligible = append(members.Eligible, m.Name)
 			}
 		}

@@ -171,10 +171,10 @@ func TestOthersFinishAChangeWhileANodeStops(t *testing.T) {
 		var asking sync.WaitGroup
 		asking.Go(func() { w.must("STOP;") })
 		elapse(time.Second)
-		w.nodes["c"].fleet.Leave()
+		w.nodes["c"].agent.Leave()
 		resume()
 		elapse(drainTimeout / 2)
-		require.Equal(w, revision.BuildModePassive, w.nodes["b"].app.Host().Domain("d").Snapshot().Revision.Mode)
+		require.Equal(w, revision.BuildModePassive, w.nodes["b"].app.Domain("d").Snapshot().Revision.Mode)
 		asking.Wait()
 		require.Equal(w, sent, w.take())
 	})

@@ -20,7 +20,7 @@ func (w *world) lose(name, heir string) {
 }
 
 func (w *world) troubles(name string) (texts []string) {
-	for _, trouble := range w.nodes[name].app.Host().Troubles("d") {
+	for _, trouble := range w.nodes[name].app.Troubles("d") {
 		texts = append(texts, trouble.Text)
 	}
 	return texts

@@ -41,7 +41,7 @@ func TestSubscriptionsOnEveryNodeGetTheRows(t *testing.T) {
 				subscribe := func(relay string) {
 					for _, node := range names {
 						viewers = append(viewers, &viewer{})
-						_, err := w.nodes[node].app.Host().Subscribe(subscriptions.Request{Domain: "d", Relay: relay}, viewers[len(viewers)-1])
+						_, err := w.nodes[node].app.Subscribe(subscriptions.Request{Domain: "d", Relay: relay}, viewers[len(viewers)-1])
 						require.NoError(w, err)
 					}
 				}

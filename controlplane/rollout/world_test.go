@@ -1,7 +1,9 @@
 package rollout_test
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"log/slog"
 	"slices"
@@ -24,6 +26,7 @@ import (
 	"nervix/controlplane/rollout"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/record"
 	"nervix/generated/revision"
@@ -56,6 +59,8 @@ type world struct {
 	term    uint64
 
 	references atomic.Uint64
+	// mismatches counts the nodes that a leader has found in another phase of a drain than the others.
+	mismatches atomic.Int64
 
 	leader *node
 	resign func()
@@ -87,11 +92,13 @@ type node struct {
 	store       *nodestate.Store // nil once it is closed
 	metrics     *metric.Families
 	port        *forward.Port
-	app         *agent.Application
-	fleet       *rollout.Fleet
-	commands    *command.Service
-	current     atomic.Bool
-	sources     sync.Map // of connector.Admission, by ingestor
+	app         *agent.Domains
+	agent       *agent.Agent
+	// stop ends what the server runs beside its listeners.
+	stop     func()
+	commands *command.Service
+	current  atomic.Bool
+	sources  sync.Map // of connector.Admission, by ingestor
 }
 
 func simulate(t *testing.T, seed uint64, test func(*world)) {
@@ -175,12 +182,12 @@ func (w *world) start(name string) *node {
 func (n *node) assemble() {
 	quiet := slog.New(slog.DiscardHandler)
 	metrics, _ := metric.New(nil)
-	attendance := rollout.NewAttendance(n.name, unavailability, membership, n.peers)
+	liveness := rollout.NewLiveness(n.name, unavailability, membership, n.peers)
 	var err error
 	n.metrics = metrics
 	n.store, err = nodestate.Open(n.disks[n.name], "nodes", nil)
 	require.NoError(n, err)
-	n.port, err = forward.New(forward.Config{Self: n.name, Hub: n.hub, Nodes: attendance.Others, Metrics: metrics})
+	n.port, err = forward.New(forward.Config{Self: n.name, Hub: n.hub, Nodes: liveness.Others, Metrics: metrics})
 	require.NoError(n, err)
 	peers, err := execution.NewPeers(n.port)
 	require.NoError(n, err)
@@ -188,17 +195,37 @@ func (n *node) assemble() {
 		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store,
 		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
 	})
-	n.app = agent.New(n.machine.View, host, metrics, quiet)
-	n.fleet = rollout.New(rollout.Config{
-		Self: n.name, Hub: n.hub, Attendance: attendance, Application: n.app, Current: func() { n.current.Store(true) }, Logger: quiet,
-		Applied: func(context.Context, uint64) error { return nil },
-	})
+	n.app = agent.NewDomains(n.machine.View, host, metrics, quiet)
+	n.agent = agent.New(agent.Config{State: n.machine, Runtime: n.app, Ready: func() { n.current.Store(true) }})
 	n.commands = command.New(command.Config{
-		Node: n.name, Log: n.world, State: n.machine, Runtime: n.fleet, Spread: true, Members: attendance.Members, Metrics: metrics, Logger: quiet,
-		Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin", Gather: n.fleet.Gather,
+		Node: n.name, Log: n.world, State: n.machine, Cluster: several{Several: rollout.Several{Liveness: liveness, Local: n.agent, Hub: n.hub}},
+		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin",
 	})
-	require.NoError(n, n.fleet.Serve(n.commands))
+	require.NoError(n, n.agent.Serve(n.hub))
+	ctx, cancel := context.WithCancel(context.Background())
+	var tasks sync.WaitGroup
+	tasks.Go(func() { liveness.Run(ctx) })
+	tasks.Go(func() { n.app.ClearDropped(ctx, n.machine, n.store, nil) })
+	n.stop = func() { cancel(); tasks.Wait() }
 }
+
+// Write takes the lines that a leader logs.
+func (w *world) Write(line []byte) (int, error) {
+	if bytes.Contains(line, []byte(failure.CodeDrainPhaseMismatch)) {
+		w.mismatches.Add(1)
+	}
+	return len(line), nil
+}
+
+// several is a command.Cluster whose members never change, and that has no resources.
+type several struct {
+	rollout.Several
+}
+
+func (several) Remove(context.Context, string) error                      { return errors.ErrUnsupported }
+func (several) Distribute(context.Context, *record.ResourceVersion) error { return nil }
+func (several) Redirect() error                                           { return &failure.NoLeaderAddress{} }
+func (several) Takeover(*state.View) (*record.Takeover, error)            { return nil, nil }
 
 func membership() (m consensus.Membership) {
 	for i, name := range names {
@@ -237,17 +264,9 @@ func (w *world) elect(name string) {
 	require.NoError(w, err)
 	_, err = w.Propose(w.Context(), touch)
 	require.NoError(w, err)
-	n, term := w.nodes[name], w.term
-	ctx, cancel := context.WithCancel(context.Background())
-	require.NoError(w, n.commands.Recover(ctx))
-	var leading sync.WaitGroup
-	leading.Go(func() { n.fleet.Lead(ctx, term) })
-	w.leader, w.resign = n, func() {
-		cancel()
-		leading.Wait()
-		n.commands.Resign()
-		n.fleet.Resign()
-	}
+	n := w.nodes[name]
+	require.NoError(w, n.commands.Recover(w.Context()))
+	w.leader, w.resign = n, n.commands.Resign
 }
 
 // isolate cuts a node off, until the returned function is called.
@@ -298,8 +317,8 @@ func (w *world) terminate(name string) {
 	n := w.nodes[name]
 	limit, cancel := context.WithTimeout(w.Context(), drainTimeout)
 	defer cancel()
-	n.fleet.Leave()
-	n.app.Host().Close(limit)
+	n.agent.Leave()
+	n.app.Close(limit)
 	n.end()
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -321,8 +340,9 @@ func (n *node) end() {
 	cancel()
 	n.port.Close()
 	n.commands.Close()
-	n.fleet.Close()
-	n.app.Host().Close(now)
+	n.stop()
+	n.agent.Close()
+	n.app.Close(now)
 	n.hub.Close()
 	if n.store != nil {
 		require.NoError(n, n.store.Close())

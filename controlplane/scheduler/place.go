@@ -25,6 +25,12 @@ type Members struct {
 	Replicas int
 }
 
+// Without returns the members with none of some nodes eligible.
+func (m Members) Without(cordoned []string) Members {
+	m.Eligible = slices.DeleteFunc(slices.Clone(m.Eligible), func(node string) bool { return slices.Contains(cordoned, node) })
+	return m
+}
+
 // holds reports whether a cluster node keeps what it owns of a domain.
 func (m Members) holds(node string, status record.DomainStatus) bool {
 	return slices.Contains(m.Live, node) || status != record.DomainStatusRunning && slices.Contains(m.Away, node)

@@ -30,7 +30,7 @@ func (s *Server) openAudit() (*audit.Log, error) {
 	return &audit.Log{To: slog.New(slog.NewJSONHandler(file, nil)), Metrics: s.metrics}, nil
 }
 
-// mayPost is intake.Senders.Token.
+// mayPost reports whether a token is valid, and whether its user may post to an endpoint of a domain.
 func (s *Server) mayPost(token, domain string, users []string) (valid, allowed bool) {
 	view := s.state.View()
 	who, valid := access.Token(view, token, time.Now())

@@ -1,16 +1,21 @@
 package server
 
 import (
+	"cmp"
+	"net"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"nervix/controlplane/cluster"
+	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/fileset"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/resource/contentcheck"
 	"nervix/controlplane/session"
+	"nervix/generated/failure"
 	"nervix/generated/protocol"
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
@@ -116,4 +121,39 @@ func sessions(s *setting.Server) session.Config {
 	c.KeepaliveTimeout = s.SessionIdleTimeout / protocol.AnswerDivisor
 	c.KeepaliveInterval = s.SessionIdleTimeout - c.KeepaliveTimeout
 	return c
+}
+
+// invalid returns the failure of one setting of the server.
+func invalid(flag, reason string) *failure.InvalidSetting {
+	all := setting.ServerSettings()
+	at := slices.IndexFunc(all, func(d setting.Description) bool { return d.Flag == flag })
+	return &failure.InvalidSetting{Flag: "--" + flag, Environment: all[at].Environment, Reason: reason}
+}
+
+// checkMembership refuses settings with which the node could not take part in a cluster, or would not.
+func checkMembership(s *setting.Server) error {
+	alone := s.InterconnectListen == ""
+	if alone && (s.Seeds != "" || s.FoundCluster || s.InterconnectEndpoint != "") {
+		return invalid("interconnect-listen", "is needed for --seeds, --found-cluster and --interconnect-endpoint")
+	}
+	if alone {
+		return nil
+	}
+	for _, file := range [][2]string{{"interconnect-certificate", s.InterconnectCertificate}, {"interconnect-key", s.InterconnectKey}, {"interconnect-ca", s.InterconnectCa}} {
+		if file[1] == "" {
+			return invalid(file[0], "is needed with --interconnect-listen; nervix-cli cluster init makes the files")
+		}
+	}
+	if namesEveryInterface(cmp.Or(s.InterconnectEndpoint, s.InterconnectListen)) {
+		return invalid("interconnect-endpoint", "must name a host that the other nodes can dial")
+	}
+	if s.ProposalSizeLimit > rafttransport.MaxEntryBytes {
+		return invalid("proposal-size-limit", "must be at most 7MiB with --interconnect-listen")
+	}
+	return nil
+}
+
+func namesEveryInterface(address string) bool {
+	host, _, _ := net.SplitHostPort(address)
+	return host == "" || net.ParseIP(host).IsUnspecified()
 }

@@ -38,7 +38,10 @@ func (s *Server) watchDisk(ctx context.Context) {
 		select {
 		case <-ticker.C:
 			s.checkDisk()
-			s.yieldIfUnfit(ctx)
+			// One full disk must not stop all commands of a cluster.
+			if s.health.unfit.Load() != nil {
+				s.topology.yield(ctx)
+			}
 		case <-ctx.Done():
 			return
 		}
@@ -56,16 +59,5 @@ func (s *Server) checkDisk() {
 	default:
 		return
 	}
-	if s.cluster != nil {
-		s.cluster.SetUnfit(now != nil)
-	}
-}
-
-// yieldIfUnfit hands the lead over while the store takes no changes, so that one disk does not stop all commands.
-func (s *Server) yieldIfUnfit(ctx context.Context) {
-	if s.cluster != nil && s.health.unfit.Load() != nil {
-		ctx, cancel := context.WithTimeout(ctx, handoverLimit)
-		defer cancel()
-		s.cluster.HandOver(ctx)
-	}
+	s.topology.setUnfit(now != nil)
 }

@@ -8,7 +8,7 @@ import (
 
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
-	"nervix/runtime/execution"
+	"nervix/runtime/clock"
 )
 
 // recoverPause lies between two tries to begin a tenure in one term.
@@ -47,7 +47,6 @@ func (s *Server) lead(ctx context.Context) error {
 		}
 		s.log.Warn("this node no longer leads")
 		s.commands.Resign()
-		s.fleet.Resign()
 	}
 }
 
@@ -75,42 +74,28 @@ func (s *Server) serveTerm(ctx context.Context, term uint64) error {
 	defer watching.Wait()
 	ctx, end := context.WithCancel(ctx)
 	defer end()
-	// A single server has no successor. When its consensus ends, the process stops with that reason.
-	if s.cluster != nil {
-		watching.Go(func() {
-			s.awaitLeadership(ctx, func(l consensus.Leadership) bool { return !l.Leading || l.Term != term })
-			end()
-		})
-	}
+	watching.Go(func() {
+		s.topology.awaitDeposed(ctx, term)
+		end()
+	})
 	if err := s.beginTenure(ctx); err != nil {
 		return stopped(ctx, err)
 	}
 	s.recovered.reach()
-	if s.cluster != nil {
-		s.log.Info("this node leads", "term", term)
-		s.fleet.Lead(ctx, term)
-		return nil
-	}
-	// A domain that failed is in the log and does not hold up the others.
-	if _ = s.commands.AwaitDomains(ctx); ctx.Err() == nil {
-		s.setCurrent()
-	}
+	s.log.Info("this node leads", "term", term)
 	<-ctx.Done()
 	return nil
 }
 
-// setCurrent tells that every domain is up on this node, or has failed.
-func (s *Server) setCurrent() {
+// setReady tells that every domain is up on this node, or has failed.
+func (s *Server) setReady() {
 	s.intake.Starting.Store(false)
 	s.health.ready.Store(true)
 	s.usable.reach()
 }
 
-// led reports whether this node is a member that knows of a leader, or has begun to lead alone.
+// led reports whether this node is a member that knows of a leader.
 func (s *Server) led() bool {
-	if s.cluster == nil {
-		return s.commands.Leading() == nil
-	}
 	status := s.consensus.Status()
 	_, isMember := status.Membership.Member(status.Self)
 	return isMember && status.Leader != 0
@@ -124,12 +109,10 @@ func (s *Server) beginTenure(ctx context.Context) error {
 	for {
 		err := s.commands.Recover(ctx)
 		// The log refuses proposals while leadership is being handed over, and the handover may fail.
-		if !errors.Is(err, failure.ClassRedirect) && !errors.Is(err, failure.ClassOutcomeUnknown) || s.cluster == nil {
+		if !errors.Is(err, failure.ClassRedirect) && !errors.Is(err, failure.ClassOutcomeUnknown) {
 			return err
 		}
-		select {
-		case <-time.After(recoverPause):
-		case <-ctx.Done():
+		if !clock.Sleep(ctx, recoverPause) {
 			return ctx.Err()
 		}
 	}
@@ -147,16 +130,16 @@ func (s *Server) reviewStore() error {
 			return err
 		}
 	}
-	if s.cluster == nil { // A node of several fetches what it lacks, and sweeps whether or not it leads.
-		s.sweepResources()
-	}
+	s.topology.beforeFirstTenure()
 	s.warnOfClientFiles()
 	s.warnOfOpenUsers()
 	return nil
 }
 
-func (s *Server) newHost() *execution.Host {
-	config := s.config.host
-	config.Connectors = s.program.Connectors(s.table)
-	return execution.NewHost(config)
+// stopped tells an ordered stop during startup from a failure.
+func stopped(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return nil
+	}
+	return err
 }

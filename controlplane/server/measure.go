@@ -7,6 +7,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"nervix/controlplane/cluster"
 	"nervix/controlplane/consensus"
 	"nervix/generated/machine"
 	"nervix/generated/metric"
@@ -34,11 +35,6 @@ func (s *Server) consensusEvents() consensus.Events {
 		LeadershipChanged: func(l consensus.Leadership) {
 			s.log.Debug("leadership changed", "term", l.Term, "leader", l.Leader, "leading", l.Leading)
 		},
-		MembershipChanged: func(m consensus.Membership) {
-			if s.hub != nil && len(m.Outgoing) == 0 {
-				s.log.Info("the members have changed", "voters", names(m, m.Voters), "learners", names(m, m.Learners))
-			}
-		},
 		Message: func(warning bool, text string) {
 			if warning {
 				s.log.Warn("consensus: " + text)
@@ -47,15 +43,6 @@ func (s *Server) consensusEvents() consensus.Events {
 			}
 		},
 	}
-}
-
-func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
-	for _, id := range ids {
-		member, _ := m.Member(id)
-		nodes = append(nodes, member.Node)
-	}
-	slices.Sort(nodes)
-	return nodes
 }
 
 // watch exposes what is read when it is scraped: consensus, the committed state, the store and the
@@ -71,6 +58,8 @@ func (s *Server) watch() {
 	m.RaftTerm.Watch(func() float64 { return float64(s.consensus.Status().Term) })
 	m.RaftCommittedIndex.Watch(func() float64 { return float64(s.consensus.Status().Committed) })
 	m.RaftAppliedIndex.Watch(func() float64 { return float64(s.consensus.Status().Applied.Index) })
+	m.ClusterVoters.Watch(func() float64 { return float64(len(s.consensus.Status().Membership.Voters)) })
+	m.ClusterUnavailableMembers.Watch(s.unavailableMembers)
 	m.CommandHistory.Watch(func() float64 { return float64(s.state.View().History()) })
 	m.TransactionsLive.Watch(s.liveTransactions)
 	m.StoreHealthy.Watch(func() float64 {
@@ -123,4 +112,14 @@ func (s *Server) liveTransactions() float64 {
 		}
 	}
 	return float64(live)
+}
+
+func (s *Server) unavailableMembers() (count float64) {
+	status := s.status()
+	for _, m := range status.Members {
+		if m.Name != status.Self && !slices.ContainsFunc(status.Peers, func(p cluster.Peer) bool { return p.Node == m.Name && p.Available }) {
+			count++
+		}
+	}
+	return count
 }

@@ -10,48 +10,32 @@ import (
 	"time"
 
 	"nervix/controlplane/cluster"
-	"nervix/controlplane/cluster/rafttransport"
+	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
-	"nervix/controlplane/scheduler"
+	"nervix/controlplane/resource/distribution"
+	"nervix/controlplane/rollout"
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
-	"nervix/generated/setting"
+	"nervix/generated/record"
+	"nervix/runtime/execution"
+	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
 )
 
-// invalid returns the failure of one setting of the server.
-func invalid(flag, reason string) *failure.InvalidSetting {
-	all := setting.ServerSettings()
-	at := slices.IndexFunc(all, func(d setting.Description) bool { return d.Flag == flag })
-	return &failure.InvalidSetting{Flag: "--" + flag, Environment: all[at].Environment, Reason: reason}
-}
+// handoverTimeout bounds the wait of a leader for its successor.
+const handoverTimeout = 2 * time.Second
 
-// checkMembership refuses settings with which the node could not take part in a cluster, or would not.
-func checkMembership(s *setting.Server) error {
-	alone := s.InterconnectListen == ""
-	if alone && (s.Seeds != "" || s.FoundCluster || s.InterconnectEndpoint != "") {
-		return invalid("interconnect-listen", "is needed for --seeds, --found-cluster and --interconnect-endpoint")
-	}
-	if alone {
-		return nil
-	}
-	for _, file := range [][2]string{{"interconnect-certificate", s.InterconnectCertificate}, {"interconnect-key", s.InterconnectKey}, {"interconnect-ca", s.InterconnectCa}} {
-		if file[1] == "" {
-			return invalid(file[0], "is needed with --interconnect-listen; nervix-cli cluster init makes the files")
-		}
-	}
-	if namesEveryInterface(cmp.Or(s.InterconnectEndpoint, s.InterconnectListen)) {
-		return invalid("interconnect-endpoint", "must name a host that the other nodes can dial")
-	}
-	if s.ProposalSizeLimit > rafttransport.MaxEntryBytes {
-		return invalid("proposal-size-limit", "must be at most 7MiB with --interconnect-listen")
-	}
-	return nil
-}
-
-func namesEveryInterface(address string) bool {
-	host, _, _ := net.SplitHostPort(address)
-	return host == "" || net.ParseIP(host).IsUnspecified()
+// member is the topology of a node of several. It is also their command.Cluster.
+type member struct {
+	*Server
+	rollout.Several
+	hub         *interconnect.Hub
+	group       *cluster.Cluster
+	port        *forward.Port
+	distributor *distribution.Distributor
+	export      func(context.Context) // carries notices to the other nodes
 }
 
 // advertised returns the address under which others reach a listener; empty for one that is off.
@@ -67,22 +51,21 @@ func advertised(given, configured string, bound net.Listener, interconnectEndpoi
 	return cmp.Or(given, net.JoinHostPort(host, port))
 }
 
-// openHub reads the credentials and prepares the transport. A cluster of one has none.
-func (s *Server) openHub() error {
+// openMember reads the credentials and prepares the transport.
+func (s *Server) openMember() error {
 	c, l := &s.config, s.listeners
-	if l.interconnect == nil {
-		return nil
-	}
 	endpoint := advertised(c.advertise.interconnect, c.listen.interconnect, l.interconnect, "")
 	credentials, err := readCredentials(c.identity, interconnect.Identity{Cluster: c.cluster, Node: c.consensus.Self.Node, Endpoint: endpoint})
 	if err != nil {
 		return err
 	}
-	if s.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Logger: s.log}); err != nil {
+	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Logger: s.log})
+	if err != nil {
 		return err
 	}
-	s.hub.Watch(c.identity.Read)
-	c.consensus.Self.Address = endpoint
+	hub.Watch(c.identity.Read)
+	m := &member{Server: s, hub: hub}
+	s.topology, c.consensus.Self.Address, c.sessions.Nodes = m, endpoint, m.sessionAddresses
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
 		HTTP:    advertised(c.advertise.intake, c.listen.intake, l.intake, endpoint),
@@ -91,68 +74,139 @@ func (s *Server) openHub() error {
 	return nil
 }
 
-// openMember starts consensus, alone or over the interconnect.
-func (s *Server) openMember(ctx context.Context, config consensus.Config) (_ *consensus.Node, err error) {
-	membership := s.state.View().Membership
-	if s.hub == nil {
-		if len(membership.Members) > 1 {
-			return nil, invalid("interconnect-listen", "is needed, because the store belongs to a cluster of several nodes")
+func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *consensus.Node, err error) {
+	config.Events.MembershipChanged = func(now consensus.Membership) {
+		if len(now.Outgoing) == 0 {
+			m.log.Info("the members have changed", "voters", names(now, now.Voters), "learners", names(now, now.Learners))
 		}
-		if membership.Birth != 0 {
-			config.Self.ID = 0 // The store has drawn its own.
-		}
-		return consensus.Open(ctx, config)
 	}
-	member := s.config.member
-	member.Hub, member.Consensus, member.Logger = s.hub, config, s.log
-	if s.cluster, err = cluster.Start(ctx, member); err != nil {
+	known, group := m.state.View().Membership, m.config.member
+	group.Hub, group.Consensus, group.Logger = m.hub, config, m.log
+	if m.group, err = cluster.Start(ctx, group); err != nil {
 		return nil, err
 	}
-	s.hub.Start()
-	if membership.IsZero() && !member.Found {
-		s.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", member.Seeds)
+	m.hub.Start()
+	if known.IsZero() && !group.Found {
+		m.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", group.Seeds)
 	}
-	return s.cluster.Node(), nil
+	return m.group.Node(), nil
 }
 
-// closeMember ends consensus and the transport.
-func (s *Server) closeMember() (err error) {
-	if s.cluster != nil {
-		err = s.cluster.Close()
-	} else if s.consensus != nil {
-		err = s.consensus.Close()
+func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
+	for _, id := range ids {
+		member, _ := m.Member(id)
+		nodes = append(nodes, member.Node)
 	}
-	if s.hub != nil {
-		s.hub.Close()
-	}
-	return err
+	slices.Sort(nodes)
+	return nodes
 }
 
-// memberErr returns why consensus has ended by itself.
-func (s *Server) memberErr() error {
-	if behind, is := errors.AsType[*failure.StoreBehind](s.consensus.Err()); is {
-		return behind // It has the advice.
+func (m *member) peers() (_ *execution.Peers, err error) {
+	membership := func() consensus.Membership { return m.consensus.Status().Membership }
+	m.Liveness = rollout.NewLiveness(m.settings.NodeID, m.config.member.Unavailability, membership, m.group.Peers)
+	if m.port, err = forward.New(forward.Config{Self: m.settings.NodeID, Hub: m.hub, Nodes: m.Others, Metrics: m.metrics}); err != nil {
+		return nil, err
 	}
-	if s.cluster != nil {
-		return cmp.Or(s.consensus.Err(), s.cluster.Err())
-	}
-	return s.consensus.Err()
+	return execution.NewPeers(m.port)
 }
 
-// members are the cluster nodes that count for schedules.
-func (s *Server) members() scheduler.Members {
-	if s.attendance != nil {
-		return s.attendance.Members()
-	}
-	return scheduler.Members{Live: []string{s.settings.NodeID}, Eligible: []string{s.settings.NodeID}}
+func (m *member) cluster() command.Cluster {
+	m.Local, m.Hub = m.agent, m.hub
+	return m
 }
 
-// redirect is command.Config.Redirect.
-func (s *Server) redirect() error {
-	switch leader, at := s.cluster.Leader(); {
+func (m *member) connect() (err error) {
+	m.distributor, err = distribution.New(distribution.Config{
+		Self: m.settings.NodeID, Hub: m.hub, Store: m.resources, Nodes: m.holders, Writable: m.directories.Check, Logger: m.log,
+		Arrived: m.agent.ContentArrived,
+		Watch: func() (distribution.Named, <-chan struct{}) {
+			view, changed := m.state.Watch()
+			return distribution.Named{Index: view.Position.Index, Roots: view.Roots()}, changed
+		},
+	})
+	if err != nil {
+		return err
+	}
+	m.frontend.Peers = frontend.Peers{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Replicas: m.distributor.Replicas}
+	m.frontend.Absent = func(domain string) error { return m.agent.Installation(domain).Err }
+	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
+	m.watchInterconnect()
+	return errors.Join(m.frontend.Serve(), m.agent.Serve(m.hub))
+}
+
+func (m *member) tasks() []func(context.Context) {
+	return []func(context.Context){m.Liveness.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady}
+}
+
+// beforeFirstTenure has nothing to do: the node fetches the content that it lacks, and sweeps whether or not it leads.
+func (*member) beforeFirstTenure() {}
+
+func (m *member) awaitDeposed(ctx context.Context, term uint64) {
+	m.awaitLeadership(ctx, func(l consensus.Leadership) bool { return !l.Leading || l.Term != term })
+}
+
+// openSessions waits for no leader, because a follower serves too.
+func (m *member) openSessions(ctx context.Context, serve func(context.Context)) bool {
+	early, cancel := context.WithTimeout(ctx, startDelay)
+	defer cancel()
+	serve(early)
+	return true
+}
+
+func (m *member) setUnfit(unfit bool) { m.group.SetUnfit(unfit) }
+
+func (m *member) yield(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
+	defer cancel()
+	m.group.HandOver(ctx)
+}
+
+func (m *member) resign(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
+	defer cancel()
+	m.commands.Resign()
+	m.group.HandOver(ctx)
+}
+
+func (m *member) describe(c *inspect.Cluster) {
+	membership := m.consensus.Status().Membership
+	c.Seeds, c.UnavailabilityInterval = m.config.member.Seeds, m.config.member.Unavailability
+	c.Peers = slices.DeleteFunc(m.group.Peers(), func(p cluster.Peer) bool {
+		return p.Node == c.Self || membership.Excludes(p.Node, p.Incarnation) && !p.Available
+	})
+	c.Now, c.Expiring = time.Now(), m.expiring()
+}
+
+func (m *member) err() error { return m.group.Err() }
+
+func (m *member) close() error {
+	defer m.hub.Close()
+	if m.port != nil {
+		m.port.Close()
+	}
+	if m.group == nil {
+		return nil
+	}
+	return m.group.Close()
+}
+
+// Remove implements command.Cluster.
+func (m *member) Remove(ctx context.Context, node string) error { return m.group.Remove(ctx, node) }
+
+// Distribute implements command.Cluster.
+func (m *member) Distribute(ctx context.Context, upload *record.ResourceVersion) error {
+	return m.distributor.Await(ctx, upload)
+}
+
+// Takeover implements command.Cluster. Owners stay where they are when the leader changes.
+func (*member) Takeover(*state.View) (*record.Takeover, error) { return nil, nil }
+
+// Redirect implements command.Cluster.
+func (m *member) Redirect() error {
+	switch leader, at := m.group.Leader(); {
 	case leader == "":
 		return &failure.NoLeaderAddress{Reason: "no leader is known"}
-	case leader == s.settings.NodeID:
+	case leader == m.settings.NodeID:
 		return &failure.NoLeaderAddress{Leader: leader, Reason: fmt.Sprintf("node '%s' is about to lead, or to hand over", leader)}
 	case at.Session == "":
 		return &failure.NoLeaderAddress{Leader: leader, Reason: fmt.Sprintf("node '%s' leads, at an unknown address", leader)}
@@ -161,41 +215,13 @@ func (s *Server) redirect() error {
 	}
 }
 
-// sessionAddresses is session.Config.Nodes. It leaves out nodes that were dropped.
-func (s *Server) sessionAddresses() (addresses []string) {
-	membership := s.consensus.Status().Membership
-	for _, p := range s.cluster.Peers() {
+// sessionAddresses returns where clients reach the nodes. It leaves out nodes that were dropped.
+func (m *member) sessionAddresses() (addresses []string) {
+	membership := m.consensus.Status().Membership
+	for _, p := range m.group.Peers() {
 		if _, isMember := membership.Member(p.Member); p.Addresses.Session != "" && (isMember || p.Available) {
 			addresses = append(addresses, p.Addresses.Session)
 		}
 	}
 	return addresses
-}
-
-// status describes the cluster for SHOW CLUSTER STATUS.
-func (s *Server) status() *inspect.Cluster {
-	status := s.consensus.Status()
-	c := &inspect.Cluster{
-		ID: s.config.cluster, Self: s.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
-		Index: status.LastIndex, Applied: status.Applied.Index,
-	}
-	for _, m := range status.Membership.Members {
-		c.Members = append(c.Members, inspect.Member{Name: m.Node, Address: m.Address, Voter: status.Membership.IsVoter(m.ID)})
-		if m.ID == status.Leadership.Leader {
-			c.Leader = m.Node
-		}
-	}
-	for _, d := range s.state.View().Domains() {
-		if _, here := s.application.Installation(d.Record.Name); s.commands.Failure(d.Record.Name) != nil || s.cluster != nil && here != nil {
-			c.Failed = append(c.Failed, d.Record.Name)
-		}
-	}
-	if s.cluster != nil {
-		c.Seeds, c.UnavailabilityInterval = s.config.member.Seeds, s.config.member.Unavailability
-		c.Peers = slices.DeleteFunc(s.cluster.Peers(), func(p cluster.Peer) bool {
-			return p.Node == c.Self || status.Membership.Excludes(p.Node, p.Incarnation) && !p.Available
-		})
-		c.Now, c.Expiring = time.Now(), s.expiring()
-	}
-	return c
 }

@@ -3,7 +3,6 @@ package server
 import (
 	"bufio"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"log/slog"
@@ -14,14 +13,12 @@ import (
 
 	"nervix/controlplane/agent"
 	"nervix/controlplane/agent/crashloop"
-	"nervix/controlplane/cluster"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/resource/contentcheck"
-	"nervix/controlplane/resource/distribution"
-	"nervix/controlplane/rollout"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -30,9 +27,9 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
-	"nervix/runtime/forward"
-	"nervix/runtime/interconnect"
+	"nervix/runtime/execution"
 	"nervix/runtime/store/database"
+	"nervix/runtime/store/nodestate"
 	"nervix/runtime/text/charset"
 )
 
@@ -60,27 +57,19 @@ type Server struct {
 
 	budget      *budget.Budget
 	lock        io.Closer
-	attempts    *crashloop.Attempts
+	crashes     *crashloop.Guard
 	directories database.Directories
 	state       *state.Machine
 	nodes       *nodestate.Store
 	consensus   *consensus.Node
-	// hub, cluster and distributor are nil in a cluster of one.
-	hub         *interconnect.Hub
-	cluster     *cluster.Cluster
-	distributor *distribution.Distributor
-	// So are the parts that run domains together with other nodes.
-	attendance *rollout.Attendance
-	port       *forward.Port
-	fleet      *rollout.Fleet
-	export     func(context.Context) // carries notices to them
+	topology    topology
 
 	resources *resource.Store
-	table     *intake.Table
 	intake    *intake.Server
 	// certificates are what the HTTPS listener presents; nil without one.
 	certificates *intake.Certificates
-	application  *agent.Application
+	domains      *agent.Domains
+	agent        *agent.Agent
 	commands     *command.Service
 	frontend     *frontend.Server
 	sessions     *session.Server
@@ -88,6 +77,36 @@ type Server struct {
 	health       health
 	// recovered is reached when the first tenure has begun, usable when the node is ready for the first time.
 	recovered, usable *milestone
+}
+
+// topology is all that differs between a single server and a node of several.
+type topology interface {
+	// openLog starts consensus.
+	openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error)
+	// peers returns how the host reaches other hosts; nil for none.
+	peers() (*execution.Peers, error)
+	// cluster returns the nodes that commands act on, once the agent exists.
+	cluster() command.Cluster
+	// connect gives the frontend its peers, and lets the assembled node answer them.
+	connect() error
+	// tasks returns what runs beside the listeners, each until its context ends.
+	tasks() []func(context.Context)
+	// beforeFirstTenure runs when this process leads for the first time, with everything committed applied.
+	beforeFirstTenure()
+	// awaitDeposed returns when this node no longer leads in a term, or the context has ended.
+	awaitDeposed(ctx context.Context, term uint64)
+	// openSessions calls serve when sessions may begin, and reports whether it came so far. Records are taken afterwards.
+	openSessions(ctx context.Context, serve func(ctx context.Context)) bool
+	// setUnfit tells the other nodes whether the store takes changes, and yield lets one of them lead.
+	setUnfit(unfit bool)
+	yield(ctx context.Context)
+	// resign ends the tenure of a node that stops, if another can go on with it.
+	resign(ctx context.Context)
+	// describe adds the other nodes to a status.
+	describe(status *inspect.Cluster)
+	// err returns why the node has left its cluster by itself.
+	err() error
+	close() error
 }
 
 // Open takes the store, binds the listeners, opens the stores and assembles the node. With an error everything
@@ -98,7 +117,7 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	s.recovered, s.usable = newMilestone(), newMilestone()
 	defer func() {
 		if err != nil {
-			s.closeStores()
+			s.close()
 		}
 	}()
 	if s.metrics, err = metric.New(s.registry); err != nil {
@@ -131,7 +150,9 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if s.listeners, err = listen(s.config.listen); err != nil {
 		return nil, err
 	}
-	if err := s.openHub(); err != nil {
+	if s.listeners.interconnect == nil {
+		s.topology = single{s}
+	} else if err := s.openMember(); err != nil {
 		return nil, err
 	}
 	if err := s.config.store.markStrict(); err != nil {
@@ -140,15 +161,8 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if err := s.openStores(ctx); err != nil {
 		return nil, err
 	}
-	if err := s.openDistribution(); err != nil {
-		return nil, err
-	}
 	s.boundListeners()
-	if err := s.openPort(); err != nil {
-		return nil, err
-	}
-	s.assemble(password)
-	if err := s.join(); err != nil {
+	if err := s.assemble(password); err != nil {
 		return nil, err
 	}
 	return s, nil
@@ -185,82 +199,68 @@ func superuserPassword(settings *setting.Server) (string, error) {
 	return line, nil
 }
 
-// assemble connects the parts; nothing runs yet.
-func (s *Server) assemble(password string) {
-	c := &s.config
-	s.table = intake.NewTable(0)
-	s.table.Measure(s.metrics)
-	if s.cluster != nil {
-		c.sessions.Nodes = s.sessionAddresses
-		c.commands.Redirect, c.commands.Remove, c.commands.Distribute = s.redirect, s.cluster.Remove, s.distributor.Await
-	}
-	notices := frontend.NewNotices(s.settings.NodeID, s.log)
+// assemble connects the parts, each after those that it needs. Nothing runs yet.
+func (s *Server) assemble(password string) (err error) {
+	c := s.config
 	c.memory.Metrics, c.memory.Logger = s.metrics, s.log
 	s.budget = budget.New(c.memory)
-	c.intake.Metrics, c.intake.Logger, c.intake.Budget = s.metrics, s.log, s.budget
-	c.intake.Senders = &intake.Senders{Token: s.mayPost}
-	s.intake = intake.NewServer(s.table, c.intake)
+	content := &contentcheck.Content{View: s.state.View, Store: s.resources}
+	notices := frontend.NewNotices(s.settings.NodeID, s.log)
+
+	table := intake.NewTable(0)
+	table.Measure(s.metrics)
+	c.intake.Metrics, c.intake.Logger, c.intake.Budget, c.intake.Senders = s.metrics, s.log, s.budget, &intake.Senders{Token: s.mayPost}
+	s.intake = intake.NewServer(table, c.intake)
 	s.intake.Starting.Store(true)
-	s.health.led = s.led
 	if s.listeners.secure != nil {
 		s.certificates = intake.NewCertificates()
 	}
-	content := &contentcheck.Content{View: s.state.View, Store: s.resources}
-	c.host.Endpoints = intake.Endpoints{Table: s.table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
-	c.host.Reporter, c.host.Metrics, c.host.Budget = notices, s.metrics, s.budget
-	c.host.Gather = true
-	c.host.Store = s.nodes
-	c.host.Content, c.commands.ContentCheck = content, &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit()}
-	s.application = agent.New(s.state.View, s.newHost(), s.metrics, s.log)
-	c.commands.Log, c.commands.State, c.commands.Runtime, c.commands.Members = s.consensus, s.state, s.application, s.members
-	c.commands.Password, c.commands.Metrics, c.commands.Logger = password, s.metrics, s.log
-	c.commands.Node, c.commands.Writable = s.settings.NodeID, s.directories.Check
-	c.commands.Attempts, c.commands.Forget = s.attempts, s.application.Forget
-	if s.cluster != nil {
-		s.fleet = s.newFleet()
-		c.commands.Runtime, c.commands.Spread, c.commands.Silent, c.commands.Gather = s.fleet, true, s.attendance.Silent, s.fleet.Gather
+
+	if c.host.Peers, err = s.topology.peers(); err != nil {
+		return err
 	}
+	c.host.Endpoints = intake.Endpoints{Table: table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
+	c.host.Connectors, c.host.Store, c.host.Content = s.program.Connectors(table), s.nodes, content
+	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
+	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
+	s.agent = agent.New(agent.Config{State: s.state, Runtime: s.domains, Crashes: s.crashes, Ready: s.setReady})
+
+	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
+	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit()}
+	c.commands.Password, c.commands.Writable, c.commands.Crashes = password, s.directories.Check, s.crashes
+	c.commands.Metrics, c.commands.Logger = s.metrics, s.log
 	s.commands = command.New(c.commands)
-	c.sessions.Version, c.sessions.Metrics, c.sessions.Budget = s.program.Version, s.metrics, s.budget
+
 	s.frontend = &frontend.Server{
-		Commands: s.commands, Application: s.application, Notices: notices, Resources: s.resources, Cluster: s.status, Audit: c.commands.Audit,
-		Distributor: s.distributor,
+		Commands: s.commands, Agent: s.agent, Host: s.domains.Host, Notices: notices, Resources: s.resources, Cluster: s.status, Audit: c.commands.Audit,
 	}
+	c.sessions.Version, c.sessions.Metrics, c.sessions.Budget = s.program.Version, s.metrics, s.budget
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted
 	s.sessions = session.New(c.sessions, s.frontend)
+
+	s.health.led = s.led
 	s.watch()
-	s.watchCluster()
+	return s.topology.connect()
 }
 
-// closeStores ends what writes and closes the stores.
-func (s *Server) closeStores() {
-	var faults []error
-	if s.listeners != nil {
-		s.listeners.close()
+// status describes the cluster for SHOW CLUSTER STATUS.
+func (s *Server) status() *inspect.Cluster {
+	status := s.consensus.Status()
+	c := &inspect.Cluster{
+		ID: s.config.cluster, Self: s.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
+		Index: status.LastIndex, Applied: status.Applied.Index,
 	}
-	if s.commands != nil {
-		s.commands.Close()
+	for _, m := range status.Membership.Members {
+		c.Members = append(c.Members, inspect.Member{Name: m.Node, Address: m.Address, Voter: status.Membership.IsVoter(m.ID)})
+		if m.ID == status.Leadership.Leader {
+			c.Leader = m.Node
+		}
 	}
-	if s.fleet != nil {
-		s.fleet.Close()
+	for _, d := range s.state.View().Domains() {
+		if s.commands.Failure(d.Record.Name) != nil || s.agent.Installation(d.Record.Name).Err != nil {
+			c.Failed = append(c.Failed, d.Record.Name)
+		}
 	}
-	if s.port != nil {
-		s.port.Close()
-	}
-	if s.attempts != nil {
-		s.attempts.Close()
-	}
-	faults = append(faults, s.closeMember())
-	if s.state != nil {
-		faults = append(faults, s.state.Close())
-	}
-	if s.nodes != nil {
-		faults = append(faults, s.nodes.Close())
-	}
-	if s.lock != nil {
-		faults = append(faults, s.lock.Close())
-	}
-	if err := errors.Join(faults...); err != nil {
-		s.log.Error("the store did not close in order", "error", fmt.Sprint(err))
-	}
+	s.topology.describe(c)
+	return c
 }

@@ -23,8 +23,8 @@ import (
 // lockName is the file that the process which uses a store holds locked.
 const lockName = "LOCK"
 
-// attemptsName is the file that tells what was running when a process died.
-const attemptsName = "ATTEMPTS"
+// crashesName is the file that tells what was running when a process crashed.
+const crashesName = "ATTEMPTS"
 
 // lockStore makes the directory of the store and takes it for this process. It fails with
 // failure.StoreLocked while another one has it.
@@ -66,11 +66,11 @@ func (s *Server) openStores(ctx context.Context) (err error) {
 	if s.resources, err = resource.Open(files.resources, files.limits, files.uploads); err != nil {
 		return err
 	}
-	if s.attempts, err = crashloop.OpenAttempts(filepath.Join(files.root, attemptsName)); err != nil {
+	if s.crashes, err = crashloop.Open(filepath.Join(files.root, crashesName)); err != nil {
 		return database.Unavailable(files.root, err)
 	}
 	fatal := func(err error) {
-		s.attempts.Close() // A failing disk is not the fault of what runs.
+		s.crashes.Close() // A failing disk is not the fault of what runs.
 		s.program.Fatal(err)
 	}
 	env := &database.Environment{Cache: pebble.NewCache(files.cache), Logger: s.log, Fatal: fatal, Directories: &s.directories}
@@ -122,7 +122,7 @@ func (s *Server) announceStore() {
 
 // openLog starts consensus, over a new log if the old one is damaged and the operator asked for that.
 func (s *Server) openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error) {
-	opened, damage := s.openMember(ctx, config)
+	opened, damage := s.topology.openLog(ctx, config)
 	rebuild := s.config.store.rebuildLog
 	switch {
 	case damage == nil && rebuild:
@@ -142,7 +142,7 @@ func (s *Server) openLog(ctx context.Context, config consensus.Config) (*consens
 		return nil, err
 	}
 	s.log.Warn("the consensus log was rebuilt from the state", "old", aside, "error", damage)
-	return s.openMember(ctx, config)
+	return s.topology.openLog(ctx, config)
 }
 
 // requireWholeState refuses to give up a damaged log while the state lacks commands. Only the start that
@@ -160,19 +160,11 @@ func (s *Server) requireWholeState(damage error) error {
 	}).WithCause(damage)
 }
 
-// sweepResources reports versions whose content is missing or damaged, and removes content that no recorded
-// version and no unfinished upload names. Everything committed must be applied.
-func (s *Server) sweepResources() {
-	view := s.state.View()
-	for _, r := range view.Declared() {
-		for i := range r.Versions {
-			if !s.resources.Has(r.Versions[i].Root) {
-				missing := &failure.ResourceMissing{Resource: r.Name, Version: uint64(i + 1)}
-				s.log.Error("a resource is not usable", "domain", r.Domain, "error", missing)
-			}
-		}
+// removeUnusedContent removes what no recorded version and no unfinished upload names.
+func (s *Server) removeUnusedContent() {
+	if err := s.resources.Sweep(func() [][]byte { return s.state.View().Roots() }); err != nil {
+		s.log.Warn("unused content of resources stays", "error", err)
 	}
-	s.removeUnusedContent()
 }
 
 // warnOfClientFiles tells of stored clients that name files which a new client may not name.

@@ -1375,6 +1375,67 @@ func (f *OwnerUnreachable) WithCause(cause error) *OwnerUnreachable {
 	return f
 }
 
+// DrainPhaseMismatch reports: the node makes another change than the others, as when it has
+// missed one. It finishes its drain without them.
+//
+// Code drain_phase_mismatch, class State.
+type DrainPhaseMismatch struct {
+	Node     string
+	Phase    string
+	Expected string
+	cause    error
+}
+
+// Message gives the text of the failure itself.
+func (f *DrainPhaseMismatch) Message() string {
+	return "node '" + f.Node + "' is in phase " + f.Phase + " of a drain while others are in " + f.Expected
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DrainPhaseMismatch) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives drain_phase_mismatch.
+func (f *DrainPhaseMismatch) Code() Code {
+	return CodeDrainPhaseMismatch
+}
+
+// Class gives State.
+func (f *DrainPhaseMismatch) Class() Class {
+	return ClassState
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *DrainPhaseMismatch) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DrainPhaseMismatch) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Phase", f.Phase},
+		{"Expected", f.Expected},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DrainPhaseMismatch) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DrainPhaseMismatch) Is(target error) bool {
+	return target == CodeDrainPhaseMismatch || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DrainPhaseMismatch) WithCause(cause error) *DrainPhaseMismatch {
+	f.cause = cause
+	return f
+}
+
 // NodeFailed reports: names the node on which a change could not be applied; the cause says why.
 //
 // Code node_failed, class State.

@@ -193,6 +193,7 @@ const (
 	CodeDeliveryRefused        Code = "delivery_refused"
 	CodeOutcomeLost            Code = "outcome_lost"
 	CodeOwnerUnreachable       Code = "owner_unreachable"
+	CodeDrainPhaseMismatch     Code = "drain_phase_mismatch"
 	CodeNodeFailed             Code = "node_failed"
 
 	// Area language.
@@ -2320,6 +2321,17 @@ func All() []Description {
 			Name:    "OwnerUnreachable",
 			New: func() Failure {
 				return &OwnerUnreachable{}
+			},
+		},
+		{
+			Area:    "interconnect",
+			Class:   ClassState,
+			Code:    CodeDrainPhaseMismatch,
+			Meaning: "The node makes another change than the others, as when it has missed one. It finishes its drain without them.",
+			Message: "node '{Node}' is in phase {Phase} of a drain while others are in {Expected}",
+			Name:    "DrainPhaseMismatch",
+			New: func() Failure {
+				return &DrainPhaseMismatch{}
 			},
 		},
 		{

@@ -862,9 +862,19 @@ func (v *Pause) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Order) WireSize() canonical.Size {
+	size := canonical.SizeOf(6, 2)
+	if v.Detach {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Order) Encode() ([]byte, error) {
-	return canonical.Encode("Order", messagewire.NewRootOrder, v.ToWire)
+	return canonical.Encode("Order", canonical.Root[messagewire.Order](v.WireSize()), v.ToWire)
 }
 
 // DecodeOrder reads canonical bytes and refuses any others with a *canonical.Error.
@@ -900,9 +910,19 @@ func (v *Handover) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Compliance) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 2)
+	if v.Phase != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Compliance) Encode() ([]byte, error) {
-	return canonical.Encode("Compliance", messagewire.NewRootCompliance, v.ToWire)
+	return canonical.Encode("Compliance", canonical.Root[messagewire.Compliance](v.WireSize()), v.ToWire)
 }
 
 // DecodeCompliance reads canonical bytes and refuses any others with a *canonical.Error.

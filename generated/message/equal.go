@@ -480,7 +480,8 @@ func (a *Order) Equal(b *Order) bool {
 		a.Base == b.Base &&
 		a.Pause.Equal(&b.Pause) &&
 		a.Met == b.Met &&
-		a.Busy == b.Busy
+		a.Busy == b.Busy &&
+		a.Detach == b.Detach
 }
 
 // Equal compares all fields deeply.
@@ -512,7 +513,8 @@ func (a *Compliance) Equal(b *Compliance) bool {
 		a.State == b.State &&
 		slices.EqualFunc(a.Handovers, b.Handovers, func(x, y Handover) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Phase == b.Phase
 }
 
 // Equal compares all fields deeply.

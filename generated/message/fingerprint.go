@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "8c224b96f823bfa3445950f2bfcb9a619381ff2742820033d81393fe9de2a95a"
+const Fingerprint = "7f4026175e4d28aca962baf0309d8d4e23fc33dda358e21ffb69bbd2c7a9282e"

@@ -435,6 +435,8 @@ type Order struct {
 	Met uint64
 	// Busy: Whether any node was busy at it.
 	Busy bool
+	// Detach: The node must finish without the others. Set only for a node that has named a phase.
+	Detach bool
 }
 
 // Handover: The rows that a forced emitter left.
@@ -475,6 +477,9 @@ type Compliance struct {
 	State uint8
 	// Handovers: Those of a pause.
 	Handovers []Handover
+	// Phase: The state of machine drain in which it waits. Empty from and for a node of release 2,
+	// and then it matches any.
+	Phase string
 }
 
 // Question: Asks a node for the answer to a statement that reads. The asking node has checked the

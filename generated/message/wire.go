@@ -618,6 +618,9 @@ func (v *Order) ToWire(w messagewire.Order, e *canonical.Encoder) {
 	canonical.PutStruct(e, "pause", w.NewPause, v.Pause.ToWire)
 	w.SetMet(v.Met)
 	w.SetBusy(v.Busy)
+	if v.Detach {
+		w.SetDetach(v.Detach)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -631,6 +634,7 @@ func (v *Order) FromWire(w messagewire.Order, d *canonical.Decoder) {
 	canonical.Struct(d, "pause", w.Pause, v.Pause.FromWire)
 	v.Met = w.Met()
 	v.Busy = w.Busy()
+	v.Detach = w.Detach()
 }
 
 // ToWire fills the wire form of the record.
@@ -666,6 +670,9 @@ func (v *Compliance) ToWire(w messagewire.Compliance, e *canonical.Encoder) {
 	e.Bytes("outcome", v.Outcome, w.SetOutcome)
 	w.SetState(v.State)
 	canonical.PutStructs(e, "handovers", v.Handovers, w.NewHandovers, (*Handover).ToWire)
+	if v.Phase != "" {
+		e.Text("phase", v.Phase, w.SetPhase)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -679,6 +686,7 @@ func (v *Compliance) FromWire(w messagewire.Compliance, d *canonical.Decoder) {
 	v.Outcome = d.Bytes("outcome", w.Outcome)
 	v.State = w.State()
 	v.Handovers = canonical.Structs(d, "handovers", w.Handovers, (*Handover).FromWire)
+	v.Phase = d.Text("phase", w.Phase)
 }
 
 // ToWire fills the wire form of the record.

@@ -313,6 +313,7 @@ structs:
       - {name: Pause, type: Pause, doc: For the duties of a pause.}
       - {name: Met, type: u64, doc: The number of the last meeting that all nodes have come to.}
       - {name: Busy, type: bool, doc: Whether any node was busy at it.}
+      - {name: Detach, type: bool, doc: "The node must finish without the others. Set only for a node that has named a phase."}
   - name: Handover
     doc: The rows that a forced emitter left.
     fields:
@@ -335,6 +336,7 @@ structs:
       - {name: Outcome, type: bytes, doc: A record.Outcome with the faults; empty without any.}
       - {name: State, type: u8, doc: That of a pause.}
       - {name: Handovers, type: "[]Handover", doc: Those of a pause.}
+      - {name: Phase, type: string, doc: "The state of machine drain in which it waits. Empty from and for a node of release 2, and then it matches any."}
   - name: Question
     doc: Asks a node for the answer to a statement that reads. The asking node has checked the right.
     fields:

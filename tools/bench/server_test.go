@@ -18,7 +18,6 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
-	"nervix/controlplane/scheduler"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"
@@ -90,10 +89,11 @@ func startServer(t testing.TB, graph string) *server {
 		Connectors: connector.Registry{intake.Name: intake.System(table)},
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
-	applied := agent.New(machine.View, host, families, log)
+	domains := agent.NewDomains(machine.View, host, families, log)
+	local := agent.New(agent.Config{State: machine, Runtime: domains})
+	t.Cleanup(local.Close)
 	commands := command.New(command.Config{
-		Log: raft, State: machine, Runtime: applied, Settings: command.SettingsOf(settings), Logger: log,
-		Members:   func() scheduler.Members { return scheduler.Members{Live: []string{"n1"}, Eligible: []string{"n1"}} },
+		Log: raft, State: machine, Node: "n1", Cluster: command.NewSingle("n1", local, domains), Settings: command.SettingsOf(settings), Logger: log,
 		Superuser: settings.SuperuserName,
 	})
 	t.Cleanup(commands.Close)
@@ -101,7 +101,8 @@ func startServer(t testing.TB, graph string) *server {
 	require.NoError(t, commands.Recover(t.Context()))
 	s := &server{t: t}
 	s.serve(table, log, &frontend.Server{
-		Commands: commands, Application: applied, Notices: notices, Cluster: func() *inspect.Cluster { return &inspect.Cluster{Self: "n1"} },
+		Commands: commands, Agent: local, Host: host, Peers: frontend.NoPeers("n1"), Absent: commands.Failure,
+		Notices: notices, Cluster: func() *inspect.Cluster { return &inspect.Cluster{Self: "n1"} },
 	})
 	s.client, err = client.Dial(t.Context(), client.Config{Address: s.session, User: settings.SuperuserName, Domain: "bench"})
 	require.NoError(t, err)

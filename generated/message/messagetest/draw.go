@@ -771,6 +771,7 @@ func DrawOrder(t *rapid.T, depth int) *message.Order {
 		Pause:  *DrawPause(t, depth-1),
 		Met:    rapid.Uint64().Draw(t, "Met"),
 		Busy:   rapid.Bool().Draw(t, "Busy"),
+		Detach: rapid.Bool().Draw(t, "Detach"),
 	}
 }
 
@@ -815,6 +816,7 @@ func DrawCompliance(t *rapid.T, depth int) *message.Compliance {
 		Handovers: canonicaltest.List(t, "Handovers", 0, max(0, min(3, depth)), func() message.Handover {
 			return *DrawHandover(t, depth-1)
 		}),
+		Phase: canonicaltest.Text().Draw(t, "Phase"),
 	}
 }
 

@@ -521,6 +521,8 @@ struct Order {
   # The number of the last meeting that all nodes have come to.
   busy @8 :Bool;
   # Whether any node was busy at it.
+  detach @9 :Bool;
+  # The node must finish without the others. Set only for a node that has named a phase.
 }
 
 struct Handover {
@@ -561,6 +563,9 @@ struct Compliance {
   # That of a pause.
   handovers @8 :List(Handover);
   # Those of a pause.
+  phase @9 :Text;
+  # The state of machine drain in which it waits. Empty from and for a node of release 2, and then
+  # it matches any.
 }
 
 struct Question {

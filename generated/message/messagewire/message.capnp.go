@@ -4464,6 +4464,14 @@ func (s Order) SetBusy(v bool) {
 	capnp.Struct(s).SetBit(144, v)
 }
 
+func (s Order) Detach() bool {
+	return capnp.Struct(s).Bit(145)
+}
+
+func (s Order) SetDetach(v bool) {
+	capnp.Struct(s).SetBit(145, v)
+}
+
 // Order_List is a list of Order.
 type Order_List = capnp.StructList[Order]
 
@@ -4596,12 +4604,12 @@ type Compliance capnp.Struct
 const Compliance_TypeID = 0xf6039600f2da99d9
 
 func NewCompliance(s *capnp.Segment) (Compliance, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
 	return Compliance(st), err
 }
 
 func NewRootCompliance(s *capnp.Segment) (Compliance, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
 	return Compliance(st), err
 }
 
@@ -4724,13 +4732,30 @@ func (s Compliance) NewHandovers(n int32) (Handover_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s Compliance) Phase() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Compliance) HasPhase() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Compliance) PhaseBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Compliance) SetPhase(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
 
 // Compliance_List is a list of Compliance.
 type Compliance_List = capnp.StructList[Compliance]
 
 // NewCompliance creates a new list of Compliance.
 func NewCompliance_List(s *capnp.Segment, sz int32) (Compliance_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
 	return capnp.StructList[Compliance](l), err
 }
 

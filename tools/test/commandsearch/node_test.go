@@ -18,7 +18,6 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
-	"nervix/controlplane/scheduler"
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"
@@ -42,6 +41,7 @@ type node struct {
 	raft     *consensus.Node
 	host     *execution.Host
 	intake   *intake.Server
+	agent    *agent.Agent
 	commands *command.Service
 	sessions *session.Server
 	listener *bufconn.Listener
@@ -85,8 +85,16 @@ func (r *run) boot(disk *vfs.MemFS) {
 			r.reach("restart while committing")
 		}
 	}
-	n.assemble()
-	if err := errors.Join(n.commands.Recover(r.t.Context()), n.commands.AwaitDomains(r.t.Context())); err != nil {
+	ready := make(chan struct{})
+	n.assemble(ready)
+	err := n.commands.Recover(r.t.Context())
+	if err == nil {
+		<-ready
+	}
+	for _, d := range n.state.View().Domains() {
+		err = errors.Join(err, n.commands.Failure(d.Record.Name))
+	}
+	if err != nil {
 		r.fail("running: the node does not recover: %v", err)
 	}
 	n.running.Go(func() { _ = n.sessions.Serve(n.listener) }) // It fails only when the node has stopped already.
@@ -94,7 +102,7 @@ func (r *run) boot(disk *vfs.MemFS) {
 	r.say("the node is up")
 }
 
-func (n *node) assemble() {
+func (n *node) assemble(ready chan<- struct{}) {
 	log, metrics, table := slog.New(slog.DiscardHandler), must(metric.New(nil)), intake.NewTable(0)
 	notices := frontend.NewNotices(member, log)
 	n.intake = intake.NewServer(table, intake.Options{Logger: log})
@@ -102,15 +110,16 @@ func (n *node) assemble() {
 		Node: member, Connectors: connector.Registry{intake.Name: intake.System(table)}, Endpoints: endpoints{table},
 		Reporter: notices, Metrics: metrics, DrainTimeout: pauseTimeout, GateTimeout: pauseTimeout,
 	})
-	applied := agent.New(n.state.View, n.host, metrics, log)
+	domains := agent.NewDomains(n.state.View, n.host, metrics, log)
+	n.agent = agent.New(agent.Config{State: n.state, Runtime: domains, Ready: sync.OnceFunc(func() { close(ready) })})
 	settings := setting.NewServer()
 	settings.TransactionIdleTimeout, settings.CommandRetryValidity, settings.TransactionTombstoneRetention = idleTimeout, retention, retention
 	n.commands = command.New(command.Config{
-		Log: newFaultyLog(n), State: n.state, Runtime: applied, Settings: command.SettingsOf(settings), Superuser: superuser, Logger: log,
-		Members: func() scheduler.Members { return scheduler.Members{Live: []string{member}, Eligible: []string{member}} },
+		Log: newFaultyLog(n), State: n.state, Node: member, Cluster: command.NewSingle(member, n.agent, domains), Settings: command.SettingsOf(settings), Superuser: superuser, Logger: log,
 	})
 	n.sessions = session.New(session.DefaultConfig(), slowLogin{&frontend.Server{
-		Commands: n.commands, Application: applied, Notices: notices, Cluster: func() *inspect.Cluster { return &inspect.Cluster{Self: member} },
+		Commands: n.commands, Agent: n.agent, Host: n.host, Peers: frontend.NoPeers(member), Absent: n.commands.Failure,
+		Notices: notices, Cluster: func() *inspect.Cluster { return &inspect.Cluster{Self: member} },
 	}, n.dice})
 }
 
@@ -139,6 +148,7 @@ func (n *node) close() *vfs.MemFS {
 	defer cancel()
 	n.sessions.Stop(ctx)
 	n.commands.Close()
+	n.agent.Close()
 	n.host.Close(context.Background())
 	n.running.Wait()
 	// Both report an injected fault once more.

@@ -4,36 +4,48 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/agent"
+	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/record"
 	"nervix/generated/statement"
 )
 
 var (
 	errBroken  = errors.New("broken")
-	errMissing = new(failure.ActivationFailed{Domain: "d"}).WithCause(&failure.ResourceMissing{Resource: "files", Version: 1})
+	errMissing = &failure.ResourceMissing{Resource: "files", Version: 1}
 )
 
-// site is a running installer whose installations end when the test says so.
+// ending is how an installation ends.
+type ending struct {
+	Widened bool
+	Err     error
+}
+
+// site is a running rollout with one node, whose installations end when the test says so.
 type site struct {
-	*Installer
+	*Rollout
+	One
 	t       *testing.T
 	machine *state.Machine
-	held    atomic.Bool
 	stop    func()
+	arrived atomic.Uint64
 
 	mu      sync.Mutex
-	running map[string]chan Installation
+	running map[string]chan ending
 }
 
 // withSite runs a test in fake time. The domain d has the resource files and is installed.
@@ -42,45 +54,80 @@ func withSite(t *testing.T, test func(*testing.T, *site)) {
 		machine, err := state.Open(vfs.NewMem(), "state")
 		require.NoError(t, err)
 		defer func() { require.NoError(t, machine.Close()) }()
-		s := &site{t: t, machine: machine, running: map[string]chan Installation{}}
-		s.Installer = NewInstaller(machine, s.install, func(string) bool { return s.held.Load() })
+		s := &site{One: One{Node: "n"}, t: t, machine: machine, running: map[string]chan ending{}, stop: func() {}}
 		s.apply(&record.Configure{Settings: record.Settings{RetryValidity: 900_000, HistoryCapacity: 100}})
 		s.commit(&record.DomainCreation{Name: "d"})
 		s.commit(&record.ResourceCreation{Domain: "d", Base: s.domain().Revision, Name: "files"})
-		ctx, cancel := context.WithCancel(t.Context())
-		var loop sync.WaitGroup
-		loop.Go(func() { s.Run(ctx) })
-		s.stop = func() { cancel(); loop.Wait() }
-		defer s.stop()
-		s.ends("d", Installation{})
-		require.Equal(t, Installation{}, s.Await(ctx, "d"))
+		s.lead()
+		defer func() { s.stop() }()
+		s.ends("d", ending{})
 		test(t, s)
 	})
 }
 
-func (s *site) install(ctx context.Context, domain string) Installation {
-	end := make(chan Installation)
-	s.mu.Lock()
-	if s.running[domain] != nil {
-		s.t.Errorf("two installations of %s overlap", domain)
+// lead begins a new tenure.
+func (s *site) lead() {
+	s.stop()
+	s.Rollout = New(Config{
+		Self: "n", Term: 1, State: s.machine, Nodes: s, Crashes: new(crashloop.Guard), ComingUpTimeout: 5 * time.Second, Logger: slog.New(slog.DiscardHandler),
+	})
+	ctx, cancel := context.WithCancel(s.t.Context())
+	var loop sync.WaitGroup
+	loop.Go(func() { s.Run(ctx) })
+	s.stop = func() { cancel(); loop.Wait() }
+}
+
+func (s *site) Silent() bool       { return false }
+func (s *site) Agent(string) Agent { return s }
+
+func (s *site) Heartbeat(context.Context, *agent.Heartbeat) (*agent.Presence, error) {
+	return &agent.Presence{Run: 1, Arrivals: s.arrived.Load()}, nil
+}
+
+// contentArrives returns when a heartbeat has told the leader.
+func (s *site) contentArrives() {
+	s.arrived.Add(1)
+	time.Sleep(heartbeatInterval)
+	synctest.Wait()
+}
+
+func (s *site) Handle(ctx context.Context, _ string, request agent.Request) (agent.Status, error) {
+	status := agent.Status{Compliance: message.Compliance{Run: 1, Stage: message.StageDone}}
+	if request.Duty != message.DutyPrepare {
+		return status, nil
 	}
-	s.running[domain] = end
+	end := make(chan ending)
+	s.mu.Lock()
+	if s.running[request.Domain] != nil {
+		s.t.Errorf("two installations of %s overlap", request.Domain)
+	}
+	s.running[request.Domain] = end
 	s.mu.Unlock()
 	defer func() {
 		s.mu.Lock()
 		defer s.mu.Unlock()
-		delete(s.running, domain)
+		delete(s.running, request.Domain)
 	}()
 	select {
 	case result := <-end:
-		return result
+		status.Widened, status.Fault = result.Widened, result.Err
+		return status, nil
 	case <-ctx.Done():
-		return Installation{Err: ctx.Err()}
+		return agent.Status{}, ctx.Err()
 	}
 }
 
+// await returns what a command hears, without the failure that only names the domain.
+func (s *site) await(ctx context.Context) ending {
+	widened, err := s.Await(ctx, "d")
+	if errors.Is(err, failure.CodeActivationFailed) {
+		err = errors.Unwrap(err)
+	}
+	return ending{widened, err}
+}
+
 // installing returns what ends the installation of a domain once everything rests; nil when none runs.
-func (s *site) installing(domain string) chan Installation {
+func (s *site) installing(domain string) chan ending {
 	synctest.Wait()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -88,7 +135,7 @@ func (s *site) installing(domain string) chan Installation {
 }
 
 // ends requires that a domain is being installed, and ends that.
-func (s *site) ends(domain string, result Installation) {
+func (s *site) ends(domain string, result ending) {
 	s.t.Helper()
 	end := s.installing(domain)
 	require.NotNil(s.t, end, "nothing installs %s", domain)
@@ -102,9 +149,9 @@ func (s *site) rests() {
 }
 
 // awaited begins to wait for d.
-func (s *site) awaited() <-chan Installation {
-	heard := make(chan Installation, 1)
-	go func() { heard <- s.Await(s.t.Context(), "d") }()
+func (s *site) awaited() <-chan ending {
+	heard := make(chan ending, 1)
+	go func() { heard <- s.await(s.t.Context()) }()
 	synctest.Wait()
 	return heard
 }
@@ -151,14 +198,14 @@ func (s *site) upload() {
 func TestResultWaitsForItsCommand(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
 		s.change()
-		s.ends("d", Installation{Widened: true, Err: errBroken})
+		s.ends("d", ending{Widened: true, Err: errBroken})
 		s.rests()
-		require.Equal(t, Installation{Widened: true, Err: errBroken}, <-s.awaited())
+		require.Equal(t, ending{Widened: true, Err: errBroken}, <-s.awaited())
 
 		// A command that changes nothing tries the domain again.
 		heard := s.awaited()
-		s.ends("d", Installation{})
-		require.Equal(t, Installation{}, <-heard)
+		s.ends("d", ending{})
+		require.Equal(t, ending{}, <-heard)
 		s.rests()
 	})
 }
@@ -170,32 +217,43 @@ func TestChangeDuringAnInstallationGetsItsOwn(t *testing.T) {
 		s.change()
 		heard := s.awaited()
 		s.commit(&record.DomainCreation{Name: "other"})
-		s.ends("other", Installation{})
-		s.ends("d", Installation{Err: errBroken})
+		s.ends("other", ending{})
+		s.ends("d", ending{Err: errBroken})
 		require.Empty(t, heard)
-		s.ends("d", Installation{Widened: true})
-		require.Equal(t, Installation{Widened: true}, <-heard)
+		s.ends("d", ending{Widened: true})
+		require.Equal(t, ending{Widened: true}, <-heard)
 		s.rests()
 	})
 }
 
-func TestHeldDomainIsLeftToItsHolder(t *testing.T) {
+func TestChangeMakesAFirstInstallationBeginAgain(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
-		s.held.Store(true)
+		s.lead()
+		first := s.installing("d")
 		s.change()
+		require.NotEqual(t, first, s.installing("d"))
+		require.True(t, s.ComingUp("d"))
+		require.ErrorIs(t, s.await(t.Context()).Err, failure.CodeDomainComingUp)
+		heard := s.awaited()
+		s.ends("d", ending{})
+		require.Equal(t, ending{}, <-heard)
+		require.False(t, s.ComingUp("d"))
 		s.rests()
-		require.ErrorIs(t, s.Outside("d", func() error { return errBroken }), errBroken)
-		s.held.Store(false)
-		s.Review()
-		s.rests()
+	})
+}
 
-		// What is committed after the holder has begun is still to be installed.
-		s.held.Store(true)
-		require.NoError(t, s.Outside("d", func() error { s.change(); return nil }))
-		s.rests()
-		s.held.Store(false)
-		s.Review()
-		s.ends("d", Installation{})
+func TestDomainsComeUpOneAfterTheOther(t *testing.T) {
+	withSite(t, func(t *testing.T, s *site) {
+		s.stop()
+		s.commit(&record.DomainCreation{Name: "e"})
+		s.commit(&record.DomainCreation{Name: "f"})
+		s.lead()
+		require.Nil(t, s.installing("e"))
+		s.ends("d", ending{})
+		require.NotNil(t, s.installing("e"))
+		require.Nil(t, s.installing("f"))
+		time.Sleep(headStart)
+		require.NotNil(t, s.installing("f"), "a slow domain holds up no other for long")
 	})
 }
 
@@ -203,18 +261,18 @@ func TestUploadInstallsOnlyWhatLackedContent(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
 		for _, before := range []error{nil, errBroken} {
 			s.change()
-			s.ends("d", Installation{Err: before})
+			s.ends("d", ending{Err: before})
 			s.upload()
 			s.rests()
 		}
 		s.change()
-		s.ends("d", Installation{Err: errMissing})
+		s.ends("d", ending{Err: errMissing})
 		s.rests()
 		s.upload()
 		require.NotNil(t, s.installing("d"))
 		s.upload() // The installation may have looked for this content already.
-		s.ends("d", Installation{Err: errMissing})
-		s.ends("d", Installation{})
+		s.ends("d", ending{Err: errMissing})
+		s.ends("d", ending{})
 		s.upload()
 		s.rests()
 	})
@@ -222,25 +280,29 @@ func TestUploadInstallsOnlyWhatLackedContent(t *testing.T) {
 
 func TestUploadBringsUpADomainThatBeganWithoutContent(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
-		require.Error(t, s.Outside("d", func() error { return errMissing }))
+		s.lead()
+		s.ends("d", ending{Err: errMissing})
 		s.rests()
 		s.upload()
-		s.ends("d", Installation{})
+		s.ends("d", ending{})
 		s.rests()
 	})
 }
 
 func TestFetchedContentInstallsOnlyWhatLackedContent(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
-		require.Error(t, s.Outside("d", func() error { s.ContentArrived(); return errMissing }))
+		s.lead()
 		require.NotNil(t, s.installing("d"))
-		s.ContentArrived() // The installation may have looked for this content already.
-		s.ends("d", Installation{Err: errMissing})
-		s.ends("d", Installation{Err: errMissing})
+		s.contentArrives()
+		s.ends("d", ending{Err: errMissing})
+		require.NotNil(t, s.installing("d"))
+		s.contentArrives() // The installation may have looked for this content already.
+		s.ends("d", ending{Err: errMissing})
+		s.ends("d", ending{Err: errMissing})
 		s.rests()
-		s.ContentArrived()
-		s.ends("d", Installation{Err: errBroken})
-		s.ContentArrived()
+		s.contentArrives()
+		s.ends("d", ending{Err: errBroken})
+		s.contentArrives()
 		s.rests()
 	})
 }
@@ -248,13 +310,14 @@ func TestFetchedContentInstallsOnlyWhatLackedContent(t *testing.T) {
 // The cause of the failure may be gone long before the command comes.
 func TestCommandDoesNotHearWhatAnUploadLedTo(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
-		require.Error(t, s.Outside("d", func() error { return errMissing }))
+		s.lead()
+		s.ends("d", ending{Err: errMissing})
 		s.upload()
-		s.ends("d", Installation{Err: errBroken})
+		s.ends("d", ending{Err: errBroken})
 		heard := s.awaited()
 		require.Empty(t, heard)
-		s.ends("d", Installation{})
-		require.Equal(t, Installation{}, <-heard)
+		s.ends("d", ending{})
+		require.Equal(t, ending{}, <-heard)
 	})
 }
 
@@ -267,7 +330,7 @@ func TestInstallerEndsWithItsInstallations(t *testing.T) {
 		s.change()
 		ended, cancel := context.WithCancel(t.Context())
 		cancel()
-		require.ErrorIs(t, s.Await(ended, "d").Err, context.Canceled)
+		require.ErrorIs(t, s.await(ended).Err, context.Canceled)
 		s.rests()
 	})
 }
@@ -276,20 +339,20 @@ func TestInstallerRemovesADroppedDomainAndInstallsItsNamesake(t *testing.T) {
 	withSite(t, func(t *testing.T, s *site) {
 		s.commit(&record.DomainRemoval{Domain: "d", Base: s.domain().Revision})
 		require.NotNil(t, s.installing("d"))
-		s.ends("d", Installation{})
-		require.Equal(t, Installation{}, s.Await(t.Context(), "d"))
+		s.ends("d", ending{})
+		require.Equal(t, ending{}, s.await(t.Context()))
+		synctest.Wait()
 		require.Empty(t, s.domains)
 
 		s.commit(&record.DomainCreation{Name: "d"})
-		s.ends("d", Installation{})
+		s.ends("d", ending{})
 		// The namesake has an equal schedule, and the loop never sees the gap between the two.
-		s.held.Store(true)
+		s.Rollout.mu.Lock()
 		s.commit(&record.DomainRemoval{Domain: "d", Base: s.domain().Revision})
 		s.commit(&record.DomainCreation{Name: "d"})
-		s.held.Store(false)
-		s.Review()
+		s.Rollout.mu.Unlock()
 		require.NotNil(t, s.installing("d"))
-		s.ends("d", Installation{})
+		s.ends("d", ending{})
 		s.rests()
 	})
 }

@@ -2,6 +2,7 @@ package command
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -14,12 +15,14 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/agent"
 	"nervix/controlplane/agent/crashloop"
-	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/violation"
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/clock"
 	"nervix/runtime/pause"
 )
 
@@ -27,11 +30,11 @@ import (
 // the process die in it.
 type mortal struct {
 	*node
-	Runtime
+	agent.Runtime
 	file     string
-	attempts *crashloop.Attempts
+	attempts *crashloop.Guard
 	ending   chan struct{}
-	hangs    atomic.Value // "check", "pause" or "prepare"
+	hangs    atomic.Value // "check", "pause", "prepare" or "activate"
 	hung     atomic.Int32
 	spared   atomic.Int32  // how often that work succeeds first
 	loading  time.Duration // of every other domain
@@ -53,10 +56,10 @@ func withMortal(t *testing.T, test func(*testing.T, *mortal)) {
 }
 
 func (m *mortal) configure(c *Config) {
-	m.attempts, _ = crashloop.OpenAttempts(m.file)
-	m.Runtime, m.ending = c.Runtime, make(chan struct{})
-	c.Runtime, c.ContentCheck, c.Attempts, c.Patience = m, m, m.attempts, 5*time.Second
-	c.Silent = m.silent.Load
+	m.attempts, _ = crashloop.Open(m.file)
+	m.Runtime, m.ending = clusterOf(c).runtime, make(chan struct{})
+	clusterOf(c).runtime, c.ContentCheck, c.Crashes, c.ComingUpTimeout = m, m, m.attempts, 5*time.Second
+	clusterOf(c).silent = m.silent.Load
 }
 
 func (m *mortal) hang(work, domain string, until <-chan struct{}) bool {
@@ -72,23 +75,30 @@ func (m *mortal) Check(_, graph *registry.Graph, _ model.Model, _ *violation.Rep
 	m.hang("check", graph.Domain(), m.ending)
 }
 
-func (m *mortal) Engage(ctx context.Context, id pause.Identity, domain string, change *quiesce.Result) error {
-	if m.hang("pause", domain, ctx.Done()) {
+func (m *mortal) Engage(ctx context.Context, barrier pause.Barrier, id pause.Identity, scope pause.Scope) error {
+	if m.hang("pause", scope.Domain, ctx.Done()) {
 		return ctx.Err()
 	}
-	return m.Runtime.Engage(ctx, id, domain, change)
+	return m.Runtime.Engage(ctx, barrier, id, scope)
 }
 
-func (m *mortal) Prepare(ctx context.Context, domain string) (bool, error) {
+func (m *mortal) Prepare(ctx context.Context, barrier pause.Barrier, view *state.View, domain string) (bool, error) {
 	if m.hang("prepare", domain, ctx.Done()) {
 		return false, ctx.Err()
 	}
 	if domain != "bad" && m.loading > 0 {
-		if err := wait(ctx, m.loading); err != nil {
-			return false, err
+		if !clock.Sleep(ctx, m.loading) {
+			return false, ctx.Err()
 		}
 	}
-	return m.Runtime.Prepare(ctx, domain)
+	return m.Runtime.Prepare(ctx, barrier, view, domain)
+}
+
+func (m *mortal) Activate(ctx context.Context, domain string) error {
+	if m.hang("activate", domain, ctx.Done()) {
+		return ctx.Err()
+	}
+	return m.Runtime.Activate(ctx, domain)
 }
 
 func (m *mortal) end() {
@@ -109,7 +119,7 @@ func (m *mortal) restart(died bool) {
 	}
 	m.hung.Store(0)
 	m.reopen(m.configure)
-	time.Sleep(2 * headStart)
+	time.Sleep(2 * time.Second)
 	synctest.Wait()
 }
 
@@ -145,7 +155,8 @@ func TestCommandThatEndedTheProcessTwiceFails(t *testing.T) {
 					m.hangs.Store("")
 					_, err := m.service.Execute(t.Context(), r)
 					require.ErrorIs(t, err, code)
-					require.NoError(t, m.service.AwaitDomain(t.Context(), "good"))
+					require.False(t, m.service.ComingUp("good"))
+					require.NoError(t, errors.Join(m.service.Down("good"), m.service.Failure("good")))
 					m.must("2", "bad", `STOP;`)
 					_, err = m.run("2", "bad", widening)
 					require.Equal(t, work == "prepare", err != nil, "only a recorded effect stays: %v", err)
@@ -159,25 +170,25 @@ func TestDomainThatEndedTheProcessTwiceStaysDown(t *testing.T) {
 	withMortal(t, func(t *testing.T, m *mortal) {
 		for range 3 {
 			m.restart(true)
-			require.NoError(t, m.service.AwaitDomains(t.Context()), "the death of a healthy server counts against nothing")
+			require.NoError(t, m.awaitDomains(), "the death of a healthy server counts against nothing")
 		}
 		m.hangs.Store("prepare")
 		for _, tries := range []int32{1, 1, 0, 0} {
 			m.restart(true)
 			require.Equal(t, tries, m.hung.Load())
 		}
-		require.ErrorIs(t, m.service.AwaitDomains(t.Context()), failure.CodeDomainDown)
+		require.ErrorIs(t, m.awaitDomains(), failure.CodeDomainDown)
 		require.Equal(t, []string{"prepare good", "activate good"}, m.runtime.take())
 		for _, text := range []string{widening, `STOP;`, `DROP RELAY r;`} {
 			m.must("1", "bad", text)
-			require.ErrorIs(t, m.service.AwaitDomain(t.Context(), "bad"), failure.CodeDomainDown)
+			require.ErrorIs(t, m.service.Down("bad"), failure.CodeDomainDown)
 		}
 		require.Zero(t, m.hung.Load())
 		m.hangs.Store("")
 		m.must("1", "bad", `START;`)
 		require.Contains(t, m.runtime.take(), "activate bad")
 		m.restart(true)
-		require.NoError(t, m.service.AwaitDomains(t.Context()))
+		require.NoError(t, m.awaitDomains())
 	})
 }
 
@@ -199,7 +210,7 @@ func TestDomainThatHangsCanBeRepaired(t *testing.T) {
 		commit := m.begin(`STOP; BEGIN; START; COMMIT;`, "prepare")
 		m.restart(false)
 		require.Equal(t, []string{"prepare good", "activate good"}, m.runtime.take())
-		require.ErrorIs(t, m.service.AwaitDomain(t.Context(), "bad"), failure.CodeDomainComingUp)
+		require.True(t, m.service.ComingUp("bad"))
 		for _, text := range []string{widening, `DROP RELAY r;`} {
 			_, err := m.run("2", "bad", text)
 			require.ErrorIs(t, err, failure.CodeActivationFailed, "it is stored, and does not end the hang")
@@ -208,7 +219,7 @@ func TestDomainThatHangsCanBeRepaired(t *testing.T) {
 		require.ErrorIs(t, err, failure.CodeDomainComingUp)
 		m.hangs.Store("")
 		m.must("2", "bad", `STOP;`)
-		require.NoError(t, m.service.AwaitDomains(t.Context()))
+		require.NoError(t, m.awaitDomains())
 		m.must("2", "bad", `DROP SCHEMA s;`)
 	})
 }
@@ -268,13 +279,11 @@ func TestRepairDoesNotWaitForOtherDomains(t *testing.T) {
 func TestShutdownDuringStartupLeavesACommitToTheNextProcess(t *testing.T) {
 	withMortal(t, func(t *testing.T, m *mortal) {
 		m.hangs.Store("prepare")
-		serving, shutDown := context.WithCancel(t.Context())
-		m.service.Resign()
-		require.NoError(t, m.service.Recover(serving))
+		m.restart(false)
 		commit := m.begin(`BEGIN; STOP;`+widening+`START; COMMIT;`, "prepare")
-		time.Sleep(m.service.config.Patience)
-		shutDown()
-		synctest.Wait()
+		time.Sleep(m.service.config.ComingUpTimeout)
+		m.agent.Leave()
+		time.Sleep(time.Minute)
 		m.hangs.Store("")
 		m.restart(false)
 		_, err := m.service.Execute(t.Context(), commit)
@@ -289,7 +298,7 @@ func TestStartUnderAnotherLeaderEndsBeingDown(t *testing.T) {
 		for range 3 {
 			m.restart(true)
 		}
-		require.ErrorIs(t, m.service.AwaitDomains(t.Context()), failure.CodeDomainDown)
+		require.ErrorIs(t, m.awaitDomains(), failure.CodeDomainDown)
 		m.hangs.Store("")
 		own := m.file
 		m.file += " of another node"
@@ -300,7 +309,19 @@ func TestStartUnderAnotherLeaderEndsBeingDown(t *testing.T) {
 		m.end()
 		m.file = own
 		m.node = openNode(t, m.fs, m.configure)
-		require.NoError(t, m.service.AwaitDomains(t.Context()))
+		require.NoError(t, m.awaitDomains())
 		require.Contains(t, m.runtime.take(), "activate bad")
+	})
+}
+
+// Each start of the process prepares the domain well, and that must not clear the count.
+func TestDomainWhoseSourcesEndedTheProcessTwiceStaysDown(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.hangs.Store("activate")
+		for _, tries := range []int32{1, 1, 0} {
+			m.restart(true)
+			require.Equal(t, tries, m.hung.Load())
+		}
+		require.ErrorIs(t, m.awaitDomains(), failure.CodeDomainDown)
 	})
 }

@@ -37,20 +37,20 @@ func readCredentials(files interconnect.Files, identity interconnect.Identity) (
 }
 
 // expiring returns the end of the node's certificate when it is near or past, and otherwise zero.
-func (s *Server) expiring() time.Time {
-	if end := s.hub.Expires(); time.Until(end) < expiryNotice {
+func (m *member) expiring() time.Time {
+	if end := m.hub.Expires(); time.Until(end) < expiryNotice {
 		return end
 	}
 	return time.Time{}
 }
 
 // watchExpiry warns of the end of the certificate, until the context ends.
-func (s *Server) watchExpiry(ctx context.Context) {
+func (m *member) watchExpiry(ctx context.Context) {
 	ticker := time.NewTicker(expiryReminder)
 	defer ticker.Stop()
 	for ctx.Err() == nil {
-		if end := s.expiring(); !end.IsZero() {
-			s.log.Warn("the certificate of this node must be renewed, as with nervix-cli cluster certify; without it the node reaches no other", "ends", end)
+		if end := m.expiring(); !end.IsZero() {
+			m.log.Warn("the certificate of this node must be renewed, as with nervix-cli cluster certify; without it the node reaches no other", "ends", end)
 		}
 		select {
 		case <-ticker.C:

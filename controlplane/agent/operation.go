@@ -1,0 +1,154 @@
+package agent
+
+import (
+	"context"
+	"errors"
+	"sync"
+
+	"nervix/controlplane/agent/crashloop"
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/message"
+	"nervix/runtime/pause"
+)
+
+// begin returns the operation of a request, and starts it if the request is new.
+func (a *Agent) begin(id pause.Identity, request Request) (*operation, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if err := a.follow(request.Term); err != nil {
+		return nil, err
+	}
+	place := slot{request.Domain, request.Duty}
+	last := a.operations[place]
+	if last != nil && last.request.Term == request.Term && last.request.Number >= request.Number {
+		if last.request.Number > request.Number {
+			return nil, &failure.RemoteRejected{Subject: "an order that was replaced"}
+		}
+		return last, nil
+	}
+	if a.left {
+		return nil, errLeft
+	}
+	a.supersede(request)
+	ctx, cancel := context.WithCancel(a.life)
+	o := &operation{request: request, pause: id, state: a.config.State, cancel: cancel, detached: make(chan struct{}), changed: make(chan struct{})}
+	o.status.Run, o.detach = a.incarnation, sync.OnceFunc(func() { close(o.detached) })
+	if request.Duty == message.DutyEngage && last != nil && last.pause != id {
+		o.former = new(last.pause)
+	}
+	a.operations[place] = o
+	a.tasks.Go(func() {
+		defer cancel()
+		widened, err := a.perform(ctx, o)
+		stage := message.StageDone
+		if errors.Is(err, errStale) || ctx.Err() != nil {
+			stage, err = message.StageStale, nil
+		}
+		o.update(func() { o.status.Stage, o.status.Widened, o.status.Fault = stage, widened, err })
+	})
+	return o, nil
+}
+
+// supersede ends what the earlier operations of a domain wait for. The caller holds the lock.
+func (a *Agent) supersede(request Request) {
+	if o := a.operations[slot{request.Domain, message.DutyActivate}]; o != nil && request.Duty != message.DutyEngage {
+		o.cancel()
+	}
+	if request.Duty == message.DutyActivate {
+		return
+	}
+	if o := a.operations[slot{request.Domain, message.DutyEngage}]; o != nil {
+		o.detach()
+	}
+	if o := a.operations[slot{request.Domain, message.DutyPrepare}]; o != nil {
+		o.detach()
+		// An installation of a former leader is finished, because cancelling its drain would lose rows.
+		if request.Duty == message.DutyPrepare && o.request.Term == request.Term {
+			o.cancel()
+		}
+	}
+}
+
+// errStale tells that an operation has done nothing. The leader sends its request anew.
+var errStale = errors.New("the nodes do not agree on the domain")
+
+// perform runs an operation.
+func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err error) {
+	runtime, request := a.config.Runtime, o.request
+	if request.Duty == message.DutyActivate {
+		err = a.guarded(ctx, request.Domain, true, func() error { return runtime.Activate(ctx, request.Domain) })
+		a.note(ctx, request.Domain, func(i *Installation) { i.Up = true })
+		return false, err
+	}
+	view, agreed := a.agree(ctx, o)
+	if !agreed {
+		return false, errStale
+	}
+	if request.Duty == message.DutyEngage {
+		p := request.Pause
+		return false, runtime.Engage(ctx, o, o.pause, pause.Scope{
+			Domain: request.Domain, Purpose: pause.Alteration, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced,
+		})
+	}
+	d, dropped := view.Domain(request.Domain)
+	last := dropped != nil || !d.Running()
+	err = a.guarded(ctx, request.Domain, last, func() (err error) {
+		widened, err = runtime.Prepare(ctx, o, view, request.Domain)
+		return err
+	})
+	a.note(ctx, request.Domain, func(i *Installation) { i.Prepared, i.Err, i.Up = true, err, i.Up || last || err != nil })
+	return widened, err
+}
+
+// agree catches up with the leader and waits for the other nodes. It reports whether all see its revision of the domain.
+func (a *Agent) agree(ctx context.Context, o *operation) (_ *state.View, agreed bool) {
+	for view, changed := a.config.State.Watch(); view.Position.Index < o.request.Index; view, changed = a.config.State.Watch() {
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return nil, false
+		}
+	}
+	if a.config.Runtime.Depose(ctx, o.request.Term) != nil {
+		return nil, false
+	}
+	// A domain has one change at a time, so the former pause is over. A node that was lost has not heard of that.
+	if o.former != nil && a.config.Runtime.Release(ctx, *o.former) != nil {
+		return nil, false
+	}
+	view := a.config.State.View()
+	differs := o.request.Duty == message.DutyPrepare && Revision(view, o.request.Domain) != o.request.Base
+	// The wait names no phase: a node that restarts during a drain comes here while the others are further on.
+	anyDiffers, released := o.wait(ctx, "", differs)
+	return view, released && !differs && !anyDiffers
+}
+
+// Revision returns the revision of a domain in a view; 0 for a dropped one.
+func Revision(view *state.View, domain string) uint64 {
+	if d, err := view.Domain(domain); err == nil {
+		return d.Record.Revision
+	}
+	return 0
+}
+
+// guarded runs a part of the installation of a domain. It fails with failure.DomainDown when the process has crashed in
+// that too often.
+func (a *Agent) guarded(ctx context.Context, domain string, last bool, install func() error) error {
+	view := a.config.State.View()
+	if err := a.config.Crashes.Down(view, domain); err != nil {
+		return err
+	}
+	return a.config.Crashes.RunPart(ctx, crashloop.Installation(view, domain), last, install)
+}
+
+// note records how an operation has ended, unless it was cancelled.
+func (a *Agent) note(ctx context.Context, domain string, change func(*Installation)) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if ctx.Err() == nil {
+		done := a.installed[domain]
+		change(&done)
+		a.installed[domain] = done
+	}
+}

@@ -1,0 +1,122 @@
+package rollout
+
+import (
+	"errors"
+	"fmt"
+
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/machine"
+	"nervix/generated/record"
+)
+
+// progress is the leader's record of one domain. The lock of the Rollout guards it.
+type progress struct {
+	domain string
+	state  machine.RolloutState
+	// comingUp lasts until the first installation of the tenure has ended. due tells that its turn has come, and
+	// overtaken that a repair has stopped waiting for it.
+	comingUp, due, overtaken bool
+	// awaited tells that a command wants a result, and unheard that one may still take the last.
+	awaited, unheard bool
+
+	// tried is what the last installation was given, and arrivals is Rollout.arrivals at that time.
+	tried    *state.Domain
+	arrivals uint64
+	// widened and err tell how the last installation ended.
+	widened bool
+	err     error
+	// prepared has the incarnation of each node that was last prepared, well or not. finished is that of the last
+	// installation that has ended.
+	prepared, finished map[string]uint64
+	// unplaced tells that a step has no owner, and that the log has said so.
+	unplaced bool
+
+	// interrupt makes the running installation begin again.
+	interrupt func()
+	// turn holds a value during a request with barriers. Two of them could each hold a node that the other waits for.
+	turn    chan struct{}
+	waiters int
+	changed chan struct{} // closed and replaced by Rollout.update
+}
+
+// facts are what has happened since a domain was last tried.
+type facts struct {
+	changed bool // its schedule
+	lacking bool // a node has started or returned
+	content bool // it failed for want of a resource, which may be there now
+}
+
+type action int
+
+const (
+	wait action = iota
+	begin
+	interrupt
+)
+
+// decide returns what the leader does next for a domain.
+func decide(p *progress, f facts) action {
+	switch p.state {
+	case machine.RolloutStateQueued:
+		if p.due || p.awaited || f.changed {
+			return begin
+		}
+	case machine.RolloutStatePreparing:
+		// A first installation may hang on a bad definition, which the change repairs. A later one may be draining.
+		if f.changed && p.comingUp {
+			return interrupt
+		}
+	case machine.RolloutStateActivating:
+		// A source that does not start must not hold up a failover.
+		if f.changed || f.lacking {
+			return interrupt
+		}
+	case machine.RolloutStateSettled:
+		if p.awaited || f.changed || f.lacking || f.content {
+			return begin
+		}
+	}
+	return wait
+}
+
+func (p *progress) advance(event machine.RolloutEvent) {
+	next, allowed := p.state.Next(event)
+	if !allowed {
+		panic(fmt.Sprintf("rollout: %s in state %s", event, p.state))
+	}
+	p.state = next
+}
+
+// committed returns what is committed of a domain. One that does not exist has revision 0 and no schedule.
+func committed(view *state.View, domain string) *state.Domain {
+	if d, err := view.Domain(domain); err == nil {
+		return d
+	}
+	return &state.Domain{Record: &record.Domain{Name: domain}}
+}
+
+// differs reports whether the schedule is another than the last one tried. An upload changes only the revision,
+// and must install nothing: it may land in the middle of the pause of another command.
+func (p *progress) differs(d *state.Domain) bool {
+	if p.tried == nil {
+		return true
+	}
+	if p.tried.Record.Revision == d.Record.Revision {
+		return false
+	}
+	if p.tried.Schedule == nil || d.Schedule == nil || p.tried.Record.Born != d.Record.Born || !p.tried.Schedule.Equal(d.Schedule) {
+		return true
+	}
+	if p.state == machine.RolloutStateSettled && !p.lacksContent() {
+		p.tried = d // spares the next comparison
+	}
+	return false
+}
+
+// mayHaveContent reports whether an upload or a fetch may have brought what the last installation lacked.
+func (p *progress) mayHaveContent(d *state.Domain, arrivals uint64) bool {
+	return p.lacksContent() && (p.tried.Record.Revision != d.Record.Revision || p.arrivals != arrivals)
+}
+
+func (p *progress) lacksContent() bool { return errors.Is(p.err, failure.CodeResourceMissing) }

@@ -1,0 +1,64 @@
+package server
+
+import (
+	"context"
+	"time"
+
+	"nervix/generated/metric"
+	"nervix/generated/operation"
+	"nervix/runtime/interconnect"
+)
+
+// countInterval is how far the counters of the interconnect may trail its own totals.
+const countInterval = time.Second
+
+var ways = map[string]func(interconnect.Stats) interconnect.Traffic{
+	metric.WayInbound:  func(all interconnect.Stats) interconnect.Traffic { return all.Incoming },
+	metric.WayOutbound: func(all interconnect.Stats) interconnect.Traffic { return all.Outgoing },
+}
+
+// watchInterconnect exposes what the interconnect holds.
+func (m *member) watchInterconnect() {
+	m.metrics.InterconnectCredentialsExpirySeconds.Watch(func() float64 { return float64(m.hub.Expires().Unix()) })
+	m.metrics.InterconnectCredentialsGeneration.Watch(func() float64 { return float64(m.hub.Stats().Generation) })
+	for i, budget := range operation.Budgets {
+		m.metrics.InterconnectMemoryBytes.Watch(metric.BudgetLabels{Budget: budget.Name}, func() float64 { return float64(m.hub.Stats().Memory[i]) })
+	}
+	for i, crew := range operation.Crews {
+		m.metrics.InterconnectJobs.Watch(metric.CrewLabels{Crew: crew.Name}, func() float64 { return float64(m.hub.Stats().Jobs[i]) })
+	}
+	for way, of := range ways {
+		for i, class := range operation.Classes {
+			m.metrics.InterconnectConnections.Watch(metric.PoolLabels{Pool: class.Name, Way: way}, func() float64 { return float64(of(m.hub.Stats()).Connections[i]) })
+		}
+		for i, quota := range operation.Quotas {
+			m.metrics.InterconnectExchanges.Watch(metric.QuotaLabels{Quota: quota.Name, Way: way}, func() float64 { return float64(of(m.hub.Stats()).Admitted[i]) })
+		}
+	}
+}
+
+// countInterconnect carries the totals of the hub into counters, until the context ends.
+func (m *member) countInterconnect(ctx context.Context) {
+	ticker := time.NewTicker(countInterval)
+	defer ticker.Stop()
+	for before := (interconnect.Stats{}); ctx.Err() == nil; {
+		now := m.hub.Stats()
+		is, was := now.Failures, before.Failures
+		for reason, more := range map[string]int{
+			metric.ReasonResolution: is.Resolution - was.Resolution, metric.ReasonSetup: is.Setup - was.Setup,
+			metric.ReasonHandshake: is.Handshake - was.Handshake, metric.ReasonCapacity: is.Capacity - was.Capacity, metric.ReasonClosed: is.Closed - was.Closed,
+		} {
+			m.metrics.InterconnectConnectionFailuresTotal.With(metric.ReasonLabels{Reason: reason}).Add(float64(more))
+		}
+		for way, of := range ways {
+			for i, quota := range operation.Quotas {
+				m.metrics.InterconnectRefusedTotal.With(metric.QuotaLabels{Quota: quota.Name, Way: way}).Add(float64(of(now).Refused[i] - of(before).Refused[i]))
+			}
+		}
+		before = now
+		select {
+		case <-ticker.C:
+		case <-ctx.Done():
+		}
+	}
+}
