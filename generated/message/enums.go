@@ -335,14 +335,14 @@ func ParseDuty(name string) (Duty, bool) {
 	return 0, false
 }
 
-// Stage: How far a node has come with a duty.
+// Stage: How far a node has come with a request.
 type Stage uint8
 
 // Values of Stage.
 const (
 	// Ask again.
 	StageWorking Stage = iota
-	// It waits for the other nodes.
+	// It waits at the barrier.
 	StageMeeting
 	// It has ended, with or without faults.
 	StageDone

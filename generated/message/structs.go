@@ -385,17 +385,17 @@ type Moves struct {
 	Count uint64
 }
 
-// Roll: Tells a node that it takes part.
+// Roll: A heartbeat of the leader.
 type Roll struct {
 	// Term: The term of the leader.
 	Term uint64
-	// Current: The run of the node on which every domain has been installed; 0 for none.
+	// Current: The incarnation of the node on which every domain has been installed; 0 for none.
 	Current uint64
 }
 
-// Attendance: Answers a roll call.
+// Attendance: Answers a heartbeat.
 type Attendance struct {
-	// Run: Differs for each process and after each time that the node has ended its domains.
+	// Run: The incarnation; it differs for each process.
 	Run uint64
 	// Arrivals: It grows when the content of a resource arrives.
 	Arrivals uint64
@@ -415,11 +415,11 @@ type Pause struct {
 	Forced []string
 }
 
-// Order: Gives a node a duty, or asks how far it has come.
+// Order: A request of the leader. Its repetitions ask how far the node has come.
 type Order struct {
 	// Term: The term of the leader.
 	Term uint64
-	// Number: Higher for a later order of the term; the same in every repetition.
+	// Number: Higher for a later request of the term; the same in every repetition.
 	Number uint64
 	// Duty: What to do.
 	Duty Duty
@@ -429,9 +429,9 @@ type Order struct {
 	Index uint64
 	// Base: The revision of the domain that the leader sees; 0 for a dropped one.
 	Base uint64
-	// Pause: For the duties of a pause.
+	// Pause: For the requests about a pause.
 	Pause Pause
-	// Met: The number of the last meeting that all nodes have come to.
+	// Met: The number of the last wait at the barrier that all nodes have come to.
 	Met uint64
 	// Busy: Whether any node was busy at it.
 	Busy bool
@@ -457,17 +457,17 @@ type Handover struct {
 	Undelivered uint64
 }
 
-// Compliance: Answers an order.
+// Compliance: The status of a request.
 type Compliance struct {
 	// Run: As in Attendance.
 	Run uint64
 	// Stage: How far the node has come.
 	Stage Stage
-	// Meeting: The number of the meeting at which it waits.
+	// Meeting: How often it has waited at the barrier.
 	Meeting uint64
 	// Busy: What it says there.
 	Busy bool
-	// Waited: It has left a meeting because its time was over.
+	// Waited: It has left a wait because its time was over or it was detached.
 	Waited bool
 	// Widened: The domain was rebuilt in place of a narrower change.
 	Widened bool

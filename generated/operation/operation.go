@@ -351,15 +351,15 @@ var DomainFlush = &Request[*message.Subject, *message.Moves]{
 	Answer:    message.DecodeMoves,
 }
 
-// RollCall tells a node that the leader counts on it.
+// RollCall is the heartbeat by which a leader tells a node that it counts on it.
 var RollCall = &Request[*message.Roll, *message.Attendance]{
 	Operation: Operation{Name: "roll_call", Quota: QuotaAdmission, Deadline: 1 * time.Second, Limit: 1 << 10},
 	Request:   message.DecodeRoll,
 	Answer:    message.DecodeAttendance,
 }
 
-// DomainOrder gives a node a duty, and is answered at its next meeting, at its end, or after a
-// while.
+// DomainOrder carries a request of the leader, and is answered at the next barrier, at its end,
+// or after a while.
 var DomainOrder = &Request[*message.Order, *message.Compliance]{
 	Operation: Operation{Name: "domain_order", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10},
 	Request:   message.DecodeOrder,

@@ -17,4 +17,4 @@ groups:
   - title: Operating
     pages: [operating, store, connections, access, cluster, upgrading, benchmarks]
   - title: For developers
-    pages: [development]
+    pages: [architecture, development]

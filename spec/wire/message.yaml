@@ -44,10 +44,10 @@ enums:
       - {name: STATUS, doc: Tell what is known of a pause.}
       - {name: RELEASE, doc: End a pause.}
   - name: Stage
-    doc: How far a node has come with a duty.
+    doc: How far a node has come with a request.
     values:
       - {name: WORKING, doc: Ask again.}
-      - {name: MEETING, doc: It waits for the other nodes.}
+      - {name: MEETING, doc: It waits at the barrier.}
       - {name: DONE, doc: "It has ended, with or without faults."}
       - {name: STALE, doc: The nodes did not see the same state of the domain. Nothing was done.}
 structs:
@@ -284,14 +284,14 @@ structs:
     fields:
       - {name: Count, type: u64, doc: It stands still while no row goes from one task to another.}
   - name: Roll
-    doc: Tells a node that it takes part.
+    doc: A heartbeat of the leader.
     fields:
       - {name: Term, type: u64, doc: The term of the leader.}
-      - {name: Current, type: u64, doc: The run of the node on which every domain has been installed; 0 for none.}
+      - {name: Current, type: u64, doc: The incarnation of the node on which every domain has been installed; 0 for none.}
   - name: Attendance
-    doc: Answers a roll call.
+    doc: Answers a heartbeat.
     fields:
-      - {name: Run, type: u64, doc: Differs for each process and after each time that the node has ended its domains.}
+      - {name: Run, type: u64, doc: The incarnation; it differs for each process.}
       - {name: Arrivals, type: u64, doc: It grows when the content of a resource arrives.}
   - name: Pause
     doc: What a pause engages.
@@ -302,16 +302,16 @@ structs:
       - {name: Entities, type: "[]string", doc: The affected nodes.}
       - {name: Forced, type: "[]string", doc: The emitters that do not drain.}
   - name: Order
-    doc: Gives a node a duty, or asks how far it has come.
+    doc: A request of the leader. Its repetitions ask how far the node has come.
     fields:
       - {name: Term, type: u64, doc: The term of the leader.}
-      - {name: Number, type: u64, doc: Higher for a later order of the term; the same in every repetition.}
+      - {name: Number, type: u64, doc: Higher for a later request of the term; the same in every repetition.}
       - {name: Duty, type: Duty, doc: What to do.}
       - {name: Domain, type: string, doc: The domain.}
       - {name: Index, type: u64, doc: The log index that the node must have applied.}
       - {name: Base, type: u64, doc: The revision of the domain that the leader sees; 0 for a dropped one.}
-      - {name: Pause, type: Pause, doc: For the duties of a pause.}
-      - {name: Met, type: u64, doc: The number of the last meeting that all nodes have come to.}
+      - {name: Pause, type: Pause, doc: For the requests about a pause.}
+      - {name: Met, type: u64, doc: The number of the last wait at the barrier that all nodes have come to.}
       - {name: Busy, type: bool, doc: Whether any node was busy at it.}
       - {name: Detach, type: bool, doc: "The node must finish without the others. Set only for a node that has named a phase."}
   - name: Handover
@@ -325,13 +325,13 @@ structs:
       - {name: Dropped, type: u64, doc: The successor does not read their relay.}
       - {name: Undelivered, type: u64, doc: A NO_ACK sink took them without a confirmation.}
   - name: Compliance
-    doc: Answers an order.
+    doc: The status of a request.
     fields:
       - {name: Run, type: u64, doc: As in Attendance.}
       - {name: Stage, type: Stage, doc: How far the node has come.}
-      - {name: Meeting, type: u64, doc: The number of the meeting at which it waits.}
+      - {name: Meeting, type: u64, doc: How often it has waited at the barrier.}
       - {name: Busy, type: bool, doc: What it says there.}
-      - {name: Waited, type: bool, doc: It has left a meeting because its time was over.}
+      - {name: Waited, type: bool, doc: It has left a wait because its time was over or it was detached.}
       - {name: Widened, type: bool, doc: The domain was rebuilt in place of a narrower change.}
       - {name: Outcome, type: bytes, doc: A record.Outcome with the faults; empty without any.}
       - {name: State, type: u8, doc: That of a pause.}

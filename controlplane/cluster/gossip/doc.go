@@ -1,7 +1,7 @@
 // Package gossip spreads what each process of a cluster says about itself, and judges which processes are up.
 //
 // It is a state machine without goroutine, clock or network. Its owner passes the time in, carries the messages, and
-// calls it from one goroutine at a time. It knows the meaning of no key. The server does not run it yet.
+// calls it from one goroutine at a time. It knows the meaning of no key.
 //
 // # Keys
 //

@@ -79,11 +79,11 @@ enum Duty {
 }
 
 enum Stage {
-  # How far a node has come with a duty.
+  # How far a node has come with a request.
   working @0;
   # Ask again.
   meeting @1;
-  # It waits for the other nodes.
+  # It waits at the barrier.
   done @2;
   # It has ended, with or without faults.
   stale @3;
@@ -472,17 +472,17 @@ struct Moves {
 }
 
 struct Roll {
-  # Tells a node that it takes part.
+  # A heartbeat of the leader.
   term @0 :UInt64;
   # The term of the leader.
   current @1 :UInt64;
-  # The run of the node on which every domain has been installed; 0 for none.
+  # The incarnation of the node on which every domain has been installed; 0 for none.
 }
 
 struct Attendance {
-  # Answers a roll call.
+  # Answers a heartbeat.
   run @0 :UInt64;
-  # Differs for each process and after each time that the node has ended its domains.
+  # The incarnation; it differs for each process.
   arrivals @1 :UInt64;
   # It grows when the content of a resource arrives.
 }
@@ -502,11 +502,11 @@ struct Pause {
 }
 
 struct Order {
-  # Gives a node a duty, or asks how far it has come.
+  # A request of the leader. Its repetitions ask how far the node has come.
   term @0 :UInt64;
   # The term of the leader.
   number @1 :UInt64;
-  # Higher for a later order of the term; the same in every repetition.
+  # Higher for a later request of the term; the same in every repetition.
   duty @2 :Duty;
   # What to do.
   domain @3 :Text;
@@ -516,9 +516,9 @@ struct Order {
   base @5 :UInt64;
   # The revision of the domain that the leader sees; 0 for a dropped one.
   pause @6 :Pause;
-  # For the duties of a pause.
+  # For the requests about a pause.
   met @7 :UInt64;
-  # The number of the last meeting that all nodes have come to.
+  # The number of the last wait at the barrier that all nodes have come to.
   busy @8 :Bool;
   # Whether any node was busy at it.
   detach @9 :Bool;
@@ -544,17 +544,17 @@ struct Handover {
 }
 
 struct Compliance {
-  # Answers an order.
+  # The status of a request.
   run @0 :UInt64;
   # As in Attendance.
   stage @1 :Stage;
   # How far the node has come.
   meeting @2 :UInt64;
-  # The number of the meeting at which it waits.
+  # How often it has waited at the barrier.
   busy @3 :Bool;
   # What it says there.
   waited @4 :Bool;
-  # It has left a meeting because its time was over.
+  # It has left a wait because its time was over or it was detached.
   widened @5 :Bool;
   # The domain was rebuilt in place of a narrower change.
   outcome @6 :Data;

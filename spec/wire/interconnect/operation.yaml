@@ -189,14 +189,14 @@ operations:
     limit_kib: 16
     records: [Subject, Moves]
   - name: roll_call
-    doc: Tells a node that the leader counts on it.
+    doc: Is the heartbeat by which a leader tells a node that it counts on it.
     form: request
     quota: admission
     deadline: 1s
     limit_kib: 1
     records: [Roll, Attendance]
   - name: domain_order
-    doc: Gives a node a duty, and is answered at its next meeting, at its end, or after a while.
+    doc: Carries a request of the leader, and is answered at the next barrier, at its end, or after a while.
     form: request
     quota: commands
     deadline: 2s
