@@ -7,7 +7,6 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec/format"
 	"nervix/runtime/columnar"
-	"nervix/runtime/connector"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 )
@@ -64,7 +63,8 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)
 	}
-	if work.sink = sink; fault != nil {
+	work.sink = sink
+	if fault != nil {
 		work.unready(fault, 0, 0)
 	}
 	return &Emitter{Task: task, work: work}, nil
@@ -73,8 +73,8 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 // Readiness returns the state of the connection; nil before the first publication.
 func (e *Emitter) Readiness() *Readiness {
 	status := e.work.status.Load()
-	if sink, is := e.work.sink.(connector.TroubledSink); is && status != nil && status.Ready {
-		if err := sink.Trouble(); err != nil {
+	if status != nil && status.Ready {
+		if err := troubleOf(e.work.sink); err != nil {
 			return &Readiness{Err: err, Since: status.Since}
 		}
 	}
@@ -96,9 +96,4 @@ func (e *Emitter) AdoptFlush(plan *revision.Emitter) {
 func (e *Emitter) CloseSink(ctx context.Context) error { return e.work.sink.Close(ctx) }
 
 // Undelivered returns how many records the closed sink had accepted without delivering them.
-func (e *Emitter) Undelivered() uint64 {
-	if lossy, is := e.work.sink.(connector.LossySink); is {
-		return lossy.Undelivered()
-	}
-	return 0
-}
+func (e *Emitter) Undelivered() uint64 { return undeliveredOf(e.work.sink) }

@@ -146,63 +146,22 @@ func makeSink(ctx context.Context, env *Environment, name string, plan *revision
 	if config.Client, err = env.instantiate(use.Client); err != nil {
 		return nil, err
 	}
-	open := func() (connector.Sink, error) { return env.Connectors.Sink(ctx, use.Name, config) }
 	kafka, is := plan.Sink.(*revision.KafkaSink)
 	if !is {
-		return open()
+		return env.Connectors.Sink(ctx, use.Name, config)
 	}
 	external := &env.Revision.Codecs[plan.Codec]
 	schemas, err := confluent.New(config.Client, external, env.Schema(external.Schema), env.files())
 	if err != nil {
 		return nil, err
 	}
-	return schemas.Sink(kafka.Topic, open)
-}
-
-// unopenedSink is a sink whose client could not be used when it was made.
-type unopenedSink struct {
-	emitter string
-	open    func(context.Context) (connector.Sink, error)
-
-	mu     sync.Mutex // Publish and Close exclude each other
-	opened connector.Sink
-	shown  atomic.Value // opened, for those who must not wait for Publish
-}
-
-func (s *unopenedSink) because(err error) error {
-	return (&failure.SinkNotStarted{Emitter: s.emitter}).WithCause(err)
-}
-
-// Publish opens the sink first, unless it is open.
-func (s *unopenedSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.opened == nil {
-		opened, err := s.open(ctx)
-		if err != nil {
-			connector.Fill(outcomes, s.because(err))
-			return
-		}
-		s.opened = opened
-		s.shown.Store(opened)
+	framer, err := schemas.Framer(kafka.Topic)
+	if err != nil {
+		return nil, err
 	}
-	s.opened.Publish(ctx, messages, outcomes)
-}
-
-// Trouble implements connector.TroubledSink.
-func (s *unopenedSink) Trouble() error {
-	if sink, is := s.shown.Load().(connector.TroubledSink); is {
-		return sink.Trouble()
+	sink, err := env.Connectors.Sink(ctx, use.Name, config)
+	if err != nil || framer == nil {
+		return sink, err
 	}
-	return nil
-}
-
-// Close closes the sink if it was opened.
-func (s *unopenedSink) Close(ctx context.Context) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.opened == nil {
-		return nil
-	}
-	return s.opened.Close(ctx)
+	return &framedSink{Sink: sink, framer: framer}, nil
 }

@@ -1,7 +1,6 @@
 package confluent
 
 import (
-	"context"
 	"encoding/json"
 	"net/http"
 	"net/http/httptest"
@@ -165,30 +164,27 @@ func TestRecordsWaitForARegistryThatIsAway(t *testing.T) {
 	require.Equal(t, "a 1", read(payload))
 }
 
-type recorder struct {
-	connector.Sink
-	payloads []string
-}
-
-func (r *recorder) Publish(_ context.Context, messages []connector.Message, _ []error) {
-	for _, message := range messages {
-		r.payloads = append(r.payloads, string(message.Payload))
-	}
-}
-
-func write(t *testing.T, plan *revision.Codec, settings []string, payloads ...string) ([]string, []error) {
+// write returns the framed payloads and the failure of each, or else why none can be framed.
+func write(t *testing.T, plan *revision.Codec, settings []string, payloads ...string) (framed []string, outcomes []error, unready error) {
 	schemas, _ := open(t, plan, settings...)
-	to := &recorder{}
-	sink, err := schemas.Sink("t", func() (connector.Sink, error) { return to, nil })
+	framer, err := schemas.Framer("t")
+	if framer == nil && err == nil {
+		return payloads, nil, nil
+	}
+	if err == nil {
+		err = framer.Prepare(t.Context())
+	}
 	if err != nil {
-		return nil, []error{err}
+		return nil, nil, err
 	}
-	messages, outcomes := make([]connector.Message, len(payloads)), make([]error, len(payloads))
-	for i, payload := range payloads {
-		messages[i] = connector.Message{Payload: []byte(payload), Attributes: &connector.Attributes{Tombstone: payload == ""}}
+	for _, payload := range payloads {
+		whole, err := framer.Append(nil, []byte(payload))
+		outcomes = append(outcomes, err)
+		if err == nil {
+			framed = append(framed, string(whole))
+		}
 	}
-	sink.Publish(t.Context(), messages, outcomes)
-	return to.payloads, outcomes
+	return framed, outcomes, nil
 }
 
 func TestHeadersAreWrittenOnRequest(t *testing.T) {
@@ -204,20 +200,20 @@ func TestHeadersAreWrittenOnRequest(t *testing.T) {
 		{protoPlan, []string{settingID, "3"}, header(3) + "\x00"},
 		{protoPlan, r.settings(settingID, "8"), header(8) + "\x02\x02"},
 	} {
-		got, _ := write(t, c.plan, c.settings, "payload")
+		got, _, _ := write(t, c.plan, c.settings, "payload")
 		require.Equal(t, []string{c.want + "payload"}, got)
 	}
-	got, outcomes := write(t, avroPlan, r.settings(settingLatest, "true"), "\x06\x02q", "\x06\x02a", "")
-	require.Equal(t, []string{header(7) + "\x02\x01\x06", ""}, got)
-	require.True(t, connector.IsRecordError(outcomes[0]), "q is no symbol of the enum")
-	require.Equal(t, []error{nil, nil}, outcomes[1:])
+	got, outcomes, _ := write(t, avroPlan, r.settings(settingLatest, "true"), "\x06\x02q", "\x06\x02a")
+	require.Equal(t, []string{header(7) + "\x02\x01\x06"}, got)
+	require.Error(t, outcomes[0], "q is no symbol of the enum")
+	require.NoError(t, outcomes[1])
 }
 
 func TestAWrongSchemaOfAnEmitterCondemnsNoRecord(t *testing.T) {
 	for id, want := range map[string]error{"5": failure.CodeExternalMissing, "6": failure.CodeUnfitSchema, "x": failure.CodeConnectorSetting} {
-		got, outcomes := write(t, avroPlan, startRegistry(t).settings(settingID, id), "\x06\x02a")
+		got, _, unready := write(t, avroPlan, startRegistry(t).settings(settingID, id), "\x06\x02a")
 		require.Empty(t, got)
-		require.ErrorIs(t, outcomes[0], want)
-		require.False(t, connector.IsRecordError(outcomes[0]))
+		require.ErrorIs(t, unready, want)
+		require.False(t, connector.IsRecordError(unready))
 	}
 }
