@@ -123,7 +123,7 @@ func (b *barrier) read(r message.ListenerReading) {
 
 func (b *barrier) collected(t *Task) {
 	for _, in := range t.inputs {
-		if in.collect != nil {
+		if in.collect.buffer != nil {
 			b.fences = append(b.fences, in.collect.buffer.Fence())
 		}
 	}

@@ -117,11 +117,19 @@ func (b *builder) name(part string) string {
 	return part + " of " + b.planned.Identity.Kind.String() + " '" + b.planned.Identity.Name + "'"
 }
 
+// route returns the way into a relay, and the schema of its rows. Without a policy they are published at once.
+func (b *builder) route(to uint32, policy *revision.Flush, on clock.Clock) (*output, *revision.Schema) {
+	target := b.env.Relays[to]
+	out := &output{task: b.task, target: target, timedBuffer: timedBuffer{clock: on}, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
+	if policy != nil {
+		out.buffer = flush.New(*policy)
+	}
+	return out, b.env.Schema(b.env.Revision.Relays[to].Schema)
+}
+
 // output adds a route that is flushed on a clock.
 func (b *builder) output(plan *revision.Route, schemas program.Schemas, flushes clock.Clock) {
-	target := b.env.Relays[plan.Relay]
-	shape := b.env.Schema(b.env.Revision.Relays[plan.Relay].Schema)
-	out := &output{task: b.task, target: target, clock: flushes, evicted: b.env.Evicted, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
+	out, shape := b.route(plan.Relay, plan.Flush, flushes)
 	out.construct = b.construction(&plan.Construction, schemas, program.Output(shape))
 	contract := b.env.Revision.Relays[plan.Relay].Branch
 	out.unbranched = !contract.Branched
@@ -130,10 +138,7 @@ func (b *builder) output(plan *revision.Route, schemas program.Schemas, flushes 
 		keys := program.Schemas{Input: schemas.Input, Output: shape, State: schemas.State}
 		out.keys = b.construction(plan.Keys, keys, program.BranchKeys(b.env.branchSchema(contract)))
 	}
-	if plan.Flush != nil {
-		out.buffer = flush.New(*plan.Flush)
-	}
-	out.failed = b.errorRoute(&plan.OnError, target.Name, schemas, shape, plan.Flush)
+	out.failed = b.errorRoute(&plan.OnError, out.target.Name, schemas, shape, plan.Flush)
 	b.task.outputs = append(b.task.outputs, out)
 }
 
@@ -144,20 +149,12 @@ func (b *builder) errorRoute(policy *revision.ErrorPolicy, target string, schema
 	if policy.Action != revision.ErrorActionSend {
 		return route
 	}
-	destination := b.env.Relays[policy.Relay]
-	shape := b.env.Schema(b.env.Revision.Relays[policy.Relay].Schema)
-	nullable := nullableSchema(partial)
-	route.send = &output{
-		task: b.task, target: destination, clock: b.env.Clock, partial: nullable,
-		sent: newEdge(b.env, b.planned.Identity, destination.Name, true),
-	}
+	send, shape := b.route(policy.Relay, policyFlush, b.env.Clock)
+	route.send, send.partial = send, nullableSchema(partial)
 	route.send.construct = b.construction(policy.Construction, program.Schemas{
 		Input: schemas.Input, Left: schemas.Left, Right: schemas.Right, Branch: schemas.Branch, State: schemas.State,
-		Error: errorSchema, PartialOutput: nullable,
+		Error: errorSchema, PartialOutput: send.partial,
 	}, program.Output(shape))
-	if policyFlush != nil {
-		route.send.buffer = flush.New(*policyFlush)
-	}
 	b.task.errors = append(b.task.errors, route.send)
 	return route
 }

@@ -24,8 +24,7 @@ func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform 
 	}
 	for side, to := range [2]*uint32{plan.LeftTimeout, plan.RightTimeout} {
 		if to != nil {
-			target := b.env.Relays[*to]
-			c.timeouts[side] = &output{task: b.task, target: target, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
+			c.timeouts[side], _ = b.route(*to, nil, b.env.Clock)
 			b.task.errors = append(b.task.errors, c.timeouts[side])
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/clock"
 	"nervix/runtime/codec"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
@@ -182,7 +183,7 @@ func (e *emitter) encode(b *batch.Batch) (text []byte, ends []int32, broken []co
 
 // send brings the encoded records of a batch to an end.
 func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte, ends []int32, broken []codec.RowError) {
-	e.messages, e.headers, e.outcomes, e.open = e.messages[:0], e.headers[:0], e.outcomes[:0], e.open[:0]
+	e.messages, e.headers, e.open = e.messages[:0], e.headers[:0], e.open[:0]
 	var failed []failedRow
 	start, attributes := int32(0), e.attributes(b)
 	for row := range b.Rows {
@@ -201,8 +202,13 @@ func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte
 		e.messages = append(e.messages, message)
 		e.open = append(e.open, int32(row))
 	}
-	e.outcomes = append(e.outcomes, make([]error, len(e.messages))...)
-	e.publishing = columnar.Bytes(b.Columns) + int64(len(text))
+	e.settle(ctx, sending, b, len(text), failed)
+}
+
+// settle delivers the messages of a batch, whose payloads take some bytes. Rows that have failed or fail now go to the policy.
+func (e *emitter) settle(ctx, sending context.Context, b *batch.Batch, bytes int, failed []failedRow) {
+	e.outcomes = slices.Grow(e.outcomes[:0], len(e.messages))[:len(e.messages)]
+	e.publishing = columnar.Bytes(b.Columns) + int64(bytes)
 	e.task.accountRoutes()
 	failed = append(failed, e.deliver(ctx, sending, b)...)
 	e.publishing = 0
@@ -299,14 +305,7 @@ func (e *emitter) await(ctx context.Context, err error, backoff int64, count int
 		err, backoff = postponed.Cause, max(backoff, int64(postponed.For))
 	}
 	e.unready(err, time.Duration(backoff), count)
-	timer := time.NewTimer(time.Duration(backoff))
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return true
-	case <-ctx.Done():
-		return false
-	}
+	return clock.Sleep(ctx, time.Duration(backoff))
 }
 
 // unready shows why the sink does not deliver, and reports it when that is news.
@@ -315,7 +314,7 @@ func (e *emitter) unready(err error, backoff time.Duration, count int) {
 	e.link.report(err)
 	e.task.generalErrors.Add(1)
 	if (previous == nil || previous.Ready) && e.plan.GeneralError == revision.ErrorActionLog {
-		e.task.env.general(e.task.identity, report.GeneralError, err, count)
+		e.task.general(report.GeneralError, err, count)
 	}
 }
 
@@ -415,9 +414,7 @@ func (e *emitter) tick(ctx context.Context, _ int64) bool {
 }
 
 func (e *emitter) drop(keys []*branch.Key) {
-	for _, b := range e.buffer.Drop(keys) {
-		e.task.giveUp(b, ack.ErrEvicted)
-	}
+	e.task.giveUpAll(e.buffer.Drop(keys), ack.ErrEvicted)
 }
 
 func (e *emitter) flush(ctx context.Context) {
@@ -431,12 +428,7 @@ func (e *emitter) publishAll(ctx context.Context) {
 
 func (e *emitter) stop(err error) {
 	e.diversion.take(func(_ int, b *batch.Batch) { e.task.giveUp(b, err) })
-	for _, b := range e.buffer.TakeAll() {
-		e.task.giveUp(b, err)
-	}
-	for out := range e.task.buffered() {
-		out.abandon(err)
-	}
+	e.task.giveUpAll(e.buffer.TakeAll(), err)
 }
 
 // held is the number of rows that wait to be published.

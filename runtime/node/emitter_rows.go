@@ -37,13 +37,6 @@ func (e *emitter) insert(ctx, sending context.Context, b *batch.Batch) {
 		rows[i] = connector.Row{Columns: columns, Index: int32(i), Size: size}
 		e.messages, e.open = append(e.messages, connector.Message{Row: &rows[i]}), append(e.open, int32(i))
 	}
-	e.outcomes = slices.Grow(e.outcomes[:0], b.Rows)[:b.Rows]
-	e.publishing = columnar.Bytes(b.Columns)
-	e.task.accountRoutes()
-	failed := e.deliver(ctx, sending, b)
-	e.publishing = 0
+	e.settle(ctx, sending, b, 0, nil)
 	clear(rows) // they would keep the batch alive
-	if len(failed) > 0 {
-		e.failed.apply(ctx, e.inputRows(b), failed, e.partial(b, failed))
-	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -21,9 +22,7 @@ func awaitSenders(ctx context.Context, b *batch.Batch) bool {
 	since := time.Now()
 	for row := range b.Rows {
 		for b.Acks.Row(row).Standing(since) == ack.InDoubt {
-			select {
-			case <-time.After(doubtPause):
-			case <-ctx.Done():
+			if !clock.Sleep(ctx, doubtPause) {
 				return false
 			}
 		}

@@ -3,7 +3,6 @@ package node
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"github.com/google/uuid"
 
@@ -109,14 +108,6 @@ func (e *Environment) branchSchema(contract revision.BranchContract) *revision.S
 	return e.Schema(e.Revision.Branches[contract.Branch].Schema)
 }
 
-// general reports a failure that is not tied to one row.
-func (e *Environment) general(identity revision.Identity, kind report.Kind, err error, rows int) {
-	e.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Failure, Kind: kind, Domain: e.Revision.Domain, Node: identity,
-		Code: codeOf(err), Message: textOf(err), Rows: rows,
-	})
-}
-
 // reference makes the identity of one message error.
 func reference() string {
 	id, err := uuid.NewV7()
@@ -127,20 +118,10 @@ func reference() string {
 	return id.String()
 }
 
-// codeOf returns the stable code of an error, `internal` when it has none.
-func codeOf(err error) string {
-	var typed failure.Failure
-	if errors.As(err, &typed) {
-		return string(typed.Code())
-	}
-	return "internal"
-}
-
 // textOf returns the text of an error that may be shown: typed failures are free of payload
 // values; the text of any other error is the connector's own.
 func textOf(err error) string {
-	var typed failure.Failure
-	if errors.As(err, &typed) {
+	if typed, is := errors.AsType[failure.Failure](err); is {
 		return typed.Error()
 	}
 	return err.Error()

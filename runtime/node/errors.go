@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"errors"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -38,8 +37,7 @@ type failedRow struct {
 func (f *failedRow) detail() string { return detail(f.operation, f.cause) }
 
 func detail(operation string, cause error) string {
-	var typed failure.Failure
-	if errors.As(cause, &typed) {
+	if typed, is := errors.AsType[failure.Failure](cause); is {
 		return operation + " error " + string(typed.Code()) + ": " + typed.Error()
 	}
 	return operation + " error: " + cause.Error()
@@ -114,9 +112,8 @@ func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, par
 
 // log reports a failed row and settles it.
 func (e *errorRoute) log(f *failedRow, reference, text string) {
-	e.task.env.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.MessageError, Domain: e.task.env.Revision.Domain,
-		Node: e.task.identity, Relay: e.target, Code: codeOf(f.cause), Reference: reference, Message: text, Rows: 1,
+	e.task.report(report.Warning, report.Event{
+		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.cause), Reference: reference, Message: text, Rows: 1,
 	})
 	f.share.Resolve(unlessFinal(f.cause))
 }
@@ -230,9 +227,8 @@ func errorColumns(node string, at int64, failed []failedRow, references []string
 func (t *Task) logRow(failed *program.RowError, share ack.Share) {
 	t.messageErrors.Add(1)
 	t.unrouted.of(failed.Operation.String()).Inc()
-	t.env.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.MessageError, Domain: t.env.Revision.Domain, Node: t.identity,
-		Code: codeOf(failed.Failure), Reference: reference(), Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
+	t.report(report.Warning, report.Event{
+		Kind: report.MessageError, Code: report.CodeOf(failed.Failure), Reference: reference(), Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
 	})
 	share.Resolve(unlessFinal(failed.Failure))
 }

@@ -84,9 +84,7 @@ func (g *generator) deadline() (int64, bool) {
 // the flushes.
 func (g *generator) tick(ctx context.Context, now int64) bool {
 	if g.flushes.CompareAndSwap(true, false) {
-		for out := range g.task.buffered() {
-			out.flushAll(ctx)
-		}
+		g.task.flushRoutes(ctx)
 		return false
 	}
 	if _, begun := g.rounds.Next(); begun && g.task.outputs[0].activated == nil {

@@ -166,7 +166,7 @@ func (n *ingestor) admitAlone(ctx context.Context, a *arrivals, v *timeVerdict) 
 		n.discharge(group)
 		group.giveVerdict()
 	}
-	n.wake()
+	n.task.wakeUp()
 	return nil
 }
 
@@ -188,7 +188,7 @@ func (n *ingestor) admitShared(ctx context.Context, a *arrivals) error {
 	case swollen || n.shared.size() >= groupRows:
 		n.seal()
 	}
-	n.wake()
+	n.task.wakeUp()
 	return nil
 }
 
@@ -230,13 +230,6 @@ func (n *ingestor) awaitSpace(ctx context.Context) error {
 	}
 }
 
-func (n *ingestor) wake() {
-	select {
-	case n.task.notify <- struct{}{}:
-	default:
-	}
-}
-
 // arrival is the event time of records that bring none: the domain time in a paced domain, which lies
 // in an open window by itself.
 func (n *ingestor) arrival(payloads connector.Payloads) int64 {
@@ -255,7 +248,7 @@ func (n *ingestor) countFailure(stage prometheus.Counter) {
 func (n *ingestor) general(stage prometheus.Counter, err error) {
 	n.countFailure(stage)
 	if n.plan.GeneralError == revision.ErrorActionLog {
-		n.task.env.general(n.task.identity, report.GeneralError, err, 1)
+		n.task.general(report.GeneralError, err, 1)
 	}
 }
 
@@ -393,14 +386,13 @@ func (n *Ingestor) Open() {
 	}()
 }
 
-// closeIntake ends the source, if it was started, and waits for it; what it admitted stays queued.
-func (n *ingestor) closeIntake() {
-	if n.cancel == nil {
-		return
+// CloseIntake ends the source, if it was started, and waits for it; what it admitted goes on.
+func (n *Ingestor) CloseIntake() {
+	if w := n.work; w.cancel != nil {
+		w.leave()
+		w.cancel()
+		<-w.ended
 	}
-	n.leave()
-	n.cancel()
-	<-n.ended
 }
 
 // held is the number of decoded rows that wait.
@@ -430,8 +422,5 @@ func (n *ingestor) stop(err error) {
 		for i := range group.refused {
 			n.task.giveUpRows(ack.Shares([]ack.Share{group.refused[i].share}), 1, err)
 		}
-	}
-	for out := range n.task.buffered() {
-		out.abandon(err)
 	}
 }

@@ -111,8 +111,5 @@ func (n *Ingestor) AwaitStartup(ctx context.Context) error {
 	}
 }
 
-// CloseIntake ends the source and waits for it; what was admitted goes on.
-func (n *Ingestor) CloseIntake() { n.work.closeIntake() }
-
 // Readiness returns the state of the connection; nil before the first report.
 func (n *Ingestor) Readiness() *Readiness { return n.work.status.Load() }

@@ -36,9 +36,7 @@ func (b *builder) refusalRoute(plan *revision.Ingestor) *refusalRoute {
 	if policy == nil {
 		return nil
 	}
-	target := b.env.Relays[policy.Relay]
-	out := &output{task: b.task, target: target, clock: b.env.Clock, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
-	row := b.env.Schema(b.env.Revision.Relays[policy.Relay].Schema)
+	out, row := b.route(policy.Relay, nil, b.env.Clock)
 	out.construct = b.construction(policy.Construction, program.Schemas{Error: refusedSchema}, program.Output(row))
 	b.task.errors = append(b.task.errors, out)
 	return &refusalRoute{out, driver.UseSource(plan.Source).Name + " " + revision.VisitSource[string](plan.Source, sourcePlace{b.env.Revision})}
@@ -88,7 +86,7 @@ func (o *refusalRoute) build(ctx context.Context, r *rows, refused []refusedReco
 	}
 	for i := range result.Errors {
 		broken := &result.Errors[i]
-		o.task.env.general(o.task.identity, report.GeneralError, refused[broken.Row].reason, 1)
+		o.task.general(report.GeneralError, refused[broken.Row].reason, 1)
 		o.task.logRow(broken, r.acks.Remove(int(broken.Row)))
 	}
 	o.add(ctx, r.gather(o.target.Schema, result.Columns, result.Selected))
@@ -133,7 +131,7 @@ func (o *refusalRoute) errorColumns(refused []refusedRecord) []arrow.Array {
 	failed, references := make([]failedRow, len(refused)), make([]string, len(refused))
 	for i := range refused {
 		fault := codec.Describe(refused[i].reason)
-		failed[i] = failedRow{code: string(codeOf(fault.Cause)), operation: refused[i].operation, index: -1, cause: fault.Cause}
+		failed[i] = failedRow{code: report.CodeOf(fault.Cause), operation: refused[i].operation, index: -1, cause: fault.Cause}
 		if references[i] = reference(); fault.Field != "" {
 			failed[i].fields = []string{fault.Field}
 		}

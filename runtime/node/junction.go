@@ -34,3 +34,12 @@ func (j *junction) sameAs(next transform) bool {
 
 // adopt has nothing to take: all values of a junction are in its routes.
 func (j *junction) adopt(transform) {}
+
+// VisitReingest makes a junction whose routes choose the branch. They flush on wall time, like those of an ingestor.
+func (b *processorBuilder) VisitReingest(*revision.Reingest) transform {
+	b.routes(b.inputSide(), b.env.Wall)
+	return &junction{task: b.task}
+}
+
+func (restorers) VisitReingest(*revision.Reingest) restoredTransform { return nil }
+func (sideRelays) VisitReingest(*revision.Reingest) []uint32         { return nil }

@@ -16,6 +16,12 @@ import (
 // delivers again are lost: a DETACHED consumer's source takes them for done, and some sources await nothing.
 func (t *Task) giveUp(b *batch.Batch, err error) { t.giveUpRows(b.Acks, b.Rows, err) }
 
+func (t *Task) giveUpAll(batches []*batch.Batch, err error) {
+	for _, b := range batches {
+		t.giveUp(b, err)
+	}
+}
+
 func (t *Task) giveUpRows(acks ack.Set, rows int, err error) {
 	if errors.Is(err, ack.ErrEvicted) {
 		t.evicted += rows
@@ -55,9 +61,8 @@ func (t *Task) tellLoss(rows int, how string, err error) {
 	if rows == 0 {
 		return
 	}
-	t.env.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.RowLoss, Domain: t.env.Revision.Domain, Node: t.identity,
-		Code: codeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again %s", rows, how), Rows: rows,
+	t.report(report.Warning, report.Event{
+		Kind: report.RowLoss, Code: report.CodeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again %s", rows, how), Rows: rows,
 	})
 }
 
@@ -72,6 +77,17 @@ func (t *Task) discarded(rows int, cause error) {
 	}
 	report.Lost(t.env.Metrics, t.env.Reporter, loss, report.Event{
 		Kind: report.StateLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: rows,
-		Code: codeOf(cause), Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
+		Code: report.CodeOf(cause), Message: fmt.Sprintf("%d retained row(s) were discarded: %s", rows, reason),
 	})
+}
+
+// report tells of something that has happened in the task.
+func (t *Task) report(severity report.Severity, event report.Event) {
+	event.Time, event.Severity, event.Domain, event.Node = time.Now(), severity, t.env.Revision.Domain, t.identity
+	t.env.Reporter.Report(event)
+}
+
+// general reports a failure that is not tied to one row.
+func (t *Task) general(kind report.Kind, err error, rows int) {
+	t.report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Message: textOf(err), Rows: rows})
 }

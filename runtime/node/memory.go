@@ -63,13 +63,8 @@ func (t *Task) closeAccounts() {
 // accountRoutes brings the account of the routes up to date.
 func (t *Task) accountRoutes() {
 	routes := t.work.unpublished()
-	for _, in := range t.inputs {
-		routes += in.collect.bytes()
-	}
-	for out := range t.buffered() {
-		if out.buffer != nil {
-			routes += out.buffer.Bytes()
-		}
+	for b := range t.buffers() {
+		routes += b.buffer.Bytes()
 	}
 	t.accounts.routes.Set(routes)
 	t.accounts.swollen = 0

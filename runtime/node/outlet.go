@@ -57,8 +57,8 @@ func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, hurried 
 
 // newCarrier makes the task of an inlet or an outlet. It goes by the name of its relay.
 func newCarrier(env *Environment, c forward.Channel) *Task {
-	t := &Task{env: env, identity: revision.Identity{Kind: revision.NodeKindRelay, Name: c.Relay}, clock: env.Clock, viewing: c.Role == message.RoleWatched}
-	t.init()
+	t := newTask(env, revision.Identity{Kind: revision.NodeKindRelay, Name: c.Relay})
+	t.viewing = c.Role == message.RoleWatched
 	return t
 }
 
@@ -89,7 +89,7 @@ func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.A
 		o.Task.lost += lost
 	}
 	if err != nil && !o.failing && ctx.Err() == nil {
-		o.Task.env.general(o.Task.identity, report.GeneralError, err, rows)
+		o.Task.general(report.GeneralError, err, rows)
 	}
 	o.failing = err != nil
 }

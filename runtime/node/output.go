@@ -9,12 +9,9 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
-	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
-	"nervix/runtime/node/flush"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 )
@@ -33,17 +30,13 @@ type output struct {
 	// unbranched takes the rows out of their branch.
 	unbranched bool
 	registry   *branch.Registry
-	evicted    func([]branch.Eviction)
-	// buffer is nil for routes that publish at once.
-	buffer *flush.Buffer
+	timedBuffer
 	// order sorts what leaves the buffer, whose rows carry their tuples behind the columns of the
 	// target; nil keeps the order of arrival.
 	order  *columnar.RowOrder
 	tuple  []datatype.Type
 	failed *errorRoute
 	sent   *edge
-	// clock is what the buffer's deadlines run on.
-	clock clock.Clock
 	// activated is when the cadence of a generator began; nil elsewhere, and before.
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.
@@ -124,7 +117,7 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) 
 	var evictions []branch.Eviction
 	chunk.Keys.Table, chunk.Keys.Row, evictions = o.registry.Assign(result.Columns, chunk.Rows, o.task.env.Clock.Now())
 	if len(evictions) > 0 {
-		o.evicted(evictions)
+		o.task.env.Evicted(evictions)
 	}
 	o.add(ctx, chunk)
 }
@@ -202,52 +195,12 @@ func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
 	}
 }
 
+// publish hands rows to the relay. An error means that the step or a consumer is ending; the relay has settled the rows.
 func (o *output) publish(ctx context.Context, b *batch.Batch) {
-	o.task.publish(ctx, o.target, o.sent, b)
-}
-
-// publish hands rows to a relay. An error means that the node or a consumer is ending; the relay has settled the rows.
-func (t *Task) publish(ctx context.Context, to *relay.Relay, sent *edge, b *batch.Batch) {
-	sent.count(b)
-	t.moves.Add(1)
+	o.sent.count(b)
+	o.task.moves.Add(1)
 	rows, acks := b.Rows, b.Acks // the relay takes the batch over
-	if err := to.Publish(ctx, b); err != nil {
-		t.loseUndelivered(ctx, acks.Unawaited(rows), err)
-	}
-}
-
-// pending is the number of rows that wait in the buffer.
-func (o *output) pending() int {
-	if o.buffer == nil {
-		return 0
-	}
-	return o.buffer.Rows()
-}
-
-// deadline is the time of the next flush on the route's clock.
-func (o *output) deadline() (int64, bool) {
-	if o.buffer == nil {
-		return 0, false
-	}
-	return o.buffer.Deadline()
-}
-
-// drop forgets the rows of evicted branches.
-func (o *output) drop(keys []*branch.Key) {
-	if o.buffer == nil {
-		return
-	}
-	for _, b := range o.buffer.Drop(keys) {
-		o.task.giveUp(b, ack.ErrEvicted)
-	}
-}
-
-// abandon settles the rows that are still buffered.
-func (o *output) abandon(err error) {
-	if o.buffer == nil {
-		return
-	}
-	for _, b := range o.buffer.TakeAll() {
-		o.task.giveUp(b, err)
+	if err := o.target.Publish(ctx, b); err != nil {
+		o.task.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }

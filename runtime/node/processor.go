@@ -204,7 +204,4 @@ func (p *processor) stop(err error) {
 			p.task.custody.outbox.Abandon(func(b *batch.Batch) { p.task.giveUp(b, err) })
 		}
 	})
-	for out := range p.task.buffered() {
-		out.abandon(err)
-	}
 }

@@ -6,11 +6,9 @@ import (
 	"iter"
 	"math"
 	"slices"
-	"time"
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
-	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/node/flush"
 	"nervix/runtime/relay"
@@ -112,7 +110,7 @@ func (t *Task) delaying() (buffers []*flush.Buffer) {
 		}
 	}
 	for _, in := range t.inputs {
-		if in.collect != nil {
+		if in.collect.buffer != nil {
 			buffers = append(buffers, in.collect.buffer)
 		}
 	}
@@ -144,16 +142,11 @@ func (t *Task) Begin(ctx context.Context, timeless bool) {
 			buffer.SetPolicy(revision.Flush{})
 		}
 	}
-	if t.states != nil {
-		t.states.start()
-	}
 	if t.progress != nil {
 		t.progress.Open()
 	}
-	t.cancel = func() {}
 	close(t.ended)
-	t.machine.Work = budget.Work{Done: ctx.Done(), Account: t.accounts.scratch}
-	t.work.start()
+	t.start(ctx, func() {})
 	t.wakeUp()
 }
 
@@ -192,14 +185,8 @@ func (t *Task) due(urgent bool) (earliest int64, found bool) {
 		at = max(at, from)
 	}
 	note(at, pending)
-	for _, in := range t.inputs {
-		note(in.collect.deadline())
-	}
-	for _, out := range t.outputs {
-		note(out.deadline())
-	}
-	for _, out := range t.errors {
-		note(out.deadline())
+	for b := range t.buffers() {
+		note(b.buffer.Deadline())
 	}
 	return earliest, found
 }
@@ -244,9 +231,8 @@ func (t *Task) ReportEvicted() {
 	if t.evicted == 0 {
 		return
 	}
-	t.env.Reporter.Report(report.Event{
-		Time: time.Now(), Severity: report.Warning, Kind: report.RowLoss, Domain: t.env.Revision.Domain, Node: t.identity, Rows: t.evicted,
-		Code: codeOf(ack.ErrEvicted), Message: fmt.Sprintf("%d waiting row(s) were discarded: their branch has expired or was evicted", t.evicted),
+	t.report(report.Warning, report.Event{
+		Kind: report.RowLoss, Rows: t.evicted, Code: report.CodeOf(ack.ErrEvicted), Message: fmt.Sprintf("%d waiting row(s) were discarded: their branch has expired or was evicted", t.evicted),
 	})
 	t.evicted = 0
 }
@@ -257,9 +243,7 @@ func (t *Task) Empty(ctx context.Context) {
 		t.processCollected(ctx, i)
 	}
 	t.work.flush(ctx)
-	for out := range t.buffered() {
-		out.flushAll(ctx)
-	}
+	t.flushRoutes(ctx)
 }
 
 // outlives reports whether no branch of the task ends while it holds rows for a span.

@@ -3,13 +3,13 @@ package node
 import (
 	"context"
 	"errors"
-	"iter"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
@@ -103,8 +103,7 @@ type input struct {
 	consumer *relay.Consumer
 	where    *program.Filter
 	received *edge // nil for inlets and outlets
-	// collect is nil without COLLECT FOR.
-	collect *collector
+	collect  timedBuffer
 }
 
 // request runs on the task's goroutine between batches.
@@ -118,13 +117,9 @@ const requestQueue = 16
 
 func newTask(env *Environment, identity revision.Identity) *Task {
 	t := &Task{env: env, identity: identity, clock: env.Clock, unrouted: newErrorCounter(env, identity, revision.ErrorActionLog)}
-	t.init()
-	return t
-}
-
-func (t *Task) init() {
 	t.notify, t.requests, t.ended = make(chan struct{}, 1), make(chan request, requestQueue), make(chan struct{})
 	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
+	return t
 }
 
 // Identity returns the kind and name of the node.
@@ -142,14 +137,17 @@ func (t *Task) Attach() {
 
 // Start runs the task, which must be attached.
 func (t *Task) Start() {
+	ctx, cancel := context.WithCancel(context.Background())
+	t.start(ctx, cancel)
+	go t.run(ctx)
+}
+
+func (t *Task) start(ctx context.Context, cancel context.CancelFunc) {
 	if t.states != nil {
 		t.states.start()
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	t.cancel = cancel
-	t.machine.Work = budget.Work{Done: ctx.Done(), Account: t.accounts.scratch}
+	t.cancel, t.machine.Work = cancel, budget.Work{Done: ctx.Done(), Account: t.accounts.scratch}
 	t.work.start()
-	go t.run(ctx)
 }
 
 // Halt ends the work of tasks and waits for it; they stay attached until Stop. Tasks that publish to each
@@ -170,16 +168,16 @@ func (t *Task) Stop(err error) {
 		in.relay.Detach(in.consumer)
 	}
 	for _, in := range t.inputs {
-		for _, b := range in.consumer.Inbox.Close() {
-			t.giveUp(b, err)
-		}
-		in.collect.abandon(t, err)
+		t.giveUpAll(in.consumer.Inbox.Close(), err)
 	}
 	if t.states != nil {
 		t.states.stop(err)
 	}
 	t.forget()
 	t.work.stop(err)
+	for b := range t.buffers() {
+		t.giveUpAll(b.buffer.TakeAll(), err)
+	}
 	t.closeAccounts()
 	t.reportLoss(err)
 }
@@ -221,9 +219,7 @@ func (t *Task) Flush(ctx context.Context) error {
 		}
 		t.work.flush(ctx)
 		t.awaitWrite(ctx)
-		for out := range t.buffered() {
-			out.flushAll(ctx)
-		}
+		t.flushRoutes(ctx)
 		t.measure()
 	})
 }
@@ -250,13 +246,10 @@ func (t *Task) drop(keys []*branch.Key) {
 	if len(keys) == 0 {
 		return
 	}
-	for _, in := range t.inputs {
-		in.collect.drop(t, keys)
+	for b := range t.buffers() {
+		t.giveUpAll(b.buffer.Drop(keys), ack.ErrEvicted)
 	}
 	t.states.drop(keys)
-	for out := range t.buffered() {
-		out.drop(keys)
-	}
 	t.work.drop(keys)
 }
 
@@ -265,12 +258,7 @@ func (t *Task) Idle() bool {
 	if busy, unpolled, _ := t.activity(); busy || unpolled > 0 {
 		return false
 	}
-	for _, in := range t.inputs {
-		if in.consumer.Inbox.Len() > 0 {
-			return false
-		}
-	}
-	return !t.working.Load() && t.pending.Load() == 0
+	return t.Queued() == 0 && !t.working.Load() && t.pending.Load() == 0
 }
 
 // Moves counts the batches that the node took or published so far. While it stands still for all
@@ -454,14 +442,9 @@ func (t *Task) sleep() time.Duration {
 	if deadline, pending := t.deadline(); pending {
 		wait = min(wait, t.clock.Until(deadline))
 	}
-	for _, in := range t.inputs {
-		if deadline, pending := in.collect.deadline(); pending {
-			wait = min(wait, in.collect.clock.Until(deadline))
-		}
-	}
-	for out := range t.buffered() {
-		if deadline, pending := out.deadline(); pending {
-			wait = min(wait, out.clock.Until(deadline))
+	for b := range t.buffers() {
+		if deadline, pending := b.buffer.Deadline(); pending {
+			wait = min(wait, b.clock.Until(deadline))
 		}
 	}
 	return wait
@@ -476,11 +459,8 @@ func (t *Task) measure() {
 		t.accounts.state.Set(state + bytes)
 	}
 	pending += t.work.held()
-	for _, in := range t.inputs {
-		pending += in.collect.rows()
-	}
-	for out := range t.buffered() {
-		pending += out.pending()
+	for b := range t.buffers() {
+		pending += b.buffer.Rows()
 	}
 	t.pending.Store(int64(pending))
 	t.accountRoutes()
@@ -495,18 +475,5 @@ func (t *Task) internal(err error, count int) {
 	if t.staging && t.owing {
 		t.lose(count, err) // no source brings them again
 	}
-	t.env.general(t.identity, report.InternalError, err, count)
-}
-
-// buffered lists everything that holds rows for a relay.
-func (t *Task) buffered() iter.Seq[*output] {
-	return func(yield func(*output) bool) {
-		for _, list := range [2][]*output{t.outputs, t.errors} {
-			for _, out := range list {
-				if !yield(out) {
-					return
-				}
-			}
-		}
-	}
+	t.general(report.InternalError, err, count)
 }

@@ -1,10 +1,12 @@
 package report
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 )
 
@@ -80,4 +82,12 @@ func Name(node revision.Identity) string {
 // implementation counts them.
 type Reporter interface {
 	Report(event Event)
+}
+
+// CodeOf returns the stable code of an error, `internal` when it has none.
+func CodeOf(err error) string {
+	if typed, is := errors.AsType[failure.Failure](err); is {
+		return string(typed.Code())
+	}
+	return "internal"
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
 
@@ -129,9 +130,7 @@ func (q *queue) deliver(ctx context.Context, records []*outgoing) {
 		q.mu.Lock()
 		q.trouble = records[0].outcome
 		q.mu.Unlock()
-		select {
-		case <-time.After(min(retryDelay(fails), time.Second)):
-		case <-limit.Done():
+		if !clock.Sleep(limit, min(retryDelay(fails), time.Second)) {
 			return
 		}
 	}

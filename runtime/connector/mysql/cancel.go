@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/go-sql-driver/mysql"
+
+	"nervix/runtime/clock"
 )
 
 const (
@@ -37,9 +39,7 @@ func (d *database) cancelAbandoned(ctx context.Context) error {
 			return err
 		}
 		if d.abandoned = err == nil && found >= 0; d.abandoned {
-			select {
-			case <-time.After(cancelPause):
-			case <-ctx.Done():
+			if !clock.Sleep(ctx, cancelPause) {
 				return ctx.Err()
 			}
 		}

@@ -48,11 +48,7 @@ func (h *Holdings) report(err error) {
 		return
 	}
 	event := report.Event{
-		Time: time.Now(), Severity: report.Failure, Kind: report.InternalError, Domain: h.config.Domain, Code: "internal", Message: err.Error(),
-	}
-	var typed failure.Failure
-	if errors.As(err, &typed) {
-		event.Code = string(typed.Code())
+		Time: time.Now(), Severity: report.Failure, Kind: report.InternalError, Domain: h.config.Domain, Code: report.CodeOf(err), Message: err.Error(),
 	}
 	if errors.Is(err, failure.CodeForeignState) {
 		event.Severity, event.Kind = report.Warning, report.StateLoss

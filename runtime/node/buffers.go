@@ -2,33 +2,25 @@ package node
 
 import (
 	"context"
+	"iter"
 
 	"nervix/generated/revision"
-	"nervix/runtime/ack"
 	"nervix/runtime/batch"
-	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 	"nervix/runtime/node/flush"
 )
 
-// collector joins the batches of one input until their time or size is over (COLLECT FOR).
-// It keeps every concrete branch apart.
-type collector struct {
-	buffer *flush.Buffer
-	// clock is the domain's for processors, and the wall for emitters.
-	clock clock.Clock
-}
-
-func newCollector(plan *revision.Collect, on clock.Clock) *collector {
+// newCollector returns what joins the batches of one input until their time or size is over (COLLECT FOR).
+func newCollector(plan *revision.Collect, on clock.Clock) timedBuffer {
 	if plan == nil {
-		return nil
+		return timedBuffer{}
 	}
-	return &collector{buffer: flush.New(revision.Flush{Interval: plan.For, MaxBytes: plan.MaxBytes}), clock: on}
+	return timedBuffer{flush.New(revision.Flush{Interval: plan.For, MaxBytes: plan.MaxBytes}), on}
 }
 
 // take processes a batch of an input, or collects it.
 func (t *Task) take(ctx context.Context, input int, b *batch.Batch) {
-	if collect := t.inputs[input].collect; collect != nil {
+	if collect := t.inputs[input].collect; collect.buffer != nil {
 		collect.buffer.Add(b, collect.clock.Now())
 		t.forgetEvicted(b)
 		return
@@ -48,7 +40,7 @@ func (t *Task) process(ctx context.Context, input int, b *batch.Batch) {
 // processDue processes what the inputs have collected long enough.
 func (t *Task) processDue(ctx context.Context) {
 	for i, in := range t.inputs {
-		for in.collect != nil {
+		for in.collect.buffer != nil {
 			now := in.collect.clock.Now()
 			deadline, pending := in.collect.buffer.Deadline()
 			if !pending || deadline > now {
@@ -61,7 +53,7 @@ func (t *Task) processDue(ctx context.Context) {
 
 // processCollected processes everything that an input has collected.
 func (t *Task) processCollected(ctx context.Context, input int) {
-	if collect := t.inputs[input].collect; collect != nil {
+	if collect := t.inputs[input].collect; collect.buffer != nil {
 		t.processPart(ctx, input, collect.buffer.Flush)
 	}
 }
@@ -80,9 +72,9 @@ func (t *Task) processPart(ctx context.Context, input int, take func() (*batch.B
 
 // adoptCollect changes the collection of an input. What is collected is judged by the new bounds, or
 // processed when there is no collection any more.
-func (t *Task) adoptCollect(ctx context.Context, input int, next *collector) {
+func (t *Task) adoptCollect(ctx context.Context, input int, next timedBuffer) {
 	in := t.inputs[input]
-	if in.collect != nil && next != nil {
+	if in.collect.buffer != nil && next.buffer != nil {
 		in.collect.buffer.SetPolicy(next.buffer.Policy())
 		return
 	}
@@ -90,46 +82,44 @@ func (t *Task) adoptCollect(ctx context.Context, input int, next *collector) {
 	in.collect = next
 }
 
-// deadline is the time at which collected rows are due.
-func (c *collector) deadline() (int64, bool) {
-	if c == nil {
-		return 0, false
-	}
-	return c.buffer.Deadline()
+// timedBuffer holds rows, by concrete branch, until a time on its clock: the domain's, or the wall.
+type timedBuffer struct {
+	buffer *flush.Buffer // nil where rows pass at once
+	clock  clock.Clock
 }
 
-// rows is the number of collected rows.
-func (c *collector) rows() int {
-	if c == nil {
-		return 0
-	}
-	return c.buffer.Rows()
-}
-
-// bytes is the logical size of the collected rows.
-func (c *collector) bytes() int64 {
-	if c == nil {
-		return 0
-	}
-	return c.buffer.Bytes()
-}
-
-// drop forgets the rows of evicted branches.
-func (c *collector) drop(task *Task, keys []*branch.Key) {
-	if c == nil {
-		return
-	}
-	for _, b := range c.buffer.Drop(keys) {
-		task.giveUp(b, ack.ErrEvicted)
+// buffers lists those of the inputs and the routes in which rows can wait.
+func (t *Task) buffers() iter.Seq[*timedBuffer] {
+	return func(yield func(*timedBuffer) bool) {
+		for _, in := range t.inputs {
+			if in.collect.buffer != nil && !yield(&in.collect) {
+				return
+			}
+		}
+		for out := range t.buffered() {
+			if out.buffer != nil && !yield(&out.timedBuffer) {
+				return
+			}
+		}
 	}
 }
 
-// abandon settles the rows that are still collected.
-func (c *collector) abandon(task *Task, err error) {
-	if c == nil {
-		return
+// buffered lists the routes, with those of errors.
+func (t *Task) buffered() iter.Seq[*output] {
+	return func(yield func(*output) bool) {
+		for _, list := range [2][]*output{t.outputs, t.errors} {
+			for _, out := range list {
+				if !yield(out) {
+					return
+				}
+			}
+		}
 	}
-	for _, b := range c.buffer.TakeAll() {
-		task.giveUp(b, err)
+}
+
+// flushRoutes publishes everything that waits in the routes.
+func (t *Task) flushRoutes(ctx context.Context) {
+	for out := range t.buffered() {
+		out.flushAll(ctx)
 	}
 }
