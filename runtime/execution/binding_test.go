@@ -27,7 +27,7 @@ func TestRestoringNeedsNoSnapshot(t *testing.T) {
 	require.NoError(t, err)
 	d.revision = r
 	hidden := d.snapshot.Swap(nil)
-	env, err := d.environment(r, nil)
+	env, err := d.environment(r, &Snapshot{})
 	require.NoError(t, err)
 	made, err := d.prepare(t.Context(), env, func(revision.Identity) bool { return true })
 	require.NoError(t, err)

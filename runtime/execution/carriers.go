@@ -153,13 +153,13 @@ func (d *Domain) beginDrain(barrier pause.Barrier) (end func()) {
 // all lists the tasks of the graph, its carriers and those of its subscriptions.
 func (d *Domain) all() []*node.Task {
 	s := d.snapshot.Load()
-	return slices.Concat(s.Tasks, s.carriers.all(), d.views.tasks())
+	return slices.Concat(s.Tasks, s.carriers.all(), d.views.carriers().all())
 }
 
 // withdraw stops the admission of all batches from other nodes.
 func (d *Domain) withdraw(ctx context.Context) {
 	d.config.Peers.port.Withdraw(d.revision.Domain)
-	for _, inlet := range slices.AppendSeq(d.views.inlets(), maps.Values(d.running.inlets)) {
+	for _, inlet := range slices.AppendSeq(slices.Collect(maps.Values(d.views.carriers().inlets)), maps.Values(d.running.inlets)) {
 		_ = inlet.Receiver.Shut(ctx) // it is shut also when the wait ends
 	}
 }

@@ -231,7 +231,7 @@ func (m *mortal) suffer(what mishap) {
 	case "rebuild":
 		m.change(m.graph, &revision.Lifecycle{})
 	case "swap":
-		flows := m.host.Domain("shop").Snapshot().flows()
+		flows := m.host.Domain("shop").Snapshot().layout.flows
 		chosen := flows[n%len(flows)]
 		swap := &revision.EntitySwap{Changed: []revision.Identity{chosen.identity}, GateRelays: chosen.from}
 		if chosen.from == nil {

@@ -9,6 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
@@ -34,8 +35,7 @@ type Domain struct {
 	tracker  *ack.Tracker
 	held     *holdings.Holdings // outlive the domain
 	snapshot atomic.Pointer[Snapshot]
-
-	nodes
+	steps    steps
 
 	running       carriers // those that are started
 	views         views
@@ -49,20 +49,6 @@ type Domain struct {
 	failures      *report.Tally // what the nodes report to under Config.Gather
 }
 
-// nodes are executable nodes by identity.
-type nodes struct {
-	ingestors  map[revision.Identity]*node.Ingestor
-	processors map[revision.Identity]*node.Task
-	emitters   map[revision.Identity]*node.Emitter
-}
-
-func newNodes() nodes {
-	return nodes{
-		ingestors: map[revision.Identity]*node.Ingestor{}, processors: map[revision.Identity]*node.Task{},
-		emitters: map[revision.Identity]*node.Emitter{},
-	}
-}
-
 // Snapshot is the coherent routing state that record paths and inspection read.
 type Snapshot struct {
 	// Host is the name of this cluster node.
@@ -73,7 +59,7 @@ type Snapshot struct {
 	Lookups  map[string]*node.Lookup
 	// Tasks are all nodes but relays, in the order of the revision.
 	Tasks []*node.Task
-	byID  map[revision.Identity]status
+	byID  steps
 	// summaries are those of the domain, also of former executions.
 	summaries *holdings.Summaries
 	// inMemory counts the rows in the state of steps, and leftOnDisk those of steps that have another owner now.
@@ -84,14 +70,6 @@ type Snapshot struct {
 	layout   *layout
 	carriers carriers
 	mirrors  mirrors
-}
-
-// status is what inspection needs of one node.
-type status struct {
-	task      *node.Task
-	readiness func() *node.Readiness
-	// ingestor is nil for all others.
-	ingestor *node.Ingestor
 }
 
 // Snapshot returns the current routing state.
@@ -115,11 +93,11 @@ func Offline(ctx context.Context, desired *revision.ExecutionRevision, config Co
 func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, held *holdings.Holdings, viewers *subscriptions.List) (*Domain, error) {
 	d := &Domain{
 		config: config, revision: desired, clock: held.Clock(desired.Clock, config.Wall), tracker: newTracker(config, desired.Domain), held: held,
-		nodes: newNodes(), rescan: make(chan struct{}, 1),
+		steps: steps{}, rescan: make(chan struct{}, 1),
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
 	d.views.port, d.views.outlets, d.views.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
-	env, err := d.environment(desired, nil)
+	env, err := d.environment(desired, &Snapshot{})
 	if err != nil {
 		return nil, err
 	}
@@ -136,10 +114,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 	} else {
 		held.Load(env, d.layout.runs)
 	}
-	held.PassRows(func(step revision.Identity) *node.Task {
-		found, _ := d.status(step)
-		return found.task
-	})
+	held.PassRows(func(step revision.Identity) *node.Task { return d.steps[step].task })
 	d.publishSnapshot(env)
 	return d, nil
 }
@@ -161,10 +136,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	}
 	for i := range desired.Branches {
 		plan := &desired.Branches[i]
-		var registry *branch.Registry
-		if previous != nil {
-			registry = previous.Branches[plan.Name]
-		}
+		registry := previous.Branches[plan.Name]
 		if registry == nil {
 			registry = d.held.Branches(plan, &desired.Schemas[plan.Schema])
 		}
@@ -175,10 +147,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		if int(plan.Schema) >= len(desired.Schemas) {
 			return nil, errRelayMissing
 		}
-		var existing *relay.Relay
-		if previous != nil {
-			existing = previous.Relays[plan.Name]
-		}
+		existing := previous.Relays[plan.Name]
 		if existing == nil {
 			existing = relay.New(plan.Name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
 			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, summaries.Depth(plan.Name), summaries.Branches(plan.Name))
@@ -196,49 +165,13 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	return env, nil
 }
 
-// prepare makes the chosen nodes of a revision; with an error everything opened is closed again.
-func (d *Domain) prepare(ctx context.Context, env *node.Environment, chosen func(revision.Identity) bool) (nodes, error) {
-	ctx, cancel := context.WithTimeout(ctx, d.config.DrainTimeout)
-	defer cancel()
-	made := newNodes()
-	for i := range env.Revision.Nodes {
-		planned := &env.Revision.Nodes[i]
-		if !chosen(planned.Identity) {
-			continue
-		}
-		if err := revision.VisitPlan[error](planned.Plan, preparation{ctx, env, planned, made}); err != nil {
-			made.closeSinks(ctx, forced{})
-			return nodes{}, err
-		}
-	}
-	return made, nil
-}
-
-// install makes prepared nodes part of the domain, with the state that is kept for them. Ingestors
-// wait for activate.
-func (d *Domain) install(env *node.Environment, made nodes) {
-	for i := range env.Revision.Nodes {
-		identity := env.Revision.Nodes[i].Identity
-		if n := made.ingestors[identity]; n != nil {
-			d.ingestors[identity] = n
-		}
-		if n := made.processors[identity]; n != nil {
-			d.held.Restore(env, n, &env.Revision.Nodes[i])
-			d.processors[identity] = n
-		}
-		if n := made.emitters[identity]; n != nil {
-			d.emitters[identity] = n
-		}
-	}
-}
-
 // publishSnapshot brings the holdings to a revision, and replaces the routing state with one pointer operation.
 func (d *Domain) publishSnapshot(env *node.Environment) {
 	d.held.Prune(env.Revision, d.layout.runs)
 	d.held.FollowOwners(env, d.layout.placed, d.layout.runs)
 	s := &Snapshot{
 		Host: env.Host, Revision: env.Revision, summaries: d.held.Summaries(), Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
-		Lookups: map[string]*node.Lookup{}, byID: map[revision.Identity]status{}, env: env, layout: d.layout,
+		Lookups: map[string]*node.Lookup{}, byID: maps.Clone(d.steps), Tasks: d.steps.tasks(env.Revision), env: env, layout: d.layout,
 	}
 	for i := range env.Revision.Relays {
 		s.Relays[env.Revision.Relays[i].Name] = env.Relays[i]
@@ -249,34 +182,15 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 	for i := range env.Revision.HashMaps {
 		s.Lookups[env.Revision.HashMaps[i].Name] = env.Lookups[i]
 	}
-	for i := range env.Revision.Nodes {
-		identity := env.Revision.Nodes[i].Identity
-		if found, exists := d.status(identity); exists {
-			s.byID[identity] = found
-			s.Tasks = append(s.Tasks, found.task)
-		}
-	}
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
 	s.carriers, s.mirrors = d.carry(env, s.layout, previous.carriers), s.mirror(previous.mirrors)
 	node.Link(slices.Concat(s.Tasks, s.carriers.all()))
 	s.inMemory, s.leftOnDisk = d.held.Rows(), d.held.LeftOnDisk()
-	d.watch(d.snapshot.Swap(s), s)
+	d.snapshot.Store(s)
+	d.watch(previous, s)
 }
 
-func (n nodes) status(identity revision.Identity) (status, bool) {
-	if found := n.ingestors[identity]; found != nil {
-		return status{task: found.Task, readiness: found.Readiness, ingestor: found}, true
-	}
-	if found := n.emitters[identity]; found != nil {
-		return status{task: found.Task, readiness: found.Readiness}, true
-	}
-	if found := n.processors[identity]; found != nil {
-		return status{task: found}, true
-	}
-	return status{}, false
-}
-
-// start runs the tasks and the upkeep; sources wait for activate.
+// start runs the tasks and the upkeep; sources wait for Host.Activate.
 func (d *Domain) start() {
 	d.held.StartSaving(d.revision, d.layout.runs)
 	d.run(d.snapshot.Load().Tasks)
@@ -290,24 +204,6 @@ func (d *Domain) start() {
 	d.upkeep.Go(func() { d.expireBranches(ctx) })
 	d.upkeep.Go(func() { d.watchClock(ctx) })
 	d.upkeep.Go(func() { d.watchSources(ctx) })
-}
-
-// startTasks runs tasks once all of them are consumers.
-func startTasks(tasks []*node.Task) {
-	for _, task := range tasks {
-		task.Attach()
-	}
-	for _, task := range tasks {
-		task.Start()
-	}
-}
-
-// activate opens the sources that are not open yet, and gives all of them.
-func (d *Domain) activate() []*node.Ingestor {
-	for _, ingestor := range d.ingestors {
-		ingestor.Open()
-	}
-	return slices.Collect(maps.Values(d.ingestors))
 }
 
 // adopt records a revision that changes nothing here.
@@ -345,4 +241,17 @@ func (d *Domain) keepAlive(ctx context.Context) {
 			}
 		}
 	}
+}
+
+// lookup returns the hash map of the previous snapshot when its table is still that of the plan, or a
+// new one.
+func (d *Domain) lookup(env *node.Environment, plan *revision.HashMap, previous *Snapshot) (*node.Lookup, error) {
+	table, err := d.held.Table(env, plan)
+	if err != nil {
+		return nil, (&failure.BuildStep{Step: "resource", Subject: "hash map '" + plan.Name + "'"}).WithCause(err)
+	}
+	if previous.Lookups[plan.Name] != nil && previous.Lookups[plan.Name].Table == table {
+		return previous.Lookups[plan.Name], nil
+	}
+	return node.NewLookup(env, plan.Name, table), nil
 }

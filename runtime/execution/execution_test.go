@@ -190,7 +190,7 @@ func TestEntitySwapKeepsTheRest(t *testing.T) {
 	r := b.with(base(), "pass", &revision.Junction{}, route)
 	b.run(r)
 	settled(t, b.feed(`{"tenant":"a","amount":1}`))
-	ingestor := b.host.Domain("shop").ingestors[r.Nodes[0].Identity]
+	ingestor := b.host.Domain("shop").steps[r.Nodes[0].Identity].ingestor
 	next := base()
 	next.SourceDigest = []byte{2}
 	b.with(next, "unique", &revision.Deduplicator{Keys: tenantKeys(), KeyTypes: []datatype.Type{typed(datatype.KindI64)}, MaxTime: int64(time.Minute)}, route)
@@ -200,7 +200,7 @@ func TestEntitySwapKeepsTheRest(t *testing.T) {
 	require.NoError(t, err)
 	require.False(t, outcome.Rebuilt)
 	require.NoError(t, b.host.Activate(t.Context(), "shop"))
-	require.Same(t, ingestor, b.host.Domain("shop").ingestors[r.Nodes[0].Identity])
+	require.Same(t, ingestor, b.host.Domain("shop").steps[r.Nodes[0].Identity].ingestor)
 	settled(t, b.feed(`{"tenant":"a","amount":2}`, `{"tenant":"a","amount":2}`))
 	require.Equal(t, []string{`{"tenant":"a","amount":1}`, `{"tenant":"a","amount":2}`}, b.await("delivery", count(2)))
 }

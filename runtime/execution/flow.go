@@ -15,12 +15,11 @@ type flow struct {
 	states []string
 }
 
-// flows lists the nodes of the revision, without relays.
-func (s *Snapshot) flows() []flow {
-	var list []flow
-	for i := range s.Revision.Nodes {
-		if f := revision.VisitPlan[*flow](s.Revision.Nodes[i].Plan, flowOf{s}); f != nil {
-			f.identity = s.Revision.Nodes[i].Identity
+// flowsOf lists the steps of a revision, without relays.
+func flowsOf(r *revision.ExecutionRevision) (list []flow) {
+	for i := range r.Nodes {
+		if f := revision.VisitPlan[*flow](r.Nodes[i].Plan, flowOf{r}); f != nil {
+			f.identity = r.Nodes[i].Identity
 			list = append(list, *f)
 		}
 	}
@@ -28,14 +27,14 @@ func (s *Snapshot) flows() []flow {
 }
 
 // flowOf visits a plan and returns its flow; nil for a relay.
-type flowOf struct{ *Snapshot }
+type flowOf struct{ *revision.ExecutionRevision }
 
 func (flowOf) VisitRelayNode(*revision.RelayNode) *flow { return nil }
 
 func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 	f := &flow{to: s.targets(plan.Routes)}
 	if plan.GeneralRoute != nil {
-		f.to = append(f.to, s.Revision.Relays[plan.GeneralRoute.Relay].Name)
+		f.to = append(f.to, s.Relays[plan.GeneralRoute.Relay].Name)
 	}
 	return f
 }
@@ -43,7 +42,7 @@ func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes), states: s.read(plan.States)}
 	for _, side := range node.SideRelays(plan.Operation) {
-		f.to = append(f.to, s.Revision.Relays[side].Name)
+		f.to = append(f.to, s.Relays[side].Name)
 	}
 	return f
 }
@@ -51,32 +50,32 @@ func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 func (s flowOf) VisitEmitter(plan *revision.Emitter) *flow {
 	f := &flow{from: s.consumed(plan.Inputs), states: s.read(plan.States)}
 	if plan.OnError.Action == revision.ErrorActionSend {
-		f.to = []string{s.Revision.Relays[plan.OnError.Relay].Name}
+		f.to = []string{s.Relays[plan.OnError.Relay].Name}
 	}
 	return f
 }
 
 func (s flowOf) consumed(inputs []revision.Input) (names []string) {
 	for _, in := range inputs {
-		names = append(names, s.Revision.Relays[in.Relay].Name)
+		names = append(names, s.Relays[in.Relay].Name)
 	}
 	return names
 }
 
 func (s flowOf) read(states []revision.StateDependency) (names []string) {
 	for _, state := range states {
-		names = append(names, s.Revision.Relays[state.Relay].Name)
+		names = append(names, s.Relays[state.Relay].Name)
 	}
 	return names
 }
 
 // targets lists the relays of routes and of their error records.
-func (s *Snapshot) targets(routes []revision.Route) []string {
+func (s flowOf) targets(routes []revision.Route) []string {
 	var names []string
 	for _, route := range routes {
-		names = append(names, s.Revision.Relays[route.Relay].Name)
+		names = append(names, s.Relays[route.Relay].Name)
 		if route.OnError.Action == revision.ErrorActionSend {
-			names = append(names, s.Revision.Relays[route.OnError.Relay].Name)
+			names = append(names, s.Relays[route.OnError.Relay].Name)
 		}
 	}
 	return names
@@ -84,7 +83,7 @@ func (s *Snapshot) targets(routes []revision.Route) []string {
 
 // reached lists the relays that rows may enter while the given ones and their sources are drained.
 func (s *Snapshot) reached(relays []string) []string {
-	reached, left := slices.Clone(relays), s.flows()
+	reached, left := slices.Clone(relays), slices.Clone(s.layout.flows)
 	for before := 0; before != len(left); {
 		before = len(left)
 		left = slices.DeleteFunc(left, func(f flow) bool {
@@ -109,7 +108,7 @@ func (f flow) begins(relays []string) bool { return len(f.from) == 0 && overlap(
 // tasks lists the tasks of those of the chosen nodes that run here.
 func (s *Snapshot) tasks(chosen func(flow) bool) []*node.Task {
 	var tasks []*node.Task
-	for _, f := range s.flows() {
+	for _, f := range s.layout.flows {
 		if found, runs := s.byID[f.identity]; runs && chosen(f) {
 			tasks = append(tasks, found.task)
 		}
@@ -125,7 +124,6 @@ func (s *Snapshot) consumersOf(relays ...string) []*node.Task {
 // inFlowOrder sorts relays so that each comes after those it is fed from. Relays of a cycle keep
 // the order of their names in the revision.
 func (s *Snapshot) inFlowOrder(relays []string) []string {
-	flows := s.flows()
 	var order []string
 	visited := map[string]bool{}
 	var visit func(name string)
@@ -134,19 +132,17 @@ func (s *Snapshot) inFlowOrder(relays []string) []string {
 			return
 		}
 		visited[name] = true
-		for _, f := range flows {
-			if slices.Contains(f.to, name) {
-				for _, source := range f.from {
-					visit(source)
-				}
+		for _, f := range s.layout.producers[name] {
+			for _, source := range f.from {
+				visit(source)
 			}
 		}
 		if slices.Contains(relays, name) && s.Relays[name] != nil {
 			order = append(order, name)
 		}
 	}
-	for i := range s.Revision.Relays {
-		visit(s.Revision.Relays[i].Name)
+	for _, plan := range s.Revision.Relays {
+		visit(plan.Name)
 	}
 	return order
 }

@@ -33,18 +33,11 @@ func (f forced) closeSink(ctx context.Context, emitter *node.Emitter) {
 	_ = emitter.CloseSink(ctx)
 }
 
-// divert makes the named emitters set their rows aside until the returned function is called.
-func (d *Domain) divert(names []string) (restore func()) {
-	var diverted []*node.Emitter
-	for identity, emitter := range d.emitters {
-		if slices.Contains(names, identity.Name) {
-			emitter.Divert(true)
-			diverted = append(diverted, emitter)
-		}
-	}
-	return func() {
-		for _, emitter := range diverted {
-			emitter.Divert(false)
+// divert makes the named emitters set their rows aside, or publish them again.
+func (s *Snapshot) divert(names []string, on bool) {
+	for _, name := range names {
+		if emitter := s.byID[revision.Identity{Kind: revision.NodeKindEmitter, Name: name}].emitter; emitter != nil {
+			emitter.Divert(on)
 		}
 	}
 }

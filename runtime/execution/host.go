@@ -342,7 +342,10 @@ func (h *Host) Activate(ctx context.Context, domain string) error {
 		if s.current == nil {
 			return &failure.UnknownDomain{Domain: domain}
 		}
-		opened = s.current.activate()
+		opened = s.current.steps.ingestors()
+		for _, ingestor := range opened {
+			ingestor.Open()
+		}
 		return nil
 	})
 	for _, ingestor := range opened {

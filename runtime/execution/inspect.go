@@ -46,9 +46,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	inspection.Running = s.Revision.Mode == revision.BuildModeRunning
 	inspection.Queued, inspection.Pending = found.task.Queued(), found.task.Pending()
 	inspection.Late, inspection.Watermark = found.task.Late(), found.task.Watermark()
-	if found.readiness != nil {
-		inspection.Readiness = found.readiness()
-	}
+	inspection.Readiness = found.readiness()
 	inspection.MessageErrors, inspection.GeneralErrors = found.task.Errors()
 	if found.ingestor != nil {
 		inspection.Pressed, inspection.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()

@@ -63,9 +63,6 @@ func (d *Domain) watch(previous, s *Snapshot) {
 	for _, stop := range before {
 		stop()
 	}
-	if previous == nil {
-		return
-	}
 	for name := range previous.Relays {
 		if s.Relays[name] == nil {
 			d.config.Metrics.Forget(prometheus.Labels{"domain": domain, "relay": name})

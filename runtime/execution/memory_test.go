@@ -113,7 +113,7 @@ func TestPressureAndPauseHoldApart(t *testing.T) {
 	b := newBench(t)
 	b.run(b.passing("pass"))
 	ingestor := b.host.Domain("shop").Snapshot().byID[base().Nodes[0].Identity]
-	source := b.host.Domain("shop").ingestors[base().Nodes[0].Identity]
+	source := b.host.Domain("shop").steps[base().Nodes[0].Identity].ingestor
 	held := func() *connector.Held {
 		admission := <-b.source.admission
 		b.source.admission <- admission

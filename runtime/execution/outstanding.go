@@ -46,7 +46,7 @@ func (d *Domain) outstanding() *outstanding {
 	}
 	for i := range d.revision.Nodes {
 		identity := d.revision.Nodes[i].Identity
-		if emitter := d.emitters[identity]; emitter != nil && !emitter.Task.Idle() {
+		if emitter := d.steps[identity].emitter; emitter != nil && !emitter.Task.Idle() {
 			fmt.Fprintf(&o.publishing, ", emitter '%s': %s", identity.Name, publishing(emitter.Readiness()))
 		}
 	}

@@ -2,7 +2,6 @@ package execution
 
 import (
 	"context"
-	"maps"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -19,7 +18,7 @@ import (
 // pauseAll holds every ingestor and drains the graph. Timers stand still, so that it stays empty until its rebuild.
 func (d *Domain) pauseAll(ctx context.Context, barrier pause.Barrier) (resume func(), err error) {
 	defer d.beginDrain(barrier)()
-	release := holdAll(slices.Collect(maps.Values(d.ingestors)), metric.HoldDomainPause)
+	release := holdAll(d.steps.ingestors(), metric.HoldDomainPause)
 	proceed := during(d.snapshot.Load().Tasks, node.Paused)
 	d.drain(ctx, barrier, machine.DrainStatePausing)
 	return func() {
@@ -59,9 +58,9 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 		defer d.beginDrain(barrier)()
 	}
 	current := d.snapshot.Load()
-	feeding := d.feeding(current, relays)
+	feeding := current.feeding(relays)
 	release := holdAll(feeding, metric.HoldEntityPause)
-	restore := d.divert(forced)
+	current.divert(forced, true)
 	defer during(current.consumersOf(current.reached(relays)...), node.Unblocking)()
 	// What nodes retain stays with them: it would overlap a gate.
 	proceed := during(current.consumersOf(relays...), node.Retaining)
@@ -71,7 +70,7 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 	p := &entityPause{relays: relays}
 	p.end = sync.OnceFunc(func() {
 		p.ended.Store(true)
-		restore()
+		current.divert(forced, false)
 		proceed()
 		thaw()
 		generate()
@@ -121,19 +120,13 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 	return nil
 }
 
-// feeding lists the ingestors that publish into one of the relays.
-func (d *Domain) feeding(current *Snapshot, relays []string) []*node.Ingestor {
-	var list []*node.Ingestor
-	for i := range current.Revision.Nodes {
-		planned := &current.Revision.Nodes[i]
-		plan, isIngestor := planned.Plan.(*revision.Ingestor)
-		if !isIngestor || d.ingestors[planned.Identity] == nil {
-			continue
-		}
-		if slices.ContainsFunc(plan.Routes, func(route revision.Route) bool {
-			return slices.Contains(relays, current.Revision.Relays[route.Relay].Name)
-		}) {
-			list = append(list, d.ingestors[planned.Identity])
+// feeding lists the ingestors with a route into one of the relays.
+func (s *Snapshot) feeding(relays []string) (list []*node.Ingestor) {
+	into := func(route revision.Route) bool { return slices.Contains(relays, s.Revision.Relays[route.Relay].Name) }
+	for i := range s.Revision.Nodes {
+		planned := &s.Revision.Nodes[i]
+		if ingestor := s.byID[planned.Identity].ingestor; ingestor != nil && slices.ContainsFunc(planned.Plan.(*revision.Ingestor).Routes, into) {
+			list = append(list, ingestor)
 		}
 	}
 	return list

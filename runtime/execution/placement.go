@@ -28,7 +28,7 @@ type layout struct {
 
 func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 	l := &layout{
-		self: peers.port.Self(), domain: desired.Domain, flows: (&Snapshot{Revision: desired}).flows(), owners: map[string]string{},
+		self: peers.port.Self(), domain: desired.Domain, flows: flowsOf(desired), owners: map[string]string{},
 		hosts: map[revision.Identity][]string{}, needs: map[revision.Identity]node.Needs{},
 		placed: peers.placed(desired), shared: map[revision.Identity]bool{},
 		producers: map[string][]*flow{}, consumers: map[string][]*flow{},

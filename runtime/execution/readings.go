@@ -91,9 +91,6 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 		list = append(list, message.Trouble{Domain: domain, Text: fmt.Sprintf("%s in domain '%s' on node '%s' %s", subject, domain, s.Host, what)})
 	}
 	for identity, found := range s.byID {
-		if found.readiness == nil {
-			continue
-		}
 		if r := found.readiness(); r != nil && r.Err != nil {
 			add(report.Name(identity), "tries again: "+r.Err.Error())
 		}

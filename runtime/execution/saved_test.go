@@ -82,7 +82,7 @@ func (b *bench) held(relay string, count int) []string {
 // taken waits until a node has processed a number of rows since the domain was created.
 func (b *bench) taken(identity revision.Identity, rows uint64) {
 	b.t.Helper()
-	task := b.host.Domain("shop").processors[identity]
+	task := b.host.Domain("shop").steps[identity].task
 	require.Eventually(b.t, func() bool { return b.received(identity) == rows && task.Idle() }, 30*time.Second, time.Millisecond)
 }
 

@@ -30,8 +30,10 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	if rebuilt {
 		during(d.snapshot.Load().Tasks, node.Retaining)
 	}
-	for identity, emitter := range d.emitters {
-		emitter.Divert(rebuilt && force.has(identity))
+	for identity, s := range d.steps {
+		if s.emitter != nil {
+			s.emitter.Divert(rebuilt && force.has(identity))
+		}
 	}
 	// Sources may stand behind rows that wait for state, and are waited for before the drain.
 	during(d.snapshot.Load().Tasks, node.Stopping)
@@ -60,10 +62,10 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 		task.Stop(ack.ErrStopped)
 	}
 	d.held.StopSaving(drain)
-	for _, task := range d.processors {
+	for _, task := range tasks {
 		d.held.Keep(task)
 	}
-	d.closeSinks(drain, force)
+	d.steps.closeSinks(drain, force)
 	d.tracker.Abandon(ack.ErrStopped)
 	forgetDomain(d.config, d.revision.Domain)
 	return abandoned
@@ -92,20 +94,12 @@ func (d *Domain) drainForGood(ctx context.Context, barrier pause.Barrier) {
 // more, but live until everything is drained, so that what succeeds is committed.
 func (d *Domain) closeIntakes(drained bool) {
 	var wait sync.WaitGroup
-	for _, ingestor := range d.ingestors {
+	for _, ingestor := range d.steps.ingestors() {
 		if drained || !ingestor.Acknowledges() {
 			wait.Go(ingestor.CloseIntake)
 			continue
 		}
 		ingestor.Hold(metric.HoldDomainPause)
-	}
-	wait.Wait()
-}
-
-func (n nodes) closeSinks(ctx context.Context, force forced) {
-	var wait sync.WaitGroup
-	for _, emitter := range n.emitters {
-		wait.Go(func() { force.closeSink(ctx, emitter) })
 	}
 	wait.Wait()
 }

@@ -35,9 +35,9 @@ func (d *Domain) listening(desired *revision.ExecutionRevision) (gained, lost []
 		identity := desired.Nodes[i].Identity
 		switch _, known := d.snapshot.Load().layout.hosts[identity]; {
 		case !known || !desired.Nodes[i].Placement.EveryNode:
-		case d.ingestors[identity] == nil && next.runs(identity):
+		case d.steps[identity].task == nil && next.runs(identity):
 			gained = append(gained, identity)
-		case d.ingestors[identity] != nil && !next.runs(identity):
+		case d.steps[identity].task != nil && !next.runs(identity):
 			lost = append(lost, identity)
 		}
 	}
@@ -96,7 +96,7 @@ func (d *Domain) complete(env *node.Environment) {
 
 // adoptNode prepares a node from its new plan and returns the running one what is hot-applicable.
 func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool, error) {
-	running, exists := d.status(planned.Identity)
+	running, exists := d.steps[planned.Identity]
 	if !exists {
 		return false, nil
 	}
@@ -108,7 +108,7 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 		}
 		return running.task.Adopt(next), nil
 	case *revision.Emitter:
-		d.emitters[planned.Identity].AdoptFlush(plan)
+		running.emitter.AdoptFlush(plan)
 		return true, nil
 	}
 	return false, nil
@@ -159,70 +159,59 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 	}
 	d.install(env, made)
 	d.complete(env)
-	d.run(d.tasksOf(added))
+	d.run(made.tasks(desired))
 	d.config.Endpoints.Replace(desired.Domain, desired)
 	return nil
 }
 
-// retire ends nodes after they finished what they hold; rows that wait for state go to their successors.
+// retire ends steps after they finished what they hold; rows that wait for state go to their successors.
 // So do the rows of forced emitters. With an error none has ended.
-func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, successors nodes, force forced) error {
+func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, successors steps, force forced) error {
 	var closing sync.WaitGroup
+	var tasks []*node.Task
 	for _, identity := range leaving {
-		if ingestor := d.ingestors[identity]; ingestor != nil {
-			closing.Go(ingestor.CloseIntake)
+		s, runs := d.steps[identity]
+		if runs && !slices.Contains(tasks, s.task) {
+			tasks = append(tasks, s.task)
+		}
+		if s.ingestor != nil {
+			closing.Go(s.ingestor.CloseIntake)
 		}
 	}
 	closing.Wait() // sources bound their own end; a slow one is no reason to rebuild the domain
 	ctx, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
 	defer cancel()
-	tasks := d.tasksOf(leaving)
 	empty(ctx, tasks)
 	if err := ctx.Err(); err != nil {
 		return err
 	}
 	node.Halt(tasks)
-	for _, identity := range leaving {
-		found, exists := d.status(identity)
-		if !exists {
-			continue
-		}
+	for _, task := range tasks {
+		identity := task.Identity()
+		emitter := d.steps[identity].emitter
 		var handed pause.Handover
 		if force.has(identity) {
-			handed = d.emitters[identity].HandOver(successors.emitters[identity])
+			handed = emitter.HandOver(successors[identity].emitter)
 		}
-		if next, exists := successors.status(identity); exists {
-			next.task.Inherit(found.task)
+		if next, exists := successors[identity]; exists {
+			next.task.Inherit(task)
 		}
-		found.task.Stop(ack.ErrStopped)
+		task.Stop(ack.ErrStopped)
 		// State that sources wait for keeps its checkpointer: rows may succeed downstream before the successor runs.
-		if !found.task.SavesAfterStop() {
+		if !task.SavesAfterStop() {
 			d.held.StopSavingAt(ctx, holdings.PlaceOf(d.revision.Domain, identity))
 		}
-		d.held.Keep(found.task)
-		if emitter := d.emitters[identity]; emitter != nil {
+		d.held.Keep(task)
+		if emitter != nil {
 			force.closeSink(ctx, emitter)
 			handed.Undelivered = emitter.Undelivered()
 		}
 		if force.has(identity) {
 			force.record(handed)
 		}
-		delete(d.ingestors, identity)
-		delete(d.processors, identity)
-		delete(d.emitters, identity)
+		delete(d.steps, identity)
 	}
 	return nil
-}
-
-// tasksOf lists the tasks of the nodes that are installed.
-func (d *Domain) tasksOf(identities []revision.Identity) []*node.Task {
-	var tasks []*node.Task
-	for _, identity := range identities {
-		if found, exists := d.status(identity); exists && !slices.Contains(tasks, found.task) {
-			tasks = append(tasks, found.task)
-		}
-	}
-	return tasks
 }
 
 // errNotDynamic tells that a hot change needs a wider one.

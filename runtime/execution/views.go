@@ -1,6 +1,7 @@
 package execution
 
 import (
+	"maps"
 	"slices"
 	"sync"
 
@@ -72,7 +73,8 @@ func (v *views) serve() {
 	for _, c := range wanted {
 		if v.outlets[c] == nil {
 			v.outlets[c] = node.NewOutlet(v.s.env, v.port, c, func() bool { return true })
-			startTasks([]*node.Task{v.outlets[c].Task})
+			v.outlets[c].Task.Attach()
+			v.outlets[c].Task.Start()
 		}
 	}
 }
@@ -117,7 +119,8 @@ func (v *views) connect(r *remote) {
 	}
 	r.disconnect()
 	r.inlet = node.NewInlet(v.s.env, v.port, c, r.relay, r.shape)
-	startTasks([]*node.Task{r.inlet.Task})
+	r.inlet.Task.Attach()
+	r.inlet.Task.Start()
 	r.inlet.Receiver.Listen()
 }
 
@@ -128,27 +131,17 @@ func (r *remote) disconnect() {
 	}
 }
 
-func (v *views) inlets() (inlets []*node.Inlet) {
+// carriers returns the present inlets and outlets.
+func (v *views) carriers() carriers {
 	v.mu.Lock()
 	defer v.mu.Unlock()
+	present := carriers{maps.Clone(v.outlets), map[forward.Channel]*node.Inlet{}}
 	for _, r := range v.remotes {
 		if r.inlet != nil {
-			inlets = append(inlets, r.inlet)
+			present.inlets[r.inlet.Receiver.Channel()] = r.inlet
 		}
 	}
-	return inlets
-}
-
-func (v *views) tasks() (tasks []*node.Task) {
-	for _, inlet := range v.inlets() {
-		tasks = append(tasks, inlet.Task)
-	}
-	v.mu.Lock()
-	defer v.mu.Unlock()
-	for _, outlet := range v.outlets {
-		tasks = append(tasks, outlet.Task)
-	}
-	return tasks
+	return present
 }
 
 // close ends all views for good.

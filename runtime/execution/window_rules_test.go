@@ -20,18 +20,18 @@ import (
 // takes decide nothing.
 const tick = int64(10 * time.Second)
 
-// step is what happens to one batch of a drawn log.
-type step struct {
+// feeding is what happens to one batch of a drawn log.
+type feeding struct {
 	rows                  int
 	silence               int64
 	crash, stop, repeated bool
 	disconnect, sinkFails bool
 }
 
-func drawSteps(t *rapid.T, rows int, restarts bool) (steps []step) {
+func drawSteps(t *rapid.T, rows int, restarts bool) (steps []feeding) {
 	rare := func(label string) bool { return rapid.IntRange(0, 5).Draw(t, label) == 5 }
 	for rows > 0 {
-		s := step{
+		s := feeding{
 			rows: rapid.IntRange(1, min(rows, 12)).Draw(t, "batch"), repeated: rare("repeated"), disconnect: rare("disconnect"),
 			crash: restarts && rare("crash"), stop: restarts && rare("stop"), sinkFails: rare("sink fails"),
 		}
@@ -62,7 +62,7 @@ func drawLog(t *rapid.T, disorder int64) []logRecord {
 }
 
 // play delivers a batch with the disturbances of its step.
-func (p *process) play(s step, rows []logRecord) {
+func (p *process) play(s feeding, rows []logRecord) {
 	if s.sinkFails && s.crash {
 		p.sink.fail(errBroken)
 	}

@@ -69,23 +69,6 @@ func (e *Emitter) HandOver(next *Emitter) pause.Handover {
 	return h
 }
 
-// takeWaiting returns the rows that are aside when the domain is rebuilt, without those that a source delivers again.
-func (e *emitter) takeWaiting() waitingRows {
-	kept := &diversion{}
-	e.diversion.take(func(input int, b *batch.Batch) {
-		if b = e.task.withoutAwaited(b); b.Rows > 0 {
-			kept.add(inherited{input, b})
-		}
-	})
-	return kept
-}
-
-func (d *diversion) size() (rows int, bytes int64) { return d.rows, d.bytes }
-
-func (d *diversion) passTo(from, t *Task) int {
-	return passBatches(d.aside, from, t, func(each inherited) { t.work.(*emitter).diversion.add(each) })
-}
-
 // active reports whether rows go aside.
 func (d *diversion) active() bool { return len(d.aside) > 0 || d.on.Load() }
 

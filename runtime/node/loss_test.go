@@ -22,17 +22,17 @@ func TestRowsOfAnEndingNode(t *testing.T) {
 				notify := make(chan struct{}, 1)
 				target.Attach(&relay.Consumer{Inbox: relay.NewInbox(target.Capacity, notify), Attached: attached})
 			}
-			sent := newEdge(env, task.identity, target.Name, true)
+			out := &output{task: task, target: target, sent: newEdge(env, task.identity, target.Name, true)}
 			orders := benchOrders(env, 1)
 			orders[0].Acks = ack.Uniform(ack.NewRoot(1, nil), benchRows)
-			task.publish(t.Context(), target, sent, orders[0]) // fills the relay
+			out.publish(t.Context(), orders[0]) // fills the relay
 			ended, end := context.WithCancel(t.Context())
 			end()
 			root := ack.NewRoot(benchRows, nil)
 			if orders[1].Acks = ack.Records(root); !awaited {
 				orders[1].Acks = ack.Uniform(ack.NewRoot(1, nil), benchRows)
 			}
-			task.publish(ended, target, sent, orders[1])
+			out.publish(ended, orders[1])
 			if awaited {
 				require.Zero(t, task.lost)
 				<-root.Done()

@@ -33,22 +33,19 @@ type hooks interface {
 	held() int
 	// unpublished returns the bytes that wait for a sink.
 	unpublished() int64
-	// takeWaiting removes the rows that wait in a halted step and that no source delivers again. It may return nil.
-	takeWaiting() waitingRows
 	// pace returns the fastest one at which the results are those of records that arrive one by one.
 	pace() Pace
 }
 
 type noHooks struct{}
 
-func (noHooks) start()                   {}
-func (noHooks) stop(error)               {}
-func (noHooks) flush(context.Context)    {}
-func (noHooks) drop([]*branch.Key)       {}
-func (noHooks) held() int                { return 0 }
-func (noHooks) unpublished() int64       { return 0 }
-func (noHooks) takeWaiting() waitingRows { return nil }
-func (noHooks) pace() Pace               { return ByInstant }
+func (noHooks) start()                {}
+func (noHooks) stop(error)            {}
+func (noHooks) flush(context.Context) {}
+func (noHooks) drop([]*branch.Key)    {}
+func (noHooks) held() int             { return 0 }
+func (noHooks) unpublished() int64    { return 0 }
+func (noHooks) pace() Pace            { return ByInstant }
 
 // source is a step whose rows come from outside the graph of this node: an ingestor or an inlet.
 type source interface {

@@ -138,7 +138,7 @@ func (h *Holdings) lost(step revision.Identity, size node.Size) {
 type waiting struct {
 	inMemory
 	step revision.Identity
-	rows *node.Retained
+	rows *node.Waiting
 }
 
 func (e waiting) discard() { e.passTo(nil) }
@@ -151,7 +151,7 @@ func (e waiting) passTo(successor *node.Task) {
 // KeepRows takes over the rows that wait in halted tasks.
 func (h *Holdings) KeepRows(tasks []*node.Task) {
 	for _, task := range tasks {
-		if rows, step := task.TakeRetained(), task.Identity(); rows != nil {
+		if rows, step := task.TakeWaiting(), task.Identity(); rows != nil {
 			kind := step.Kind.String()
 			h.entries[h.place(kindRows+kind, step.Name)] = waiting{h.count(kind, step.Name, rows.Bytes()), step, rows}
 		}

@@ -10,40 +10,34 @@ import (
 	"nervix/runtime/columnar"
 )
 
-// Retained are the rows that waited in a node for state or a sink when its domain was rebuilt, and that no
+// Waiting are the rows that waited in a step for state or a sink when its domain was rebuilt, and that no
 // source delivers again. They carry no acknowledgements: those end with their execution.
-type Retained struct {
-	from    *Task
-	parked  []inherited
-	waiting waitingRows // nil when the kind has none
-	rows    int
-	bytes   int64
+type Waiting struct {
+	from *Task
+	// parked waited for state, and aside for the sink.
+	parked, aside []inherited
+	rows          int
+	bytes         int64
 }
 
-// waitingRows are retained rows in the form that one kind of node keeps them in.
-type waitingRows interface {
-	size() (rows int, bytes int64)
-	// passTo moves the rows of a task to its successor, unless they would mean something else to it.
-	// It returns the number of rows moved.
-	passTo(from, t *Task) int
-}
-
-// TakeRetained takes the rows out of a task between Halt and Stop; nil when there are none. Rows that a source
+// TakeWaiting takes the rows out of a task between Halt and Stop; nil when there are none. Rows that a source
 // awaits fail, and are redelivered.
-func (t *Task) TakeRetained() *Retained {
+func (t *Task) TakeWaiting() *Waiting {
 	t.forget()
-	r := &Retained{from: t}
-	if t.states != nil {
-		for _, p := range t.states.release() {
-			if b := t.withoutAwaited(p.Batch); b.Rows > 0 {
-				r.parked = append(r.parked, inherited{p.Tag, b})
-				r.rows, r.bytes = r.rows+b.Rows, r.bytes+columnar.Bytes(b.Columns)
-			}
+	r := &Waiting{from: t}
+	keep := func(list *[]inherited, input int, b *batch.Batch) {
+		if rest := t.withoutAwaited(b); rest.Rows > 0 {
+			*list = append(*list, inherited{input, rest})
+			r.rows, r.bytes = r.rows+rest.Rows, r.bytes+columnar.Bytes(rest.Columns)
 		}
 	}
-	if r.waiting = t.work.takeWaiting(); r.waiting != nil {
-		rows, bytes := r.waiting.size()
-		r.rows, r.bytes = r.rows+rows, r.bytes+bytes
+	if t.states != nil {
+		for _, p := range t.states.release() {
+			keep(&r.parked, p.Tag, p.Batch)
+		}
+	}
+	if e, is := t.work.(*emitter); is {
+		e.diversion.take(func(input int, b *batch.Batch) { keep(&r.aside, input, b) })
 	}
 	if r.rows == 0 {
 		return nil
@@ -51,21 +45,14 @@ func (t *Task) TakeRetained() *Retained {
 	return r
 }
 
-// detach settles the share of a retained row, and reports whether the row stays because no source awaits it.
-func (t *Task) detach(share ack.Share) (stays bool) {
-	if !share.Awaited() {
-		share.Resolve(nil)
-		return true
-	}
-	share.Resolve(ack.ErrStopped)
-	return false
-}
-
-// withoutAwaited detaches the rows of a batch and returns those that stay, which may be none.
+// withoutAwaited settles the shares of a batch and returns the rows that no source awaits, which may be none.
 func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
 	kept := make([]int32, 0, b.Rows)
 	for row := range b.Rows {
-		if t.detach(b.Acks.Row(row)) {
+		if share := b.Acks.Row(row); share.Awaited() {
+			share.Resolve(ack.ErrStopped)
+		} else {
+			share.Resolve(nil)
 			kept = append(kept, int32(row))
 		}
 	}
@@ -74,16 +61,14 @@ func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
 }
 
 // Bytes is what the rows hold.
-func (r *Retained) Bytes() int64 { return r.bytes }
+func (r *Waiting) Bytes() int64 { return r.bytes }
 
 // PassTo gives a task that has not started the rows that mean the same to it. The others are counted and reported
 // as lost, which are all when the task is nil.
-func (r *Retained) PassTo(t *Task) {
+func (r *Waiting) PassTo(t *Task) {
 	if t != nil && t.env.Revision.StartVersion == r.from.env.Revision.StartVersion {
 		r.rows -= passBatches(r.parked, r.from, t, func(each inherited) { t.inherited = append(t.inherited, each) })
-		if r.waiting != nil {
-			r.rows -= r.waiting.passTo(r.from, t)
-		}
+		r.rows -= passBatches(r.aside, r.from, t, func(each inherited) { t.work.(*emitter).diversion.add(each) })
 	}
 	r.from.lost = 0 // Stop has reported these
 	r.from.lose(r.rows, ack.ErrStopped)
