@@ -50,7 +50,7 @@ func (s *Server) boundListeners() {
 	if s.listeners.observability != nil {
 		// No connection counts as busy: its requests are short, and can be repeated.
 		s.listeners.observability = connlimit.Listen(s.listeners.observability, connlimit.Config{
-			Name: metric.ListenerObservability, Metrics: s.metrics, Places: connlimit.NewPlaces(c.observers),
+			Name: metric.ListenerObservability, Metrics: s.metrics, Slots: connlimit.NewSlots(c.observers),
 			Grace: observerGrace, WriteTimeout: observerTimeout,
 		})
 	}

@@ -45,7 +45,7 @@ func (s *Server) authenticate(ctx context.Context, over *link, from reader) (Pee
 }
 
 // identify returns who the credentials belong to, and when a refusal may be sent.
-func (s *Server) identify(ctx context.Context, over *link, place *connlimit.Place, credentials *wire.Authenticate) (Attempt, time.Time) {
+func (s *Server) identify(ctx context.Context, over *link, place *connlimit.Slot, credentials *wire.Authenticate) (Attempt, time.Time) {
 	place.Busy()
 	defer place.Idle()
 	defer over.busy()()

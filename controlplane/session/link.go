@@ -30,7 +30,7 @@ type link struct {
 	unwatch func() bool
 
 	mu       sync.Mutex
-	place    *connlimit.Place
+	place    *connlimit.Slot
 	sessions int
 	closed   bool
 }
@@ -103,7 +103,7 @@ type greeter struct {
 // ServerHandshake implements credentials.TransportCredentials.
 func (g greeter) ServerHandshake(accepted net.Conn) (net.Conn, credentials.AuthInfo, error) {
 	conn := accepted.(*connlimit.Conn)
-	l := &link{Conn: conn, server: g.server, origin: connlimit.Origin(conn.RemoteAddr()), place: conn.Place}
+	l := &link{Conn: conn, server: g.server, origin: connlimit.Origin(conn.RemoteAddr()), place: conn.Slot}
 	// A stranger does not delay the stop.
 	l.unwatch = context.AfterFunc(g.server.stopping, func() {
 		if !l.trusted.Load() {

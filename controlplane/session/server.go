@@ -38,7 +38,7 @@ type Server struct {
 	open     map[*session]struct{}
 
 	// strangers holds the connections without a session, logins the streams that have not authenticated.
-	strangers, logins *connlimit.Places
+	strangers, logins *connlimit.Slots
 	// places holds one token per session.
 	places chan struct{}
 	// stopping ends when Stop begins.
@@ -63,8 +63,8 @@ func New(config Config, handler Handler) *Server {
 		rows:      config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
 		requests:  config.Budget.Open(metric.HoldingSessions, metric.None, "requests of sessions"),
 		room:      semaphore.NewWeighted(serverFrames * int64(config.FrameBytes)),
-		strangers: connlimit.NewPlaces(config.Strangers),
-		logins:    connlimit.NewPlaces(config.Strangers),
+		strangers: connlimit.NewSlots(config.Strangers),
+		logins:    connlimit.NewSlots(config.Strangers),
 		places:    make(chan struct{}, config.Sessions),
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
@@ -98,7 +98,7 @@ func New(config Config, handler Handler) *Server {
 // Serve accepts connections until Stop; it closes the listener. It returns nil after Stop.
 func (s *Server) Serve(listener net.Listener) error {
 	return s.grpc.Serve(connlimit.Listen(listener, connlimit.Config{
-		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Places: s.strangers,
+		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Slots: s.strangers,
 		Grace: strangerGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
 	}))
 }

@@ -44,7 +44,7 @@ func (d *Domain) expireBranches(ctx context.Context) {
 	}
 }
 
-// expire is branch.Registry.Expire for a branch that other cluster nodes may ingest too.
+// expire ends the branches that are idle on all nodes, and returns the time until the next look.
 func (d *Domain) expire(ctx context.Context, s *Snapshot, registry *branch.Registry, now int64) ([]branch.Eviction, time.Duration) {
 	if len(s.layout.others()) == 0 {
 		return registry.Expire(now)
@@ -90,7 +90,7 @@ func (d *Domain) ingestions(ctx context.Context, s *Snapshot, name string, keys 
 	return times, complete
 }
 
-// Evicted tells every node to forget branches.
+// Evicted tells every step to forget branches.
 func (d *Domain) Evicted(gone []branch.Eviction) {
 	if len(gone) == 0 {
 		return

@@ -1,7 +1,7 @@
-// Package execution binds typed execution revisions to running tasks on one cluster node.
+// Package execution binds typed execution revisions to running tasks on one node.
 //
 // A Host owns the domains of the node. It applies revisions one at a time per domain: it builds a
-// revision in full, swaps the affected nodes of a running one behind closed relay gates, or ends
+// revision in full, swaps the affected steps of a running one behind closed relay gates, or ends
 // it, and publishes one coherent routing snapshot with a single pointer operation. A revision is
 // prepared first and activated afterwards, so that no source delivers into a graph that is not
 // complete. A stopped domain keeps its definitions for inspection and runs nothing. State that outlives
@@ -18,9 +18,9 @@
 //
 // # In a cluster
 //
-// A host with Peers runs the nodes that the revision places on it, and every endpoint. The placement gives the channels
-// to the other hosts (placement.go). Outlets and inlets stand at their ends (carriers.go). Subscriptions to relays of
-// other hosts have channels of their own (views.go).
+// A host with Peers runs the steps that the revision places on it, and every endpoint. The placement gives the channels
+// to the other hosts (placement.go). Outlets and inlets stand at their ends (channels.go). Subscriptions to relays of
+// other hosts have channels of their own (remote_subscriptions.go).
 //
 // A drain must empty the graph of all hosts. They run the same phases and wait at a pause.Barrier (drain.go). A failover only
 // adds tasks to the hosts that live, so it pauses nothing.

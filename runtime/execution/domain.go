@@ -37,27 +37,27 @@ type Domain struct {
 	snapshot atomic.Pointer[Snapshot]
 	steps    steps
 
-	running       carriers // those that are started
-	views         views
-	draining      atomic.Pointer[pause.Barrier] // nil while no drain runs
-	paused        *entityPause                  // the latest one; nil before the first
-	subscriptions *subscriptions.List           // outlive the domain
-	cancel        context.CancelFunc
-	upkeep        sync.WaitGroup
-	rescan        chan struct{} // branches may have been declared
-	watches       []func()      // what ends the watched series
-	failures      *report.Tally // what the nodes report to under Config.Gather
+	running             channelTasks // those that are started
+	remoteSubscriptions remoteSubscriptions
+	draining            atomic.Pointer[pause.Barrier] // nil while no drain runs
+	paused              *entityPause                  // the latest one; nil before the first
+	subscriptions       *subscriptions.List           // outlive the domain
+	cancel              context.CancelFunc
+	upkeep              sync.WaitGroup
+	rescan              chan struct{} // branches may have been declared
+	watches             []func()      // what ends the watched series
+	failures            *report.Tally // what the steps report to under Config.Gather
 }
 
 // Snapshot is the coherent routing state that record paths and inspection read.
 type Snapshot struct {
-	// Host is the name of this cluster node.
+	// Host is the name of this node.
 	Host     string
 	Revision *revision.ExecutionRevision
 	Relays   map[string]*relay.Relay
 	Branches map[string]*branch.Registry
 	Lookups  map[string]*node.Lookup
-	// Tasks are all nodes but relays, in the order of the revision.
+	// Tasks are all steps but relays, in the order of the revision.
 	Tasks []*node.Task
 	byID  steps
 	// summaries are those of the domain, also of former executions.
@@ -66,10 +66,10 @@ type Snapshot struct {
 	inMemory   map[nodestate.Place]int
 	leftOnDisk map[revision.Identity]int
 
-	env      *node.Environment
-	layout   *layout
-	carriers carriers
-	mirrors  mirrors
+	env              *node.Environment
+	layout           *layout
+	channels         channelTasks
+	remoteWatermarks remoteWatermarks
 }
 
 // Snapshot returns the current routing state.
@@ -96,7 +96,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		steps: steps{}, rescan: make(chan struct{}, 1),
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
-	d.views.port, d.views.outlets, d.views.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
+	d.remoteSubscriptions.port, d.remoteSubscriptions.outlets, d.remoteSubscriptions.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
 	env, err := d.environment(desired, &Snapshot{})
 	if err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 	return d, nil
 }
 
-// environment lends the domain's parts to its nodes. Relays and branches that exist already, by
+// environment lends the domain's parts to its steps. Relays and branches that exist already, by
 // name, are taken over.
 func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snapshot) (*node.Environment, error) {
 	d.layout = newLayout(d.config.Peers, desired)
@@ -183,8 +183,8 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 		s.Lookups[env.Revision.HashMaps[i].Name] = env.Lookups[i]
 	}
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
-	s.carriers, s.mirrors = d.carry(env, s.layout, previous.carriers), s.mirror(previous.mirrors)
-	node.Link(slices.Concat(s.Tasks, s.carriers.all()))
+	s.channels, s.remoteWatermarks = d.channelTasksOf(env, s.layout, previous.channels), s.followSources(previous.remoteWatermarks)
+	node.Link(slices.Concat(s.Tasks, s.channels.all()))
 	s.inMemory, s.leftOnDisk = d.held.Rows(), d.held.LeftOnDisk()
 	d.snapshot.Store(s)
 	d.watch(previous, s)

@@ -116,12 +116,12 @@ func (d *Domain) depart(ctx context.Context) {
 	for _, name := range s.inFlowOrder(slices.Collect(maps.Keys(s.Relays))) {
 		for _, role := range []message.Role{message.RoleProduced, message.RoleRouted} {
 			of := func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
-			for c, inlet := range s.carriers.inlets {
+			for c, inlet := range s.channels.inlets {
 				if of(c) {
 					inlet.Receiver.Finish(ctx)
 				}
 			}
-			_ = flush(ctx, s.carriers.tasks(of))
+			_ = flush(ctx, s.channels.tasks(of))
 		}
 		_ = flush(ctx, s.consumersOf(name))
 	}

@@ -7,7 +7,7 @@ import (
 	"nervix/runtime/node"
 )
 
-// flow is what a node takes from and gives to.
+// flow is what a step takes from and gives to.
 type flow struct {
 	identity revision.Identity
 	from, to []string
@@ -102,10 +102,10 @@ func overlap(some, others []string) bool {
 	return slices.ContainsFunc(some, func(name string) bool { return slices.Contains(others, name) })
 }
 
-// begins reports whether a node has no inputs and publishes into one of the relays.
+// begins reports whether a step has no inputs and publishes into one of the relays.
 func (f flow) begins(relays []string) bool { return len(f.from) == 0 && overlap(f.to, relays) }
 
-// tasks lists the tasks of those of the chosen nodes that run here.
+// tasks lists the tasks of those of the chosen steps that run here.
 func (s *Snapshot) tasks(chosen func(flow) bool) []*node.Task {
 	var tasks []*node.Task
 	for _, f := range s.layout.flows {

@@ -35,7 +35,7 @@ type Endpoints interface {
 
 // Config is what a host runs with.
 type Config struct {
-	// Node is the name of the cluster node.
+	// Node is the name of this node.
 	Node       string
 	Connectors connector.Registry
 	Endpoints  Endpoints
@@ -44,7 +44,7 @@ type Config struct {
 	Secrets  content.Secrets
 	Reporter report.Reporter
 	Metrics  *metric.Families
-	// Gather reports equal failures of a node once, with their count; see report.Tally.
+	// Gather reports equal failures of a step once, with their count; see report.Tally.
 	Gather bool
 	// Budget counts what the domains hold and pauses their ingestors; nil does neither.
 	Budget *budget.Budget
@@ -54,9 +54,9 @@ type Config struct {
 	GateTimeout time.Duration
 	// BranchScan is the longest time between two searches for idle branches. Default 30 s.
 	BranchScan time.Duration
-	// Store keeps node state beyond the process; nil keeps it in memory alone.
+	// Store keeps state beyond the process; nil keeps it in memory alone.
 	Store *nodestate.Store
-	// SaveInterval is the longest time between a change of node state and its capture for the store.
+	// SaveInterval is the longest time between a change of state and its capture for the store.
 	// Default 1 s.
 	SaveInterval time.Duration
 	// Peers lead to the other nodes. Default: there are none, and the host runs every step of its domains,
@@ -121,7 +121,7 @@ func NewHost(config Config) *Host {
 	return h
 }
 
-// Node returns the name of the cluster node if it has peers, and otherwise nothing.
+// Node returns the name of the node if it has peers, and otherwise nothing.
 func (h *Host) Node() string {
 	if h.config.Peers.port.Hub() == nil {
 		return ""
@@ -246,7 +246,7 @@ func (h *Host) apply(ctx context.Context, barrier pause.Barrier, s *slot, desire
 		// The delta was planned against another predecessor: only the complete revision counts.
 		return h.rebuild(ctx, barrier, s, desired)
 	}
-	if current.outcast(desired) {
+	if current.fenced(desired) {
 		return h.rebuild(ctx, barrier, s, desired) // no other node pauses for the tasks that it must give up
 	}
 	switch change := delta.Change.(type) {
@@ -288,9 +288,9 @@ func (h *Host) narrow(ctx context.Context, barrier pause.Barrier, s *slot, desir
 
 // rebuild ends the current execution and builds the desired revision in full.
 func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision) (Outcome, error) {
-	outcast := s.current.outcast(desired)
+	fenced := s.current.fenced(desired)
 	outcome := h.end(ctx, barrier, s, desired.Mode != revision.BuildModeRunning)
-	if outcast {
+	if fenced {
 		s.held.DiscardRelays() // they have missed rows, and may have some that no owner has
 	}
 	d, err := build(ctx, &h.config, desired, s.held, s.subscriptions)

@@ -11,32 +11,32 @@ import (
 	"nervix/runtime/node"
 )
 
-// Inspection is the local state of one node.
+// Inspection is the local state of one step.
 type Inspection struct {
 	// Running is false in a stopped domain.
 	Running bool
-	// MessageErrors and GeneralErrors count from the start of the node.
+	// MessageErrors and GeneralErrors count from the start of the step.
 	MessageErrors, GeneralErrors uint64
-	// Readiness is the state of the connection; nil for nodes without one, and before the first
+	// Readiness is the state of the connection; nil for steps without one, and before the first
 	// connection attempt ended.
 	Readiness *node.Readiness
 	// Pressed tells that memory pressure pauses the ingestor.
 	Pressed bool
-	// Assignment tells which consumer of a source takes which partitions; nil for other nodes.
+	// Assignment tells which consumer of a source takes which partitions; nil for other steps.
 	Assignment *connector.Assignment
-	// Traffic sums up the edges of the node, received ones first, by relay. It is complete also for a
-	// node that is not installed.
+	// Traffic sums up the edges of the step, received ones first, by relay. It is complete also for a
+	// step that is not installed.
 	Traffic []holdings.Traffic
 	// Queued counts batches in the inboxes, Pending rows in the route buffers.
 	Queued, Pending int
-	// Retained counts the rows in the state of the node, also in a stopped domain, and Late the late rows of windows.
+	// Retained counts the rows in the state of the step, also in a stopped domain, and Late the late rows of windows.
 	Retained int
 	Late     int64
 	// Watermark is that of ALIGNED windows; nil while there is none.
 	Watermark *int64
 }
 
-// Inspect returns the local state of a node; false when the node is not installed here.
+// Inspect returns the local state of a step; false when the step is not installed here.
 func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	inspection := Inspection{Traffic: s.summaries.Traffic(identity, s.Host), Retained: s.Retained(identity)}
 	found, exists := s.byID[identity]
@@ -54,7 +54,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	return inspection, true
 }
 
-// Retained returns the number of rows in the state of a node.
+// Retained returns the number of rows in the state of a step.
 func (s *Snapshot) Retained(identity revision.Identity) int {
 	if found, running := s.byID[identity]; running {
 		return found.task.Retains()

@@ -14,7 +14,7 @@ type outstanding struct {
 	relayBuffers    int // batches that wait at consumers of relays
 	ingestors       int // rows in the ingestors and their routes
 	generators      int // rows in the routes of generators
-	processors      int // rows in the other nodes and their routes
+	processors      int // rows in the other steps and their routes
 	emitterBuffers  int // rows in the buffers of emitters
 	acknowledgement int // groups of source records without an outcome
 	// publishing tells what busy emitters do, as ", emitter 'out': publishing".
@@ -61,7 +61,7 @@ func publishing(link *node.Readiness) string {
 	return "publishing"
 }
 
-// rows is the number of rows inside nodes.
+// rows is the number of rows inside steps.
 func (o *outstanding) rows() int { return o.ingestors + o.generators + o.processors + o.emitterBuffers }
 
 // items is the number of outstanding work items.

@@ -40,7 +40,7 @@ func (p *entityPause) covers(relays []string) bool {
 }
 
 // pause holds what feeds the relays and closes their gates. A swap takes over the pause that was engaged for it:
-// a second drain would wait for nodes that have come to the closed gates since, with rows of inputs that stay open.
+// a second drain would wait for steps that have come to the closed gates since, with rows of inputs that stay open.
 // Forced emitters take rows without publishing them, so that the backlog in front of them drains.
 func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, forced []string) (resume func(), err error) {
 	covered := d.paused != nil && d.paused.covers(relays)
@@ -62,7 +62,7 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 	release := holdAll(feeding, metric.HoldEntityPause)
 	current.divert(forced, true)
 	defer during(current.consumersOf(current.reached(relays)...), node.Unblocking)()
-	// What nodes retain stays with them: it would overlap a gate.
+	// What steps retain stays with them: it would meet a gate.
 	proceed := during(current.consumersOf(relays...), node.Retaining)
 	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, relays) && overlap(f.to, relays) }), node.Frozen)
 	generators := current.tasks(func(f flow) bool { return f.identity.Kind == revision.NodeKindGenerator && f.begins(relays) })
@@ -150,14 +150,14 @@ func closeAcross(ctx context.Context, barrier pause.Barrier, s *Snapshot, name s
 	of := func(role message.Role) func(forward.Channel) bool {
 		return func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
 	}
-	outlets, inlets := carriers{outlets: s.carriers.outlets}, carriers{inlets: s.carriers.inlets}
+	outlets, inlets := channelTasks{outlets: s.channels.outlets}, channelTasks{inlets: s.channels.inlets}
 	phases := []machine.DrainState{machine.DrainStateFlushingProducers, machine.DrainStateFlushingOwner}
 	for i, role := range []message.Role{message.RoleProduced, message.RoleRouted} {
 		if err := flush(ctx, outlets.tasks(of(role))); err != nil {
 			return err
 		}
 		barrier.Wait(ctx, phases[i], false)
-		for c, inlet := range s.carriers.inlets {
+		for c, inlet := range s.channels.inlets {
 			if !of(role)(c) {
 				continue
 			}
@@ -175,7 +175,7 @@ func closeAcross(ctx context.Context, barrier pause.Barrier, s *Snapshot, name s
 // open ends the pause of a relay.
 func (s *Snapshot) open(name string) {
 	s.Relays[name].Gate().Open()
-	for c, inlet := range s.carriers.inlets {
+	for c, inlet := range s.channels.inlets {
 		if c.Relay == name {
 			inlet.Receiver.Open()
 		}

@@ -16,8 +16,8 @@ import (
 	"nervix/runtime/interconnect"
 )
 
-// Peers joins the host of a process to those of the other nodes. It answers what their
-// tasks ask beside the batches. No answer waits for the turn of a domain.
+// Peers joins the host of a process to those of the other nodes. It answers what their tasks ask beside the batches.
+// No answer waits for the turn of a domain.
 type Peers struct {
 	port *forward.Port
 	host atomic.Pointer[Host]
@@ -35,7 +35,7 @@ func NewPeers(port *forward.Port) (*Peers, error) {
 	p, hub := &Peers{port: port, placed: func(r *revision.ExecutionRevision) []revision.Node { return r.Nodes }}, port.Hub()
 	port.OnWatchers(func(domain string) {
 		if d, err := p.running(domain); err == nil {
-			d.views.review()
+			d.remoteSubscriptions.review()
 		}
 	})
 	return p, errors.Join(
@@ -67,7 +67,7 @@ func (p *Peers) probe(ctx context.Context, from interconnect.Peer, probe *messag
 	if err != nil {
 		return nil, err
 	}
-	outlet := d.Snapshot().carriers.outlets[c]
+	outlet := d.Snapshot().channels.outlets[c]
 	if outlet == nil {
 		return nil, noChannel(c)
 	}
@@ -85,7 +85,7 @@ func (p *Peers) state(ctx context.Context, from interconnect.Peer, offer *messag
 		return nil, 0, err
 	}
 	s := d.Snapshot()
-	if s.carriers.outlets[c] == nil || s.Relays[c.Relay].State() == nil {
+	if s.channels.outlets[c] == nil || s.Relays[c.Relay].State() == nil {
 		return nil, 0, noChannel(c)
 	}
 	rows, err := forward.EncodeState(s.env.Shape(c.Relay), s.Relays[c.Relay].State())
@@ -113,7 +113,8 @@ func (p *Peers) ingestions(_ context.Context, _ interconnect.Peer, question *mes
 	}
 	registry, answer := d.Snapshot().Branches[question.Branch], &message.BranchAnswer{Times: make([]int64, len(question.Keys))}
 	for i, key := range question.Keys {
-		if answer.Times[i] = branch.Unknown; registry != nil {
+		answer.Times[i] = branch.Unknown
+		if registry != nil {
 			answer.Times[i] = registry.Ingested(key.Bytes)
 		}
 	}

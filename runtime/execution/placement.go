@@ -10,7 +10,7 @@ import (
 	"nervix/runtime/node"
 )
 
-// layout is where the parts of a revision run, as one cluster node sees it. Every node derives the same channels from
+// layout is where the parts of a revision run, as one node sees it. Every node derives the same channels from
 // the same revision. A layout with one host has no channels.
 type layout struct {
 	self   string
@@ -65,7 +65,7 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 	return l
 }
 
-// runs reports whether a node of the graph runs here.
+// runs reports whether a step runs here.
 func (l *layout) runs(identity revision.Identity) bool {
 	return slices.Contains(l.hosts[identity], l.self)
 }
@@ -78,9 +78,9 @@ func (l *layout) keepsState(relay string) bool {
 	return l.owns(relay) || slices.ContainsFunc(l.flows, func(f flow) bool { return slices.Contains(f.states, relay) && l.runs(f.identity) })
 }
 
-// outcast reports whether the cluster has taken this node for lost since the present revision, and given away a part
+// fenced reports whether the cluster has taken this node for lost since the present revision, and given away a part
 // that it runs. That part may have come back meanwhile. The domain may be nil.
-func (d *Domain) outcast(desired *revision.ExecutionRevision) bool {
+func (d *Domain) fenced(desired *revision.ExecutionRevision) bool {
 	if d == nil {
 		return false
 	}
@@ -93,7 +93,7 @@ func (d *Domain) outcast(desired *revision.ExecutionRevision) bool {
 	})
 }
 
-// edge is one channel between two cluster nodes.
+// edge is one channel between two nodes.
 type edge struct {
 	relay    string
 	role     message.Role
@@ -132,7 +132,7 @@ func (l *layout) channels() (out, in map[forward.Channel]bool) {
 	return out, in
 }
 
-// crossing returns the relays whose batches go from one cluster node to another.
+// crossing returns the relays whose batches go from one node to another.
 func (l *layout) crossing() map[string]bool {
 	relays := map[string]bool{}
 	for e := range l.edges() {
@@ -141,7 +141,7 @@ func (l *layout) crossing() map[string]bool {
 	return relays
 }
 
-// others lists the other cluster nodes that run a part of the domain.
+// others lists the other nodes that run a part of the domain.
 func (l *layout) others() []string {
 	var nodes []string
 	for _, hosts := range l.hosts {
@@ -163,7 +163,7 @@ func walk(relays []string, at map[string][]*flow, on func(*flow) []string) {
 	}
 }
 
-// needsBehind returns what the nodes downstream of a relay need.
+// needsBehind returns what the steps downstream of a relay need.
 func (l *layout) needsBehind(relay string) (needs node.Needs) {
 	walk([]string{relay}, l.consumers, func(f *flow) []string {
 		needs |= l.needs[f.identity]
@@ -172,7 +172,7 @@ func (l *layout) needsBehind(relay string) (needs node.Needs) {
 	return needs
 }
 
-// ingestorsBefore lists the ingestors upstream of a node.
+// ingestorsBefore lists the ingestors upstream of a step.
 func (l *layout) ingestorsBefore(f flow) (ingestors []revision.Identity) {
 	walk(f.from, l.producers, func(before *flow) []string {
 		if before.identity.Kind == revision.NodeKindIngestor {

@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/summary"
 )
 
-// Readings returns what the nodes and hash maps of the graph have done here, for another cluster node to add up.
+// Readings returns what the steps and hash maps of the graph have done here, for another node to add up.
 func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 	identities := map[revision.Identity]bool{}
 	for i := range s.Revision.Nodes {
@@ -41,7 +41,7 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 	return list, nil
 }
 
-// Add adds what a node has done on another cluster node, whose readings are given.
+// Add adds what a step has done on another node, whose readings are given.
 func (i *Inspection) Add(identity revision.Identity, host string, readings []message.NodeReading) {
 	for _, r := range readings {
 		if r.Name != identity.Name || r.Kind != uint8(identity.Kind) {
@@ -61,18 +61,18 @@ func (i *Inspection) Add(identity revision.Identity, host string, readings []mes
 	}
 }
 
-// longWait is the time from which a pause, or a batch between two cluster nodes, is worth telling of.
+// longWait is the time from which a pause, or a batch between two nodes, is worth telling of.
 const longWait = time.Second
 
 // Waits returns the batches that this node has long been sending, and the branches that keep those of others out.
 // The second kind has no duration.
 func (s *Snapshot) Waits() (list []message.Wait) {
-	for c, outlet := range s.carriers.outlets {
+	for c, outlet := range s.channels.outlets {
 		if waited, reason := outlet.Sender.Waiting(); waited >= longWait {
 			list = append(list, message.Wait{Channel: c.Message(), From: s.Host, To: c.Peer, Duration: int64(waited), Reason: reason})
 		}
 	}
-	for c := range s.carriers.inlets {
+	for c := range s.channels.inlets {
 		if full := s.Relays[c.Relay].Full(); full != nil {
 			list = append(list, message.Wait{Channel: c.Message(), From: c.Peer, To: s.Host, Branch: full.Shown()})
 		}
@@ -80,7 +80,7 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 	return list
 }
 
-// Troubles returns what holds a domain up on this cluster node, and the rows that steps have left on its disk.
+// Troubles returns what holds a domain up on this node, and the rows that steps have left on its disk.
 func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	d := h.Domain(domain)
 	if d == nil {

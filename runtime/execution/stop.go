@@ -52,7 +52,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	d.failures.Flush() // while subscribers of one run still listen
 	defer d.failures.Flush()
 	d.subscriptions.Finish(drain, reason)
-	d.views.close()
+	d.remoteSubscriptions.close()
 	tasks := slices.Concat(d.snapshot.Load().Tasks, d.running.all())
 	node.Halt(tasks)
 	if rebuilt {

@@ -25,7 +25,7 @@ func (d *Domain) moveSubscriptions() {
 		Running: d.revision.Mode == revision.BuildModeRunning, Clock: d.clock, Budget: d.config.Budget,
 		Relay: func(name string) (*relay.Relay, *revision.Schema) {
 			s := d.Snapshot()
-			return d.views.of(s, name), relaySchema(s.Revision, name)
+			return d.remoteSubscriptions.of(s, name), relaySchema(s.Revision, name)
 		},
 	})
 }

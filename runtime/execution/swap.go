@@ -75,7 +75,7 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 	return nil
 }
 
-// onlyListenersDiffer reports whether a node is an endpoint whose plan is the one that runs.
+// onlyListenersDiffer reports whether a step is an endpoint whose plan is the one that runs.
 func (d *Domain) onlyListenersDiffer(planned *revision.Node) bool {
 	return planned.Placement.EveryNode && slices.ContainsFunc(d.revision.Nodes, func(present revision.Node) bool {
 		return present.Identity == planned.Identity && bytes.Equal(present.PlanIdentity, planned.PlanIdentity)
@@ -94,7 +94,7 @@ func (d *Domain) complete(env *node.Environment) {
 	}
 }
 
-// adoptNode prepares a node from its new plan and returns the running one what is hot-applicable.
+// adoptNode prepares a step from its new plan and gives the running one what is hot-applicable.
 func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool, error) {
 	running, exists := d.steps[planned.Identity]
 	if !exists {
@@ -114,8 +114,8 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 	return false, nil
 }
 
-// swap exchanges nodes of a running domain: it closes the gates of the affected relays, prepares the
-// new nodes, lets the leaving ones finish what they hold, installs the new ones, publishes the
+// swap exchanges steps of a running domain: it closes the gates of the affected relays, prepares the
+// new steps, lets the leaving ones finish what they hold, installs the new ones, publishes the
 // routing snapshot and opens the gates. With an error the domain must be rebuilt; it is still
 // complete then and can be drained, because no relay has lost a consumer.
 func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change *revision.EntitySwap, force forced) error {

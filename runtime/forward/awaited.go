@@ -14,7 +14,7 @@ import (
 
 const (
 	// mostAwaited bounds the batches of a process whose outcomes are open. Each sender has one more place of its own.
-	// Rows that leave a node twice would otherwise wait for the places that they hold, and so would all other domains.
+	// Rows that leave a node twice would otherwise wait for the slots that they hold, and so would all other domains.
 	mostAwaited = 8192
 	// Passes are counted instead of time, so that a process that was frozen fails nothing when it wakes.
 	mutePasses    = int(ack.Lease / cadence)
@@ -23,7 +23,7 @@ const (
 
 // awaited holds the shares of the rows that other nodes work on.
 type awaited struct {
-	places chan struct{} // holds a value for each batch
+	slots  chan struct{} // holds a value for each batch
 	notify chan struct{}
 
 	// Shares are resolved outside the lock: that may run code of any node upstream.
@@ -58,15 +58,15 @@ func resolve(list []settlement) {
 }
 
 func (a *awaited) init() {
-	a.places, a.notify, a.batches = make(chan struct{}, mostAwaited), make(chan struct{}, 1), map[uint64]*pending{}
+	a.slots, a.notify, a.batches = make(chan struct{}, mostAwaited), make(chan struct{}, 1), map[uint64]*pending{}
 }
 
 // register takes over shares before their batch is offered, because a report may overtake the verdict.
 func (s *Sender) register(ctx context.Context, shares []ack.Share) (uint64, error) {
 	p, a := s.port, &s.port.awaited
-	place := a.places
+	place := a.slots
 	select {
-	case a.places <- struct{}{}:
+	case a.slots <- struct{}{}:
 	case s.place <- struct{}{}:
 		place = s.place
 	case <-ctx.Done():

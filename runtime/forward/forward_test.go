@@ -190,7 +190,7 @@ func TestProgressComesFromTheNodeThatHoldsTheRows(t *testing.T) {
 func TestChannelGoesOnWhileOthersHoldAllPlaces(t *testing.T) {
 	calm(t, func(w *world, a, b *process) {
 		for range mostAwaited {
-			a.awaited.places <- struct{}{}
+			a.awaited.slots <- struct{}{}
 		}
 		e, s := b.receiver("r", plain), a.sender("r")
 		for id := range int64(2) {
@@ -238,13 +238,13 @@ func TestReportForAnEarlierProcessSettlesNothing(t *testing.T) {
 
 func TestOnlyADrainGivesUpOnALostNode(t *testing.T) {
 	calm(t, func(w *world, a, _ *process) {
-		var hurried atomic.Bool
+		var skipsWait atomic.Bool
 		w.Cut("a", "b")
 		w.lose("b")
-		on := send(w.Context(), a.NewSender(channel("r", "b"), plain, hurried.Load), rowsOf(1))
+		on := send(w.Context(), a.NewSender(channel("r", "b"), plain, skipsWait.Load), rowsOf(1))
 		elapse(time.Minute)
 		require.False(w, ended(on.done))
-		hurried.Store(true)
+		skipsWait.Store(true)
 		require.ErrorIs(w, on.wait(), failure.CodeDeliveryRefused)
 		require.Equal(w, 1, on.lost)
 	})

@@ -180,12 +180,12 @@ func (p *Port) find(ctx context.Context, c Channel, stamp message.Stamp) (*Recei
 	}
 }
 
-// patience is how long a receiver lets an offer wait for its answer.
-const patience = 500 * time.Millisecond
+// offerTimeout is how long a receiver lets an offer wait for its answer.
+const offerTimeout = 500 * time.Millisecond
 
 // take answers an offer.
 func (p *Port) take(ctx context.Context, from interconnect.Peer, offer *message.Offer, body interconnect.Offer) (*message.Verdict, error) {
-	waiting, cancel := context.WithTimeout(ctx, patience)
+	waiting, cancel := context.WithTimeout(ctx, offerTimeout)
 	defer cancel()
 	c := ChannelOf(offer.Channel, from.Node)
 	verdict := &message.Verdict{Epoch: p.config.Hub.Epoch()}

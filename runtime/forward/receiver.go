@@ -42,8 +42,8 @@ type Receiver struct {
 	// finishing tells that no further body is taken.
 	finishing bool
 
-	// door is closed while batches are not admitted.
-	door relay.Gate
+	// gate is closed while batches are not admitted.
+	gate relay.Gate
 	// ready returns once batches may be admitted for the first time.
 	ready func(context.Context) error
 
@@ -98,10 +98,10 @@ func (r *Receiver) Channel() Channel { return r.channel }
 func (r *Receiver) Listen() { r.port.change(func() { r.port.receivers[r.channel] = r }) }
 
 // Shut stops the admission until Open, and waits for one that is under way. Senders wait meanwhile.
-func (r *Receiver) Shut(ctx context.Context) error { return r.door.Close(ctx) }
+func (r *Receiver) Shut(ctx context.Context) error { return r.gate.Close(ctx) }
 
 // Open admits batches again.
-func (r *Receiver) Open() { r.door.Open() }
+func (r *Receiver) Open() { r.gate.Open() }
 
 // Finish takes no further body, and waits until the batch that it has is admitted or not offered any more. Its sender
 // could not tell the next process whether that batch was admitted. Later batches stay with the sender.
@@ -112,7 +112,7 @@ func (r *Receiver) Finish(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		}
-		r.finishing, waits = true, r.last.state == machine.ArrivalStateReceived && time.Since(r.last.answered) < 2*patience
+		r.finishing, waits = true, r.last.state == machine.ArrivalStateReceived && time.Since(r.last.answered) < 2*offerTimeout
 		<-r.turn
 	}
 }
@@ -224,10 +224,10 @@ func (r *Receiver) logsOf(offer *message.Offer) []*ack.Log {
 
 // admit puts the received batch into the queue, unless the context ends first.
 func (r *Receiver) admit(ctx context.Context, from interconnect.Peer, registration uint64) {
-	if r.ready(ctx) != nil || r.door.Enter(ctx) != nil {
+	if r.ready(ctx) != nil || r.gate.Enter(ctx) != nil {
 		return
 	}
-	defer r.door.Leave()
+	defer r.gate.Leave()
 	a := &r.last
 	var held *holding
 	if registration != 0 {

@@ -128,7 +128,7 @@ func produce(w *world, s *Sender, batches []*batch.Batch, random *rand.Rand, har
 		_, _ = s.Send(ctx, b, true) // the rows tell
 		cancel()
 		if harsh && random.IntN(20) == 0 {
-			s = s.port.NewSender(s.channel, s.shape, s.hurried)
+			s = s.port.NewSender(s.channel, s.shape, s.skipsWait)
 		}
 		time.Sleep(time.Duration(random.IntN(100)) * time.Millisecond)
 	}

@@ -31,8 +31,8 @@ type Sender struct {
 	port    *Port
 	channel Channel
 	shape   Shape
-	// hurried tells that a drain waits for the sender.
-	hurried func() bool
+	// skipsWait tells that a drain waits for the sender.
+	skipsWait func() bool
 
 	id, sequence uint64
 	// receiver and epoch are those of the last answer; 0 before.
@@ -59,10 +59,10 @@ var (
 // errAbsent is the trouble of a sender whose peer answers, but does not run the domain.
 var errAbsent = errors.New("the domain does not run there")
 
-// NewSender returns the sender of a channel. While hurried says so, it gives a batch up instead of waiting for a node
+// NewSender returns the sender of a channel. While skipsWait says so, it gives a batch up instead of waiting for a node
 // that is lost or does not run the domain.
-func (p *Port) NewSender(c Channel, shape Shape, hurried func() bool) *Sender {
-	s := &Sender{port: p, channel: c, shape: shape, hurried: hurried, id: p.numbers.Add(1), place: make(chan struct{}, 1), unwatch: func() {}}
+func (p *Port) NewSender(c Channel, shape Shape, skipsWait func() bool) *Sender {
+	s := &Sender{port: p, channel: c, shape: shape, skipsWait: skipsWait, id: p.numbers.Add(1), place: make(chan struct{}, 1), unwatch: func() {}}
 	metrics, labels := p.config.Metrics, metric.ChannelLabels{Domain: c.Domain, Relay: c.Relay, Node: c.Peer}
 	s.rows, s.bytes = metrics.ForwardedRowsTotal.With(labels), metrics.ForwardedBytesTotal.With(labels)
 	if c.Role != message.RoleWatched {
@@ -212,7 +212,7 @@ func (s *Sender) hopeless() bool {
 	case s.channel.Role == message.RoleWatched:
 		return s.port.Node(s.channel.Peer).Silent || s.gaveUpOnAbsent()
 	}
-	return s.hurried() && (s.port.Node(s.channel.Peer).Lost || s.gaveUpOnAbsent())
+	return s.skipsWait() && (s.port.Node(s.channel.Peer).Lost || s.gaveUpOnAbsent())
 }
 
 // gaveUpOnAbsent gives up one batch for each answer that the domain does not run. The next one asks again.

@@ -9,10 +9,10 @@ import (
 	"nervix/generated/operation"
 )
 
-// places is a semaphore that serves its waiters in order.
-type places chan struct{}
+// semaphore serves its waiters in order.
+type semaphore chan struct{}
 
-func (p places) try() bool {
+func (p semaphore) try() bool {
 	select {
 	case p <- struct{}{}:
 		return true
@@ -21,7 +21,7 @@ func (p places) try() bool {
 	}
 }
 
-func (p places) take(ctx context.Context) error {
+func (p semaphore) take(ctx context.Context) error {
 	select {
 	case p <- struct{}{}:
 		return nil
@@ -30,7 +30,7 @@ func (p places) take(ctx context.Context) error {
 	}
 }
 
-func (p places) give() { <-p }
+func (p semaphore) give() { <-p }
 
 // signal wakes all who wait for a change. The mutex of its owner guards it, so that no change falls
 // between a check and the wait.
@@ -53,8 +53,8 @@ func (s *signal) raise() {
 // direction is the capacity for incoming or for outgoing work. The two share nothing: nodes that spent
 // all their handshakes on dialling each other could accept none.
 type direction struct {
-	sockets, handshakes places
-	admitted            [len(operation.Quotas)]places
+	sockets, handshakes semaphore
+	admitted            [len(operation.Quotas)]semaphore
 	refused             [len(operation.Quotas)]atomic.Int64
 	connections         [len(operation.Classes)]atomic.Int64
 }
@@ -64,9 +64,9 @@ func (d *direction) init() {
 	for _, class := range operation.Classes {
 		slots += class.Connections
 	}
-	d.sockets, d.handshakes = make(places, operation.MaxPeers*slots), make(places, operation.MaxHandshakes/2)
+	d.sockets, d.handshakes = make(semaphore, operation.MaxPeers*slots), make(semaphore, operation.MaxHandshakes/2)
 	for i, quota := range operation.Quotas {
-		d.admitted[i] = make(places, quota.Admitted)
+		d.admitted[i] = make(semaphore, quota.Admitted)
 	}
 }
 
@@ -78,21 +78,21 @@ func (d *direction) handshake(ctx context.Context, conn *tls.Conn) error {
 	return conn.HandshakeContext(ctx)
 }
 
-// crew bounds the jobs that encode and decode. A job runs on the goroutine of its exchange.
-type crew struct{ running, present places }
+// workerPool bounds the jobs that encode and decode. A job runs on the goroutine of its exchange.
+type workerPool struct{ running, present semaphore }
 
-// work runs a job in the crew of the exchange, or refuses it at once when the queue is full.
+// work runs a job in the worker pool of the exchange, or refuses it at once when the queue is full.
 func (x *exchange) work(job func() error) error {
 	id := operation.Classes[x.op.Quota.Class()].Crew
-	crew := x.hub.crews[id]
-	if !crew.present.try() {
+	workers := x.hub.workerPools[id]
+	if !workers.present.try() {
 		return x.hub.full(operation.Crews[id].Name + " workers")
 	}
-	defer crew.present.give()
-	if err := crew.running.take(x.ctx); err != nil {
+	defer workers.present.give()
+	if err := workers.running.take(x.ctx); err != nil {
 		return x.explain(err)
 	}
-	defer crew.running.give()
+	defer workers.running.give()
 	return job()
 }
 

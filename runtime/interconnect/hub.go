@@ -47,9 +47,9 @@ type Hub struct {
 	end    context.CancelCauseFunc
 	tasks  sync.WaitGroup
 
-	in, out direction
-	budgets [len(operation.Budgets)]budget
-	crews   [len(operation.Crews)]crew
+	in, out     direction
+	budgets     [len(operation.Budgets)]budget
+	workerPools [len(operation.Crews)]workerPool
 
 	// These are replaced whole under mu, and read without it.
 	current  atomic.Pointer[generation]
@@ -84,7 +84,7 @@ func New(config Config) (*Hub, error) {
 	h.in.init()
 	h.out.init()
 	for i, c := range operation.Crews {
-		h.crews[i] = crew{make(places, c.Workers), make(places, c.Workers+c.Waiting)}
+		h.workerPools[i] = workerPool{make(semaphore, c.Workers), make(semaphore, c.Workers+c.Waiting)}
 	}
 	return h, nil
 }

@@ -50,7 +50,7 @@ func (h *Hub) Stats() Stats {
 		s.Memory[i] = h.budgets[i].used
 		h.budgets[i].mu.Unlock()
 	}
-	for i, c := range h.crews {
+	for i, c := range h.workerPools {
 		s.Jobs[i] = len(c.present)
 	}
 	h.mu.Lock()

@@ -15,7 +15,7 @@ import (
 type Stream[S, R operation.Record] struct {
 	x *exchange
 
-	sending places // guards the writer and sealed
+	sending semaphore // guards the writer and sealed
 	sealed  bool
 
 	// A goroutine reads one frame for each demand, so that a Receive can be abandoned in the middle of one.
@@ -62,7 +62,7 @@ func HandleStream[Q, F, A operation.Record](h *Hub, op *operation.Duplex[Q, F, A
 }
 
 func newStream[S, R operation.Record](x *exchange, decoder operation.Decoder[R]) *Stream[S, R] {
-	s := &Stream[S, R]{x: x, sending: make(places, 1), demand: make(chan struct{}, 1), records: make(chan R, 1)}
+	s := &Stream[S, R]{x: x, sending: make(semaphore, 1), demand: make(chan struct{}, 1), records: make(chan R, 1)}
 	x.deadline.Stop()
 	x.accepted.Store(new(time.Now()))
 	var reader sync.WaitGroup

@@ -24,7 +24,7 @@ type target struct {
 	live   atomic.Pointer[presence] // ends with joined
 	pools  [len(operation.Classes)]pool
 	// streams has one queue for each quota, so that a returned stream wakes a waiter that can use it.
-	streams [len(operation.Quotas)]places
+	streams [len(operation.Quotas)]semaphore
 	waiting [len(operation.Quotas)]atomic.Int64
 }
 
@@ -72,7 +72,7 @@ func (h *Hub) newTarget(to Target) *target {
 	t.live.Store(newPresence(t.joined.ctx, t.Node))
 	t.setLive(h.live == nil || h.live[t.Node])
 	for i, quota := range operation.Quotas {
-		t.streams[i] = make(places, quota.Streams*operation.Classes[quota.Class].Connections)
+		t.streams[i] = make(semaphore, quota.Streams*operation.Classes[quota.Class].Connections)
 	}
 	for i, class := range operation.Classes {
 		t.pools[i] = pool{target: t, class: operation.Class(i), slots: make([]*link, class.Connections)}

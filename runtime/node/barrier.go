@@ -138,7 +138,7 @@ func (b *barrier) retained(t *Task) {
 	if b.Aligned && t.states != nil && !t.overtaken {
 		b.Held = min(b.Held, t.states.parked.Earliest())
 	}
-	if c := t.custody; c != nil && len(b.hops) > 1 {
+	if c := t.writeAhead; c != nil && len(b.hops) > 1 {
 		c.mu.Lock()
 		if b.Aligned {
 			b.Held = min(b.Held, c.outbox.Earliest())

@@ -60,7 +60,7 @@ func (c *correlator) adopt(next transform) { c.keySchema = next.(*correlator).ke
 func (c *correlator) forgetEnded() { c.drop(c.waiting.Evicted()) }
 
 // takeState returns the stopped correlator itself.
-func (c *correlator) takeState() keptTransform { return c }
+func (c *correlator) takeState() stoppedState { return c }
 
 func (c *correlator) savedPart() savedTransform { return c.waiting }
 func (c *correlator) discard()                  { c.waiting.Discard() }
@@ -72,7 +72,7 @@ func (c *correlator) size() (size Size) {
 
 func (c *correlator) passTo(t *Task) bool {
 	next, same := transformOf[*correlator](t)
-	if !same || t.meaning != c.task.meaning || t.branches != c.task.branches {
+	if !same || t.fingerprint != c.task.fingerprint || t.branches != c.task.branches {
 		return false
 	}
 	next.waiting.TakeOver(c.waiting, t.clock.Now())
@@ -83,17 +83,17 @@ func (c *correlator) passTo(t *Task) bool {
 // restoredWaiting collects the saved rows of a correlator, and is its state until a task takes them.
 type restoredWaiting struct {
 	*correlate.Restoring
-	meaning string
-	live    map[uint64]*branch.Key
+	fingerprint string
+	live        map[uint64]*branch.Key
 }
 
 func (r restorers) VisitCorrelator(plan *revision.Correlator) restoredTransform {
 	schemas := r.revision.Schemas
 	rows := correlate.NewRestoring(&schemas[r.planned.Plan.(*revision.Processor).Schema], &schemas[plan.RightSchema])
-	return &restoredWaiting{Restoring: rows, meaning: meaningOf(r.planned)}
+	return &restoredWaiting{Restoring: rows, fingerprint: fingerprintOf(r.planned)}
 }
 
-func (r *restoredWaiting) finish(live map[uint64]*branch.Key) keptTransform {
+func (r *restoredWaiting) finish(live map[uint64]*branch.Key) stoppedState {
 	r.live = live
 	return r
 }
@@ -107,7 +107,7 @@ func (r *restoredWaiting) size() (size Size) {
 
 func (r *restoredWaiting) passTo(t *Task) bool {
 	c, same := transformOf[*correlator](t)
-	if !same || t.meaning != r.meaning {
+	if !same || t.fingerprint != r.fingerprint {
 		return false
 	}
 	now := t.clock.Now()

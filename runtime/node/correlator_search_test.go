@@ -233,7 +233,7 @@ func TestCorrelatorRestoresLargeKeys(t *testing.T) {
 	key := tenantsOf(d)[0]
 	table, err := correlatorOf(d.task).waiting.Capture(true).Named[0]()
 	require.NoError(t, err)
-	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), d.task.meaning, map[uint64]*branch.Key{key.Life(): key}}
+	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), d.task.fingerprint, map[uint64]*branch.Key{key.Life(): key}}
 	restored.Add(nodestate.Section{Named: []nodestate.Named{table}})
 	d.task = d.prepare(plan)
 	require.True(t, restored.passTo(d.task))

@@ -68,11 +68,11 @@ func (d *deduplicator) process(ctx context.Context, r *rows) {
 	d.task.fanOut(ctx, r)
 }
 
-func (d *deduplicator) start() { d.recent.Urge(d.task.custody.urge) }
+func (d *deduplicator) start() { d.recent.Urge(d.task.writeAhead.urge) }
 
 func (d *deduplicator) holds() (int, int64)       { return 0, d.recent.Size() }
 func (d *deduplicator) savedPart() savedTransform { return d.recent }
-func (d *deduplicator) takeState() keptTransform  { return keptKeys{d.plan, d.recent} }
+func (d *deduplicator) takeState() stoppedState   { return stoppedKeys{d.plan, d.recent} }
 
 // restoredKeys collects saved keys, which outlive their branches.
 type restoredKeys struct {
@@ -80,21 +80,21 @@ type restoredKeys struct {
 	plan *revision.Deduplicator
 }
 
-func (r *restoredKeys) finish(map[uint64]*branch.Key) keptTransform {
-	return keptKeys{r.plan, r.Keys()}
+func (r *restoredKeys) finish(map[uint64]*branch.Key) stoppedState {
+	return stoppedKeys{r.plan, r.Keys()}
 }
 
-// keptKeys is the State of a deduplicator.
-type keptKeys struct {
+// stoppedKeys is the State of a deduplicator.
+type stoppedKeys struct {
 	plan   *revision.Deduplicator
 	recent *dedup.Keys
 }
 
-func (k keptKeys) size() Size { return Size{Bytes: k.recent.Size()} }
-func (k keptKeys) discard()   {}
+func (k stoppedKeys) size() Size { return Size{Bytes: k.recent.Size()} }
+func (k stoppedKeys) discard()   {}
 
 // passTo clamps the times of the keys to now, because the domain clock may have been set back.
-func (k keptKeys) passTo(t *Task) bool {
+func (k stoppedKeys) passTo(t *Task) bool {
 	d, same := transformOf[*deduplicator](t)
 	if !same || !k.plan.Keys.Equal(&d.plan.Keys) {
 		return false

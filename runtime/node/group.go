@@ -68,8 +68,8 @@ func (d *decoded) add(set ack.Set, count int, arrived int64) {
 
 // charge counts a part of the payloads as held by a group; discharge does not any more. The payloads count with their
 // first part, and each part with what it swelled to if that is more.
-func (n *ingestor) charge(group *decoded, a *arrivals, first bool, swollen int) {
-	bytes := swollen
+func (n *ingestor) charge(group *decoded, a *arrivals, first bool, oversized int) {
+	bytes := oversized
 	if first {
 		bytes = max(bytes, a.size)
 		for _, list := range a.Headers {

@@ -182,10 +182,10 @@ func (n *ingestor) admitShared(ctx context.Context, a *arrivals) error {
 	rows, bytes := n.shared.size(), n.shared.bytes
 	n.decode(n.shared, a)
 	n.queued, n.bytes = n.queued+n.shared.size()-rows, n.bytes+n.shared.bytes-bytes
-	switch swollen := n.turns != nil && n.shared.decoder.Swelling().Bytes >= codec.PartBytes; {
-	case swollen && n.shared.size() == 0:
+	switch oversized := n.turns != nil && n.shared.decoder.Swelling().Bytes >= codec.PartBytes; {
+	case oversized && n.shared.size() == 0:
 		n.shared.decoder.Finish() // forgets what failed records had made
-	case swollen || n.shared.size() >= groupRows:
+	case oversized || n.shared.size() >= groupRows:
 		n.seal()
 	}
 	n.task.wakeUp()

@@ -13,7 +13,7 @@ import (
 func (n *ingestor) decode(group *decoded, a *arrivals) {
 	defer group.forgive()
 	swelling := group.decoder.Swelling()
-	from, before, size, swollen := a.next, group.decoder.Rows(), group.size(), swelling.Bytes
+	from, before, size, oversized := a.next, group.decoder.Rows(), group.size(), swelling.Bytes
 	records := len(a.Records)
 	if n.turns != nil {
 		n.decodePart(group, a)
@@ -32,11 +32,11 @@ func (n *ingestor) decode(group *decoded, a *arrivals) {
 		n.announce(a, records)
 	}
 	if n.track(group, a, from, rows); group.size() > size {
-		n.charge(group, a, from == 0, swelling.Bytes-swollen)
+		n.charge(group, a, from == 0, swelling.Bytes-oversized)
 	}
 }
 
-// decodePart decodes records until the group has swollen to its size, or the work has ended.
+// decodePart decodes records until the group has grown to its size, or the work has ended.
 func (n *ingestor) decodePart(group *decoded, a *arrivals) {
 	swelling := group.decoder.Swelling()
 	swelling.Work = a.work

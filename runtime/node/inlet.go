@@ -38,13 +38,13 @@ type Inlet struct {
 
 // NewInlet makes the inlet of a channel into a relay, whose rows have a shape.
 func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *relay.Relay, shape forward.Shape) *Inlet {
-	i := &Inlet{Task: newCarrier(env, c), port: port, into: into, shape: shape}
+	i := &Inlet{Task: newChannelTask(env, c), port: port, into: into, shape: shape}
 	i.life, i.end = context.WithCancel(context.Background())
 	queue := relay.New(into.Name, into.Schema, 1)
 	consumer := &relay.Consumer{Inbox: relay.NewInbox(queue.Capacity, i.Task.notify), Attached: true}
 	i.Task.work, i.Task.source, i.Task.inputs = i, i, []*input{{relay: queue, consumer: consumer}}
 	landing := forward.Landing{Shape: shape, Queue: consumer.Inbox, Tracker: env.Tracker}
-	if i.Task.viewing {
+	if i.Task.forSubscribers {
 		landing.Tracker = nil
 	}
 	// A batch that overtook the rows of the owner could be replaced by an older one of the same time.

@@ -32,7 +32,7 @@ func (t *Task) giveUpRows(acks ack.Set, rows int, err error) {
 
 // lose counts rows that no source delivers again. It is called on the goroutine of the task, or after its end.
 func (t *Task) lose(rows int, err error) {
-	if rows == 0 || t.viewing {
+	if rows == 0 || t.forSubscribers {
 		return
 	}
 	loss := metric.LossStopped

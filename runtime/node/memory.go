@@ -19,8 +19,8 @@ type accounts struct {
 	state *budget.Account
 	// scratch is what expressions and jaq programs hold while they run.
 	scratch *budget.Account
-	// swollen is what refuseSwollen has let in since the accounts were brought up to date.
-	swollen int64
+	// oversized is what refuseOversized has let in since the accounts were brought up to date.
+	oversized int64
 }
 
 // openAccounts opens the accounts that the node needs.
@@ -67,5 +67,5 @@ func (t *Task) accountRoutes() {
 		routes += b.buffer.Bytes()
 	}
 	t.accounts.routes.Set(routes)
-	t.accounts.swollen = 0
+	t.accounts.oversized = 0
 }

@@ -40,10 +40,10 @@ type asked struct {
 	at   time.Time // of the last question
 }
 
-// NewOutlet makes the outlet of a channel. See forward.Port.NewSender for hurried.
-func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, hurried func() bool) *Outlet {
+// NewOutlet makes the outlet of a channel. See forward.Port.NewSender for skipsWait.
+func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, skipsWait func() bool) *Outlet {
 	source := env.Relay(c.Relay)
-	o := &Outlet{Task: newCarrier(env, c), Sender: port.NewSender(c, env.Shape(c.Relay), hurried), probes: map[uint64]*asked{}}
+	o := &Outlet{Task: newChannelTask(env, c), Sender: port.NewSender(c, env.Shape(c.Relay), skipsWait), probes: map[uint64]*asked{}}
 	consumer := &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, o.Task.notify), Attached: c.Role != message.RoleWatched}
 	if consumer.Attached {
 		consumer.Lost = o.countLost
@@ -55,10 +55,10 @@ func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, hurried 
 	return o
 }
 
-// newCarrier makes the task of an inlet or an outlet. It goes by the name of its relay.
-func newCarrier(env *Environment, c forward.Channel) *Task {
+// newChannelTask makes the task of an inlet or an outlet. It goes by the name of its relay.
+func newChannelTask(env *Environment, c forward.Channel) *Task {
 	t := newTask(env, revision.Identity{Kind: revision.NodeKindRelay, Name: c.Relay})
-	t.viewing = c.Role == message.RoleWatched
+	t.forSubscribers = c.Role == message.RoleWatched
 	return t
 }
 
@@ -81,7 +81,7 @@ func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.A
 	}
 	rows := b.Rows
 	lost, err := o.Sender.Send(ctx, b, retained)
-	if o.Task.viewing {
+	if o.Task.forSubscribers {
 		return
 	}
 	if lost > 0 {

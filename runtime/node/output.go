@@ -64,7 +64,7 @@ func (o *output) run(ctx context.Context, r *rows) {
 		o.runHalves(ctx, r, err)
 		return
 	}
-	if o.order != nil && o.failSwollen(ctx, r, result.Columns) {
+	if o.order != nil && o.failOversized(ctx, r, result.Columns) {
 		return
 	}
 	o.failed.handle(ctx, r, &result)
@@ -103,7 +103,7 @@ func (o *output) addKeyed(ctx context.Context, chunk *batch.Batch, keyed *rows) 
 		}
 		return
 	}
-	if o.failSwollen(ctx, keyed, result.Columns) {
+	if o.failOversized(ctx, keyed, result.Columns) {
 		return
 	}
 	if len(result.Errors) > 0 {

@@ -52,8 +52,8 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	}
 	task.stateful, _ = b.work.transform.(stateful)
 	if task.stateful != nil {
-		task.meaning = meaningOf(planned)
-		task.keep(newCustody())
+		task.fingerprint = fingerprintOf(planned)
+		task.keep(newWriteAhead())
 	}
 	return task, b.err
 }
@@ -102,16 +102,17 @@ type sideRelays struct{}
 func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, state []arrow.Array) {
 	r := p.task.begin(b, state)
 	defer p.task.end()
-	if p.task.custody == nil {
+	if p.task.writeAhead == nil {
 		p.run(ctx, input, r)
 		return
 	}
-	p.task.guarded(ctx, func() {
+	p.task.changeState(ctx, func() {
 		if !p.task.isAsked(needsPositions) || r.acks.Unawaited(b.Rows) == b.Rows {
 			p.run(ctx, input, r)
 			return
 		}
-		if p.task.takeOver(r); r.count() > 0 {
+		p.task.takeOver(r)
+		if r.count() > 0 {
 			p.run(ctx, input, r)
 		}
 		for _, key := range b.Keys.Table {
@@ -179,16 +180,16 @@ func (p processorTimers) deadline() (int64, bool) {
 }
 
 func (p processorTimers) tick(ctx context.Context, now int64) (more bool) {
-	if p.task.custody == nil {
+	if p.task.writeAhead == nil {
 		return p.transform.tick(ctx, now)
 	}
-	p.task.guarded(ctx, func() { more = p.transform.tick(ctx, now) })
+	p.task.changeState(ctx, func() { more = p.transform.tick(ctx, now) })
 	return more
 }
 
 // locked runs a change of the transform that has no results.
 func (t *Task) locked(change func()) {
-	if c := t.custody; c != nil {
+	if c := t.writeAhead; c != nil {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 	}
@@ -200,8 +201,9 @@ func (p *processor) drop(keys []*branch.Key) { p.task.locked(func() { p.transfor
 
 func (p *processor) stop(err error) {
 	p.task.locked(func() {
-		if p.transform.stop(err); p.task.custody != nil {
-			p.task.custody.outbox.Abandon(func(b *batch.Batch) { p.task.giveUp(b, err) })
+		p.transform.stop(err)
+		if p.task.writeAhead != nil {
+			p.task.writeAhead.outbox.Abandon(func(b *batch.Batch) { p.task.giveUp(b, err) })
 		}
 	})
 }

@@ -62,7 +62,7 @@ func TestReingestorChoosesBranches(t *testing.T) {
 func TestReingestorEvicts(t *testing.T) {
 	d := reingesting(t, &revision.Flush{Interval: 1 << 60})
 	var gone []*branch.Key
-	d.task.outputs[2].evicted = func(evictions []branch.Eviction) {
+	d.env.Evicted = func(evictions []branch.Eviction) {
 		for _, eviction := range evictions {
 			gone = append(gone, eviction.Key)
 		}

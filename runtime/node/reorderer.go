@@ -13,7 +13,7 @@ import (
 )
 
 // reorderer gives every row the tuple that it is sorted by. The rows wait in the buffers of the
-// routes, which sort what they release. Those that it took over are stored as results of its custody.
+// routes, which sort what they release. Those that it took over are stored as results of its write-ahead state.
 type reorderer struct {
 	noHooks
 	noRows
@@ -37,7 +37,7 @@ func (restorers) VisitReorderer(*revision.Reorderer) restoredTransform { return 
 func (sideRelays) VisitReorderer(*revision.Reorderer) []uint32         { return nil }
 
 func (o *reorderer) savedPart() savedTransform { return noState{} }
-func (o *reorderer) takeState() keptTransform  { return noState{} }
+func (o *reorderer) takeState() stoppedState   { return noState{} }
 func (o *reorderer) holds() (int, int64)       { return 0, 0 }
 
 func (o *reorderer) sameAs(next transform) bool {

@@ -17,16 +17,16 @@ import (
 
 // stage takes the output of a route during a change of the transform.
 func (t *Task) stage(out *output, chunk *batch.Batch) {
-	if t.owing {
-		t.owed += t.custody.outbox.Store(out, chunk, t.custody.want())
+	if t.persisting {
+		t.persistBytes += t.writeAhead.outbox.Store(out, chunk, t.writeAhead.want())
 	} else {
-		t.custody.outbox.Stage(out, chunk)
+		t.writeAhead.outbox.Stage(out, chunk)
 	}
 }
 
 // release gives the routes what is durable or due again.
 func (t *Task) release(ctx context.Context) {
-	c := t.custody
+	c := t.writeAhead
 	if c == nil {
 		return
 	}
@@ -52,7 +52,7 @@ func (t *Task) release(ctx context.Context) {
 
 // attempt returns the rows of a result that are not taken yet, with new shares; nil when their route is gone.
 func (t *Task) attempt(r *outbox.Result) *batch.Batch {
-	c := t.custody
+	c := t.writeAhead
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, (*branch.Key).Evicted)
 	if stale && !t.reroute(r) {
@@ -65,7 +65,7 @@ func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 
 // untilAgain returns the time until results are published again.
 func (t *Task) untilAgain() (wait time.Duration, pending bool) {
-	c := t.custody
+	c := t.writeAhead
 	if c == nil || t.in(Frozen) {
 		return 0, false
 	}
@@ -113,7 +113,8 @@ func (o *output) Table(r *outbox.Result) nodestate.Named {
 // distinctOf returns the distinct ones of some small numbers, and the place of each number among them. No numbers
 // stand for count zeros.
 func distinctOf[N int32 | uint32](numbers []N, count int) (distinct []N, places []uint32) {
-	if places = make([]uint32, count); len(numbers) == 0 {
+	places = make([]uint32, count)
+	if len(numbers) == 0 {
 		return make([]N, min(count, 1)), places
 	}
 	seen := make([]uint32, slices.Max(numbers)+1) // places from 1

@@ -61,11 +61,11 @@ func (t *Task) failAll(r *rows, err error) {
 	r.acks.Resolve(err)
 }
 
-// maximumOwed bounds the results of a change whose rows had to be split. They are stored in one write with the state,
+// maximumPersisted bounds the results of a change whose rows had to be split. They are stored in one write with the state,
 // so no consumer can take a part before the next is made.
-const maximumOwed = 256 << 20
+const maximumPersisted = 256 << 20
 
-var errOwed = &failure.InvalidArgument{Operation: "batch", Reason: "its results are larger than the 256 MiB that are saved at once"}
+var errTooLargeToPersist = &failure.InvalidArgument{Operation: "batch", Reason: "its results are larger than the 256 MiB that are saved at once"}
 
 // postponed are rows of a route that wait for the end of a change, when their parts can be published one by one.
 type postponed struct {
@@ -81,15 +81,15 @@ func (o *output) runHalves(ctx context.Context, r *rows, err error) {
 		case !t.staging:
 			o.run(ctx, part)
 			o.makeRoom(ctx)
-		case !t.owing:
+		case !t.persisting:
 			t.postponed = append(t.postponed, postponed{o, part})
-		case t.owed < maximumOwed:
+		case t.persistBytes < maximumPersisted:
 			o.run(ctx, part)
 		default:
 			failed := make([]failedRow, part.frame.Rows)
 			for row := range failed {
 				failed[row] = failedRow{
-					row: int32(row), code: "evaluation", operation: program.OperationSet.String(), index: -1, cause: errOwed, share: part.acks.Remove(row),
+					row: int32(row), code: "evaluation", operation: program.OperationSet.String(), index: -1, cause: errTooLargeToPersist, share: part.acks.Remove(row),
 				}
 			}
 			o.failed.apply(ctx, part, failed, nil)

@@ -14,9 +14,9 @@ import (
 
 // State is what a stopped processor leaves to its successor. It has one owner at a time.
 type State struct {
-	transform keptTransform
-	custody   *custody
-	meaning   string
+	transform   stoppedState
+	writeAhead  *writeAhead
+	fingerprint string
 }
 
 // Size is what a state holds. Rows are lost if it is discarded.
@@ -25,8 +25,8 @@ type Size struct {
 	Bytes         int64
 }
 
-// keptTransform is the part of a State that belongs to one kind of processor.
-type keptTransform interface {
+// stoppedState is the part of a State that belongs to one kind of processor.
+type stoppedState interface {
 	// passTo lets a task that has not started continue from the state. It returns false, and changes
 	// nothing, when the state would mean something else to that task.
 	passTo(t *Task) bool
@@ -35,7 +35,7 @@ type keptTransform interface {
 	discard()
 }
 
-// noState is the state of a transform that has none beside its custody.
+// noState is the state of a transform that has none beside its write-ahead state.
 type noState struct{}
 
 func (noState) passTo(*Task) bool                                  { return true }
@@ -45,35 +45,35 @@ func (noState) Capture(bool) nodestate.Changes                     { return node
 func (noState) Saving(bool)                                        {}
 func (noState) Shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
 func (noState) Add(nodestate.Section)                              {}
-func (noState) finish(map[uint64]*branch.Key) keptTransform        { return noState{} }
+func (noState) finish(map[uint64]*branch.Key) stoppedState         { return noState{} }
 
 // TakeState returns the state of a stopped task; nil when its kind has none.
 func (t *Task) TakeState() *State {
-	if t.custody == nil {
+	if t.writeAhead == nil {
 		return nil
 	}
-	return &State{t.stateful.takeState(), t.custody, t.meaning}
+	return &State{t.stateful.takeState(), t.writeAhead, t.fingerprint}
 }
 
 // Size returns what the state holds, with the results that no consumer has taken.
 func (s *State) Size() Size {
 	size := s.transform.size()
-	s.custody.mu.Lock()
-	defer s.custody.mu.Unlock()
-	rows, bytes := s.custody.outbox.Unsent()
+	s.writeAhead.mu.Lock()
+	defer s.writeAhead.mu.Unlock()
+	rows, bytes := s.writeAhead.outbox.Unsent()
 	return Size{size.Windows, size.Rows + rows, size.Bytes + bytes}
 }
 
 // PassTo lets a task that has not started continue from the state. It returns what had to be purged, because it
 // would mean something else to that task.
 func (s *State) PassTo(t *Task) (purged Size) {
-	if t.custody == nil {
+	if t.writeAhead == nil {
 		return s.Purge() // the name is now that of another kind
 	}
-	t.keep(s.custody)
-	s.custody.mu.Lock()
-	defer s.custody.mu.Unlock()
-	s.custody.outbox.SkipWait()
+	t.keep(s.writeAhead)
+	s.writeAhead.mu.Lock()
+	defer s.writeAhead.mu.Unlock()
+	s.writeAhead.outbox.SkipWait()
 	if s.transform.passTo(t) {
 		return Size{}
 	}
@@ -82,7 +82,7 @@ func (s *State) PassTo(t *Task) (purged Size) {
 
 // Follow purges the retained rows of a node that does not run if its plan means something else now, and returns them.
 func (s *State) Follow(planned *revision.Node) (purged Size) {
-	if s.meaning == meaningOf(planned) || s.transform.size().Rows == 0 {
+	if s.fingerprint == fingerprintOf(planned) || s.transform.size().Rows == 0 {
 		return Size{}
 	}
 	return s.Purge()
@@ -99,30 +99,30 @@ func (s *State) Purge() Size {
 // Discard ends the state and tells what it held. Results on their way are told if they fail, from any goroutine.
 func (s *State) Discard(lost func(Size)) {
 	size := s.Purge()
-	s.custody.mu.Lock()
-	size.Rows += s.custody.outbox.Discard(func(rows int) { lost(Size{Rows: rows}) })
-	s.custody.mu.Unlock()
+	s.writeAhead.mu.Lock()
+	size.Rows += s.writeAhead.outbox.Discard(func(rows int) { lost(Size{Rows: rows}) })
+	s.writeAhead.mu.Unlock()
 	lost(size)
 }
 
 // Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
 func (t *Task) Saved() nodestate.Part {
-	if t.custody == nil {
+	if t.writeAhead == nil {
 		return nil
 	}
-	return savedPart{t.custody, t.stateful.savedPart()}
+	return savedPart{t.writeAhead, t.stateful.savedPart()}
 }
 
 // SavesAfterStop reports whether sources may still wait for a write of the state when the task has stopped. Its
 // checkpointer then goes on to the successor.
-func (t *Task) SavesAfterStop() bool { return t.custody != nil && t.needs == 0 }
+func (t *Task) SavesAfterStop() bool { return t.writeAhead != nil && t.needs == 0 }
 
 // Restoring collects the saved state of one processor.
 type Restoring struct {
-	transform restoredTransform
-	custody   *custody
-	results   *outbox.Restoring
-	meaning   string
+	transform   restoredTransform
+	writeAhead  *writeAhead
+	results     *outbox.Restoring
+	fingerprint string
 }
 
 // restoredTransform collects the part that belongs to one kind of processor.
@@ -130,7 +130,7 @@ type restoredTransform interface {
 	// Shape returns the columns of the entries, and those of the named tables.
 	Shape() (nodestate.Shape, map[string]*arrow.Schema)
 	Add(from nodestate.Section)
-	finish(live map[uint64]*branch.Key) keptTransform
+	finish(live map[uint64]*branch.Key) stoppedState
 }
 
 // NewRestoring begins a restore. It returns nil for a node that saves nothing.
@@ -143,15 +143,15 @@ func NewRestoring(in *revision.ExecutionRevision, planned *revision.Node) *Resto
 	if transform == nil {
 		return nil
 	}
-	return newRestoring(transform, meaningOf(planned))
+	return newRestoring(transform, fingerprintOf(planned))
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
 func NewSalvaging() *Restoring { return newRestoring(noState{}, "") }
 
-func newRestoring(transform restoredTransform, meaning string) *Restoring {
-	c := newCustody()
-	return &Restoring{transform, c, c.outbox.Restore(), meaning}
+func newRestoring(transform restoredTransform, fingerprint string) *Restoring {
+	c := newWriteAhead()
+	return &Restoring{transform, c, c.outbox.Restore(), fingerprint}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -174,7 +174,7 @@ func (r *Restoring) Add(from nodestate.Section) error {
 	r.transform.Add(from)
 	for _, table := range from.Named {
 		if dedup.PositionsShape(table.Name) != nil {
-			r.custody.seen.Restore(table)
+			r.writeAhead.seen.Restore(table)
 		}
 		r.results.Add(table)
 	}
@@ -184,11 +184,11 @@ func (r *Restoring) Add(from nodestate.Section) error {
 // State returns what was restored; live holds the living branches by incarnation.
 func (r *Restoring) State(live map[uint64]*branch.Key) *State {
 	r.results.Finish()
-	return &State{r.transform.finish(live), r.custody, r.meaning}
+	return &State{r.transform.finish(live), r.writeAhead, r.fingerprint}
 }
 
-// meaningOf returns the name that the control plane gives to the state of a node.
-func meaningOf(planned *revision.Node) string {
+// fingerprintOf returns the name that the control plane gives to the state of a node.
+func fingerprintOf(planned *revision.Node) string {
 	if planned.State == nil {
 		return ""
 	}

@@ -52,22 +52,22 @@ type Task struct {
 	messageErrors, generalErrors atomic.Uint64
 
 	// key and branches are those of a branched processor.
-	key      *revision.Schema
-	branches *branch.Registry
-	meaning  string // of the saved state
-	// custody is nil unless the operation is stateful. During a change of the transform, staging keeps the output of the
-	// routes back, owing lets it be stored, and taking tells that the rows in process were taken over.
-	custody                *custody
-	staging, owing, taking bool
-	owed                   int64 // bytes of the results of that change
-	postponed              []postponed
+	key         *revision.Schema
+	branches    *branch.Registry
+	fingerprint string // of the saved state
+	// writeAhead is nil unless the operation is stateful. During a change of the transform, staging keeps the output of the
+	// routes back, persisting lets it be stored, and taking tells that the rows in process were taken over.
+	writeAhead                  *writeAhead
+	staging, persisting, taking bool
+	persistBytes                int64 // bytes of the results of that change
+	postponed                   []postponed
 
 	// progress is that of the source of an ingestor; nil elsewhere.
 	progress *watermark.Source
 	// listens tells that other cluster nodes run the same ingestor.
 	listens bool
-	// viewing tells that the task carries rows to subscriptions, whose loss is not that of records.
-	viewing bool
+	// forSubscribers tells that the task carries rows to subscriptions, whose loss is not that of records.
+	forSubscribers bool
 	// needs are those of the task, and asked those of the tasks downstream. See Link.
 	needs    Needs
 	followed []Source
@@ -452,7 +452,7 @@ func (t *Task) sleep() time.Duration {
 
 // measure publishes the count of collected and buffered rows for drains and metrics.
 func (t *Task) measure() {
-	pending, stored, bytes := t.custody.measure()
+	pending, stored, bytes := t.writeAhead.measure()
 	if t.stateful != nil {
 		rows, state := t.stateful.holds()
 		t.retained.Store(int64(stored + rows))
@@ -472,7 +472,7 @@ func (t *Task) internal(err error, count int) {
 		t.lose(count, err)
 		return
 	}
-	if t.staging && t.owing {
+	if t.staging && t.persisting {
 		t.lose(count, err) // no source brings them again
 	}
 	t.general(report.InternalError, err, count)

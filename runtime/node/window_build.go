@@ -20,7 +20,7 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	}
 	w := &windowProcessor{
 		task: b.task, plan: plan, arguments: b.values(&plan.Arguments, b.inputSide(), program.OperationWindow),
-		meaning: windowMeaning(b.planned, plan), windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64,
+		fingerprint: windowFingerprint(b.planned, plan), windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64,
 	}
 	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
 	if plan.Width.Duration > 0 {
@@ -32,9 +32,9 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	return w
 }
 
-// windowMeaning names the retained rows as their saved form does, so that a change keeps what a restart would keep.
-func windowMeaning(planned *revision.Node, plan *revision.WindowProcessor) string {
-	return cmp.Or(meaningOf(planned), string(plan.StateFingerprint))
+// windowFingerprint names the retained rows as their saved form does, so that a change keeps what a restart would keep.
+func windowFingerprint(planned *revision.Node, plan *revision.WindowProcessor) string {
+	return cmp.Or(fingerprintOf(planned), string(plan.StateFingerprint))
 }
 
 // aggregateSchema is the shape of the AGGREGATE source.
@@ -56,22 +56,22 @@ func (w *windowProcessor) sameAs(next transform) bool {
 
 func (w *windowProcessor) adopt(next transform) { w.keySchema = next.(*windowProcessor).keySchema }
 
-// keptWindows is the state of a window processor that does not run.
-type keptWindows struct {
-	meaning string
-	windows *window.Set
+// stoppedWindows is the state of a window processor that does not run.
+type stoppedWindows struct {
+	fingerprint string
+	windows     *window.Set
 }
 
-func (k keptWindows) discard() { k.windows.Discard() }
+func (k stoppedWindows) discard() { k.windows.Discard() }
 
-func (k keptWindows) size() Size {
+func (k stoppedWindows) size() Size {
 	rows, bytes := k.windows.Size()
 	return Size{k.windows.Open(), rows, bytes}
 }
 
-func (k keptWindows) passTo(t *Task) bool {
+func (k stoppedWindows) passTo(t *Task) bool {
 	w, same := transformOf[*windowProcessor](t)
-	if !same || k.meaning != w.meaning {
+	if !same || k.fingerprint != w.fingerprint {
 		return false
 	}
 	w.windows.TakeOver(k.windows, t.clock.Now())
@@ -81,13 +81,13 @@ func (k keptWindows) passTo(t *Task) bool {
 
 type restoredWindows struct {
 	*window.Restoring
-	meaning string
+	fingerprint string
 }
 
 func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restoredTransform {
-	return restoredWindows{window.NewRestoring(plan), windowMeaning(r.planned, plan)}
+	return restoredWindows{window.NewRestoring(plan), windowFingerprint(r.planned, plan)}
 }
 
-func (r restoredWindows) finish(live map[uint64]*branch.Key) keptTransform {
-	return keptWindows{r.meaning, r.Finish(live)}
+func (r restoredWindows) finish(live map[uint64]*branch.Key) stoppedState {
+	return stoppedWindows{r.fingerprint, r.Finish(live)}
 }

@@ -18,9 +18,9 @@ type runningTime struct {
 	stalled []int64
 	// slow tells that the last reading met a stall.
 	slow bool
-	// owed are stalls on other cluster nodes that were told after their time had counted. The total stands still for
+	// deferred are stalls on other cluster nodes that were told after their time had counted. The total stands still for
 	// them, but for no longer than most.
-	owed, most int64
+	deferred, most int64
 }
 
 // readClock brings the running time up to the domain time now. Stalls that overlap count twice, which only delays.
@@ -30,15 +30,15 @@ func (w *windowProcessor) readClock(now int64, from *upstream) {
 		passed := now - r.at
 		for i, source := range r.from.sources {
 			stalled := source.Stalled()
-			if _, remote := source.(*watermark.Mirror); remote {
-				r.owed += stalled - r.stalled[i]
+			if _, remote := source.(*watermark.Remote); remote {
+				r.deferred += stalled - r.stalled[i]
 			} else {
 				passed -= stalled - r.stalled[i]
 			}
 			r.stalled[i] = stalled
 		}
-		paid := min(r.owed, max(0, passed))
-		passed, r.owed = passed-paid, min(r.owed-paid, r.most)
+		paid := min(r.deferred, max(0, passed))
+		passed, r.deferred = passed-paid, min(r.deferred-paid, r.most)
 		w.windows.Running, r.slow = clock.Add(w.windows.Running, max(0, passed)), passed < now-r.at
 	}
 	if r.from != from {
@@ -80,11 +80,11 @@ func (t *Task) domainTime(span time.Duration) int64 {
 	return int64(span)
 }
 
-// MirrorInterval is the wall time between two questions for the progress of a source on another cluster node.
-const MirrorInterval = 250 * time.Millisecond
+// RemoteInterval is the wall time between two questions for the progress of a source on another cluster node.
+const RemoteInterval = 250 * time.Millisecond
 
 func (w *windowProcessor) start() {
-	w.running.most = w.task.domainTime(4 * MirrorInterval)
+	w.running.most = w.task.domainTime(4 * RemoteInterval)
 	w.readClock(w.task.clock.Now(), w.task.upstream.Load())
 }
 
@@ -187,7 +187,7 @@ func (w *windowProcessor) wantsProbe(now int64) bool {
 // accept takes over what a barrier has shown.
 func (w *windowProcessor) accept(p probe) {
 	if w.plan.Alignment == nil {
-		w.windows.Closed = max(w.windows.Closed, min(p.running, w.windows.Running-w.running.owed))
+		w.windows.Closed = max(w.windows.Closed, min(p.running, w.windows.Running-w.running.deferred))
 		return
 	}
 	mark, next := w.listeners.Join(p.Listeners)

@@ -10,5 +10,5 @@
 // The connector says what it reads, and the ingestor which times the rows had. The package knows no graph: a barrier
 // of package node carries the answers behind the rows that were read before.
 //
-// In a cluster a Mirror stands for a source on another node, and Listeners joins the sources of one endpoint.
+// In a cluster a Remote stands for a source on another node, and Listeners joins the sources of one endpoint.
 package watermark

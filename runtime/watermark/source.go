@@ -41,7 +41,7 @@ const (
 // nil Source.
 type Source struct {
 	clock clock.Clock
-	// run tells mirrors the source from its predecessors.
+	// run lets a Remote tell the source from its predecessors.
 	run uint64
 	// dated tells that rows bring their own times. Otherwise they have that of their arrival.
 	dated  bool

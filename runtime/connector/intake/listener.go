@@ -15,7 +15,7 @@ const idleGrace = 500 * time.Millisecond
 // bound returns a listener that holds a bounded number of connections.
 func (s *Server) bound(listener net.Listener, name string) net.Listener {
 	return connlimit.Listen(listener, connlimit.Config{
-		Name: name, Metrics: s.options.Metrics, Places: connlimit.NewPlaces(s.options.Connections),
+		Name: name, Metrics: s.options.Metrics, Slots: connlimit.NewSlots(s.options.Connections),
 		Grace: idleGrace, WriteTimeout: s.options.BodyTimeout,
 	})
 }
@@ -25,7 +25,7 @@ func (s *Server) follow(conn net.Conn, state http.ConnState) {
 	if secure, is := conn.(*tls.Conn); is {
 		conn = secure.NetConn()
 	}
-	switch place := conn.(*connlimit.Conn).Place; state {
+	switch place := conn.(*connlimit.Conn).Slot; state {
 	case http.StateActive:
 		place.Busy()
 	case http.StateIdle:

@@ -16,20 +16,20 @@ import (
 	"nervix/runtime/store/nodestate"
 )
 
-// meaningOf returns the fingerprint that the control plane gives to a state.
-func meaningOf(m *revision.StateMeaning) nodestate.Meaning {
+// fingerprintOf returns the fingerprint that the control plane gives to a state.
+func fingerprintOf(m *revision.StateMeaning) nodestate.Fingerprint {
 	if m == nil {
-		return nodestate.Meaning{}
+		return nodestate.Fingerprint{}
 	}
-	return nodestate.Meaning{Text: m.Text, Released: m.Released}
+	return nodestate.Fingerprint{Text: m.Text, Released: m.Released}
 }
 
 // load applies the state on disk and reports whether all of it was. Damaged state is reported and purged, place by place.
-func (h *Holdings) load(place nodestate.Place, meaning nodestate.Meaning, shape nodestate.Shape, apply func(nodestate.Section) error) bool {
+func (h *Holdings) load(place nodestate.Place, fingerprint nodestate.Fingerprint, shape nodestate.Shape, apply func(nodestate.Section) error) bool {
 	if h.config.Store == nil {
 		return false
 	}
-	found, err := h.config.Store.Load(place, meaning, shape, apply)
+	found, err := h.config.Store.Load(place, fingerprint, shape, apply)
 	h.dropUnreadable(place, err)
 	return found
 }
@@ -81,7 +81,7 @@ func (h *Holdings) StartSaving(desired *revision.ExecutionRevision, runs Runs) {
 	atOnce, cancel := context.WithCancel(context.Background())
 	cancel()
 	for place, checkpointer := range h.checkpointers {
-		if partAt(place) != checkpointer.Part || !places[place].meaning.Equal(checkpointer.Meaning) {
+		if partAt(place) != checkpointer.Part || !places[place].fingerprint.Equal(checkpointer.Fingerprint) {
 			h.StopSavingAt(atOnce, place)
 		}
 	}
@@ -97,7 +97,7 @@ func (h *Holdings) StartSaving(desired *revision.ExecutionRevision, runs Runs) {
 		writes := desired.Mode == revision.BuildModeRunning || place.Kind == kindSummaries
 		if part := partAt(place); writes && part != nil && h.checkpointers[place] == nil {
 			h.checkpointers[place] = h.config.Store.Keep(nodestate.Config{
-				Place: place, Meaning: places[place].meaning, Part: part, Interval: h.config.SaveInterval,
+				Place: place, Fingerprint: places[place].fingerprint, Part: part, Interval: h.config.SaveInterval,
 				Saved: h.observer(place), First: h.savesBranches(places[place].branch),
 			})
 		}

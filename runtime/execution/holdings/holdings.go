@@ -94,15 +94,15 @@ func (h *Holdings) discard(place nodestate.Place) {
 
 // planned is what a revision wants at a place.
 type planned struct {
-	onDisk  bool
-	meaning nodestate.Meaning
+	onDisk      bool
+	fingerprint nodestate.Fingerprint
 	// branch names the branches whose incarnations the state refers to; empty for none.
 	branch string
 }
 
 // plan lists the places of a revision.
 func (h *Holdings) plan(desired *revision.ExecutionRevision, runs Runs) map[nodestate.Place]planned {
-	places := map[nodestate.Place]planned{h.summariesPlace(): {onDisk: true, meaning: summariesMeaning}}
+	places := map[nodestate.Place]planned{h.summariesPlace(): {onDisk: true, fingerprint: summariesFingerprint}}
 	branchOf := func(contract revision.BranchContract) string {
 		if !contract.Branched {
 			return ""
@@ -112,14 +112,14 @@ func (h *Holdings) plan(desired *revision.ExecutionRevision, runs Runs) map[node
 	for i := range desired.Nodes {
 		step := &desired.Nodes[i]
 		onDisk := (runs(step.Identity) || h.hasOwned(step)) && hasState(desired, step)
-		places[PlaceOf(h.config.Domain, step.Identity)] = planned{onDisk, meaningOf(step.State), branchOf(step.Branch)}
+		places[PlaceOf(h.config.Domain, step.Identity)] = planned{onDisk, fingerprintOf(step.State), branchOf(step.Branch)}
 	}
 	for i := range desired.Relays {
 		plan, place := &desired.Relays[i], h.place(kindRelay, desired.Relays[i].Name)
-		places[place] = planned{h.entries[place] != nil, relayMeaning(desired, plan), branchOf(plan.Branch)}
+		places[place] = planned{h.entries[place] != nil, relayFingerprint(desired, plan), branchOf(plan.Branch)}
 	}
 	for _, plan := range desired.Branches {
-		places[h.place(kindBranch, plan.Name)] = planned{onDisk: true, meaning: meaningOf(plan.State)}
+		places[h.place(kindBranch, plan.Name)] = planned{onDisk: true, fingerprint: fingerprintOf(plan.State)}
 	}
 	for _, plan := range desired.HashMaps {
 		places[h.place(kindTable, plan.Name)] = planned{}

@@ -30,7 +30,7 @@ func (h *Holdings) Branches(plan *revision.Branch, schema *revision.Schema) *bra
 	}
 	held, exists := h.entries[place].(branches)
 	if !exists {
-		if made := renew(); h.load(place, meaningOf(plan.State), made.Shape(), made.Restore) {
+		if made := renew(); h.load(place, fingerprintOf(plan.State), made.Shape(), made.Restore) {
 			return made
 		}
 		return renew()
@@ -74,11 +74,11 @@ func generationOf(desired *revision.ExecutionRevision, name string) generation {
 // stored returns the form on disk. No start version reaches 2^40.
 func (g generation) stored() uint64 { return g.start + g.failovers<<40 }
 
-// relayMeaning binds the rows of a relay to their generation.
-func relayMeaning(desired *revision.ExecutionRevision, plan *revision.Relay) nodestate.Meaning {
-	meaning := meaningOf(plan.State)
-	meaning.Run = new(generationOf(desired, plan.Name).stored())
-	return meaning
+// relayFingerprint binds the rows of a relay to their generation.
+func relayFingerprint(desired *revision.ExecutionRevision, plan *revision.Relay) nodestate.Fingerprint {
+	fingerprint := fingerprintOf(plan.State)
+	fingerprint.Run = new(generationOf(desired, plan.Name).stored())
+	return fingerprint
 }
 
 // materialized are the rows of a relay, of one generation.
@@ -126,7 +126,7 @@ func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed boo
 		made.saved.Restore(live, section)
 		return nil
 	}
-	if h.load(place, relayMeaning(desired, plan), made.saved.Shape(), restore) {
+	if h.load(place, relayFingerprint(desired, plan), made.saved.Shape(), restore) {
 		return made.state
 	}
 	return renew().state

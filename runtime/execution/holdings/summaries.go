@@ -200,9 +200,9 @@ func (of series) stored() checkpoint.Series {
 	return checkpoint.Series{Kind: of.node.Kind.String(), Name: of.node.Name, Relay: of.relay, Sent: of.sent}
 }
 
-// summariesMeaning stands for the meaning of stored summaries; what they look like is known to the
+// summariesFingerprint stands for the fingerprint of stored summaries; what they look like is known to the
 // store.
-var summariesMeaning = nodestate.Meaning{Text: "summaries 1"}
+var summariesFingerprint = nodestate.Fingerprint{Text: "summaries 1"}
 
 // summariesShape has one column, of encoded series. A later row of a series replaces an earlier one.
 var summariesShape = nodestate.Shape{Rows: arrow.NewSchema([]arrow.Field{{Name: "series", Type: arrow.ListOfNonNullable(arrow.PrimitiveTypes.Uint8)}}, nil)}
@@ -228,7 +228,7 @@ func (h *Holdings) Summaries() *Summaries {
 	place := h.summariesPlace()
 	if h.entries[place] == nil {
 		made := newSummaries()
-		if !h.load(place, summariesMeaning, summariesShape, h.restoreSummaries(made)) {
+		if !h.load(place, summariesFingerprint, summariesShape, h.restoreSummaries(made)) {
 			made = newSummaries()
 		}
 		h.entries[place] = made

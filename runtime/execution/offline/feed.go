@@ -226,7 +226,8 @@ func (c *cursor) misdated(ctx context.Context, at int64, index, row int) bool {
 		if next >= floor && clock.Sub(at, next) > lead {
 			back, nearest = back+1, max(nearest, next)
 		}
-		if seen++; seen == lookAhead {
+		seen++
+		if seen == lookAhead {
 			break
 		}
 	}
@@ -283,7 +284,8 @@ func (c *cursor) feed(ctx context.Context, until int64) {
 		r.clock.Advance(p.arrivals[end-1]) // no deadline is met before these rows are in
 	}
 	c.ingestor.Feed(ctx, p.Records, c.row, p.arrivals[c.row:end:end])
-	if c.row = end; end == len(p.arrivals) {
+	c.row = end
+	if end == len(p.arrivals) {
 		c.parts[0] = nil
 		c.parts, c.row = c.parts[1:], 0
 	}

@@ -24,20 +24,20 @@ func TestOrigins(t *testing.T) {
 }
 
 func TestTheLargestHolderLosesItsIdlestPlace(t *testing.T) {
-	places := NewPlaces(4)
+	slots := NewSlots(4)
 	var lost []string
-	seize := func(ip, name string) *Place { return places.Seize(origin(ip), func() { lost = append(lost, name) }) }
-	all := []*Place{seize("127.0.0.2", "alone"), seize("127.0.0.1", "busy")}
+	seize := func(ip, name string) *Slot { return slots.Seize(origin(ip), func() { lost = append(lost, name) }) }
+	all := []*Slot{seize("127.0.0.2", "alone"), seize("127.0.0.1", "busy")}
 	all[1].Busy()
 	for _, name := range []string{"a", "b", "c", "d"} {
 		all = append(all, seize("127.0.0.1", name))
 	}
 	require.Equal(t, []string{"a", "b"}, lost)
-	for _, place := range all {
-		place.Leave()
+	for _, slot := range all {
+		slot.Leave()
 	}
-	require.Zero(t, places.Len())
-	require.Empty(t, places.origins)
+	require.Zero(t, slots.Len())
+	require.Empty(t, slots.origins)
 }
 
 func TestWritesEndWhenThePeerDoesNotRead(t *testing.T) {

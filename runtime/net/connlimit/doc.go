@@ -1,7 +1,7 @@
 // Package connlimit bounds what clients hold before anything is known about them: connections and streams.
 //
-// It owns the choice of who makes room when all places are taken, and the end of connections whose
-// peer does not read. It knows no protocol; the servers tell it which places are busy.
+// It owns the choice of who makes room when all slots are taken, and the end of connections whose
+// peer does not read. It knows no protocol; the servers tell it which slots are busy.
 //
-// Main types: Places, Place, Listener, Conn.
+// Main types: Slots, Slot, Listener, Conn.
 package connlimit

@@ -15,8 +15,8 @@ type Config struct {
 	// Name is the metric label of the listener.
 	Name    string
 	Metrics *metric.Families
-	// Places hold the connections.
-	Places *Places
+	// Slots hold the connections.
+	Slots *Slots
 	// Grace is how long a connection may be idle before a new one can displace it. It lets a client that
 	// has just connected speak.
 	Grace time.Duration
@@ -24,7 +24,7 @@ type Config struct {
 	WriteTimeout time.Duration
 }
 
-// Listener gives each connection a place. A new connection waits while none can be displaced.
+// Listener gives each connection a slot. A new connection waits while none can be displaced.
 type Listener struct {
 	net.Listener
 	config Config
@@ -47,12 +47,12 @@ func (l *Listener) Accept() (net.Conn, error) {
 	conn.extend()
 	for {
 		var wait time.Duration
-		if conn.Place, wait = l.config.Places.try(Origin(inner.RemoteAddr()), conn.Displace, l.config.Grace); conn.Place != nil {
+		if conn.Slot, wait = l.config.Slots.try(Origin(inner.RemoteAddr()), conn.Displace, l.config.Grace); conn.Slot != nil {
 			return conn, nil
 		}
 		select {
 		case <-time.After(wait):
-		case <-l.config.Places.freed:
+		case <-l.config.Slots.freed:
 		case <-l.closed:
 			_ = inner.Close() // it was never served
 			return nil, net.ErrClosed
@@ -66,10 +66,10 @@ func (l *Listener) Close() error {
 	return l.Listener.Close()
 }
 
-// Conn is a connection with its place. It keeps its write deadline itself.
+// Conn is a connection with its slot. It keeps its write deadline itself.
 type Conn struct {
 	net.Conn
-	Place  *Place
+	Slot   *Slot
 	config *Config
 }
 
@@ -106,7 +106,7 @@ func (c *Conn) CloseWrite() error {
 	return nil
 }
 
-// Displace ends a connection that has lost its place.
+// Displace ends a connection that has lost its slot.
 func (c *Conn) Displace() { c.Cut(metric.CauseDisplaced) }
 
 // Cut ends the connection and counts the cause. Its server notices that and calls Close.
@@ -118,6 +118,6 @@ func (c *Conn) Cut(cause string) {
 
 // Close implements net.Conn.
 func (c *Conn) Close() error {
-	defer c.Place.Leave()
+	defer c.Slot.Leave()
 	return c.Conn.Close()
 }

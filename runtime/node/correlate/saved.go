@@ -17,10 +17,10 @@ import (
 // saved is what a set knows of its saved form: the rows of each side, and the serials of those that
 // have ended since they were saved.
 type saved struct {
-	kept   bool
-	serial int64 // later rows are not saved
-	fresh  []*Waiting
-	ended  []int64
+	checkpointed bool
+	serial       int64 // later rows are not saved
+	fresh        []*Waiting
+	ended        []int64
 }
 
 const endedTable = "ended"
@@ -42,7 +42,7 @@ func (*Set) Saving(bool) {}
 // Capture returns what changed since the previous call, or everything.
 func (s *Set) Capture(whole bool) nodestate.Changes {
 	last := s.saved
-	s.saved = saved{kept: true, serial: s.serial}
+	s.saved = saved{checkpointed: true, serial: s.serial}
 	if whole {
 		last = saved{}
 		for _, sides := range s.branches {

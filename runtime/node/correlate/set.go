@@ -59,7 +59,7 @@ func (s *Set) Wait(w *Waiting, r Arrivals, selected []int32, pin bool) {
 		w.Key.Pin()
 		w.pinned, s.pins = true, s.pins+1
 	}
-	if s.saved.kept && !w.unsaved {
+	if s.saved.checkpointed && !w.unsaved {
 		w.unsaved, s.saved.fresh = true, append(s.saved.fresh, w)
 	}
 	s.arm(w)

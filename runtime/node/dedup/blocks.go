@@ -48,7 +48,8 @@ func (b *blocks[T]) open(number uint64, size int) uint64 {
 		b.first = block
 	}
 	fresh := b.spare
-	if b.spare = nil; len(fresh) < size {
+	b.spare = nil
+	if len(fresh) < size {
 		fresh = make([]T, max(size, 1<<b.bits))
 	}
 	b.list = append(b.list, fresh)

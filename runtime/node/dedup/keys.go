@@ -201,7 +201,8 @@ func (k *Keys) follow(number uint64, share ack.Share) bool {
 
 // release forgets a reservation once all of its rows have settled.
 func (k *Keys) release(r *Reservation) {
-	if r.open--; r.open == 0 {
+	r.open--
+	if r.open == 0 {
 		k.reserved = slices.DeleteFunc(k.reserved, func(other *Reservation) bool { return other == r })
 	}
 }

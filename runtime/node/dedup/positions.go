@@ -73,7 +73,8 @@ func (p *Positions) Add(at ack.Position) bool {
 		id, bit = wordID{at.Offset, at.Item >> 6}, at.Item&63
 	}
 	if t.word == nil || t.id != id {
-		if t.word, t.id = t.words[id], id; t.word == nil {
+		t.word, t.id = t.words[id], id
+		if t.word == nil {
 			t.word = new(uint64)
 			t.words[id] = t.word
 		}
@@ -131,7 +132,8 @@ func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 			records = t.appendRows(records)
 		}
 		changes.Live += 1 + len(t.words)
-		if t.changed = false; len(t.words) == 0 {
+		t.changed = false
+		if len(t.words) == 0 {
 			delete(p.tracks, id)
 		}
 	}
@@ -141,7 +143,8 @@ func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
 
 func (t *track) appendRows(cells []int64) []int64 {
 	add := func(id wordID, bits uint64) {
-		if cells = append(cells, int64(t.log), int64(t.path), t.floor, id.index, int64(bits)); t.items {
+		cells = append(cells, int64(t.log), int64(t.path), t.floor, id.index, int64(bits))
+		if t.items {
 			cells = append(cells, int64(id.items))
 		}
 	}
@@ -165,7 +168,8 @@ func (p *Positions) Restore(from nodestate.Named) {
 		if t.items {
 			id.items = uint64(from.Integers(5)[row])
 		}
-		if t.floor = floors[row]; bits[row] == 0 {
+		t.floor = floors[row]
+		if bits[row] == 0 {
 			clear(t.words)
 		} else {
 			t.words[id] = new(uint64(bits[row]))

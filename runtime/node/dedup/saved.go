@@ -17,8 +17,8 @@ import (
 // savedRecent is what recent keys know of their saved form: the keys of rows that nobody may deliver
 // again, with the times at which they were first seen.
 type savedRecent struct {
-	kept bool   // a checkpointer saves the keys
-	next uint64 // entries from this number on are not saved yet
+	checkpointed bool   // a checkpointer saves the keys
+	next         uint64 // entries from this number on are not saved yet
 	// confirmed are entries below next whose rows have succeeded since, and the shares that wait until
 	// they are saved.
 	confirmed []uint64
@@ -48,7 +48,7 @@ func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (ta
 		return false, followers
 	}
 	k.entry(number).open = false
-	if !k.saved.kept {
+	if !k.saved.checkpointed {
 		return false, followers
 	}
 	if number < k.saved.next {
@@ -63,7 +63,7 @@ func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (ta
 // does. Otherwise a source whose save failed would be acknowledged for simply trying again.
 func (k *Keys) awaitSave(number uint64, share ack.Share) bool {
 	durable := number < k.saved.next && len(k.saved.confirmed) == 0 && !k.saved.unwritten
-	if durable || !k.saved.kept || k.entry(number).open {
+	if durable || !k.saved.checkpointed || k.entry(number).open {
 		return false
 	}
 	k.saved.waiting = append(k.saved.waiting, share)
@@ -81,7 +81,7 @@ var savedKeys = arrow.NewSchema([]arrow.Field{
 func (k *Keys) Saving(on bool) {
 	k.mu.Lock()
 	waiting := k.saved.waiting
-	k.saved = savedRecent{kept: on}
+	k.saved = savedRecent{checkpointed: on}
 	k.mu.Unlock()
 	for _, share := range waiting {
 		share.Resolve(nil)
@@ -120,7 +120,7 @@ func (k *Keys) Capture(whole bool) nodestate.Changes {
 			}
 		}
 	}
-	k.saved = savedRecent{kept: true, next: k.next, unwritten: len(keys.seen) > 0}
+	k.saved = savedRecent{checkpointed: true, next: k.next, unwritten: len(keys.seen) > 0}
 	return changes
 }
 
@@ -136,7 +136,8 @@ func (c *capturedKeys) add(from *Keys, entry *recentEntry) {
 	if entry.removed || entry.open {
 		return
 	}
-	if c.over = c.over || len(c.text)+int(entry.length) > math.MaxInt32; c.over {
+	c.over = c.over || len(c.text)+int(entry.length) > math.MaxInt32
+	if c.over {
 		return
 	}
 	c.seen = append(c.seen, entry.seen)

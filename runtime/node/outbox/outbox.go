@@ -166,7 +166,8 @@ func (o *Outbox) collect() {
 	o.settledMu.Unlock()
 	for _, r := range settled {
 		attempt := r.attempt
-		if r.attempt = nil; !attempt.Failed() {
+		r.attempt = nil
+		if !attempt.Failed() {
 			o.Remove(r)
 			o.backoff = 0
 			continue
@@ -177,7 +178,8 @@ func (o *Outbox) collect() {
 				left = append(left, batch.RowAt(r.Left, i))
 			}
 		}
-		if r.Left = left; len(o.again) == 0 {
+		r.Left = left
+		if len(o.again) == 0 {
 			o.backoff = min(max(2*o.backoff, firstBackoff), mostBackoff)
 			o.due = time.Now().Add(o.backoff)
 		}
@@ -199,7 +201,8 @@ func (o *Outbox) Next(durable uint64, mayRepeat bool) (next Staged, found bool) 
 		o.round = o.round[1:]
 	case len(o.staged) > 0 && o.staged[0].write <= durable:
 		next = o.staged[0]
-		if o.staged[0], o.stagedRows = (Staged{}), o.stagedRows-next.Rows.Rows; len(o.staged) == 1 {
+		o.staged[0], o.stagedRows = (Staged{}), o.stagedRows-next.Rows.Rows
+		if len(o.staged) == 1 {
 			o.staged = o.staged[:0] // the usual case keeps its memory
 		} else {
 			o.staged = o.staged[1:]

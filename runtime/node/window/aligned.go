@@ -25,7 +25,8 @@ func (g grid) last(at int64) int64 {
 	if past < 0 {
 		past += g.step
 	}
-	if past -= g.offset; past < 0 {
+	past -= g.offset
+	if past < 0 {
 		past += g.step
 	}
 	return clock.Sub(at, past)
@@ -45,7 +46,8 @@ func (w *Set) arriveAligned(state *window, at, mark int64, values arguments, row
 	first, last := w.grid.first(at), w.grid.last(at)
 	if closed := max(w.Closed, clock.Sub(mark, w.plan.Alignment.Lateness)); clock.Add(first, w.grid.width) <= closed {
 		w.Late++
-		if first = w.grid.first(closed); first > last {
+		first = w.grid.first(closed)
+		if first > last {
 			return false
 		}
 	}
@@ -114,12 +116,13 @@ func (w *Set) closeAligned(state *window, now int64) {
 		p := state.panes[0]
 		w.depart(state, p, p.rows(), end)
 		w.rows, w.bytes = w.rows-p.rows(), w.bytes-p.bytes
-		if state.panes[0] = nil; len(state.panes) <= fewPanes {
+		state.panes[0] = nil
+		if len(state.panes) <= fewPanes {
 			state.panes = shift(state.panes, 1)
 		} else {
 			state.panes = state.panes[1:]
 		}
-		if w.saved.kept || !w.spare.keep(p) { // a capture may still list the pane
+		if w.saved.checkpointed || !w.spare.keep(p) { // a capture may still list the pane
 			*p = pane{}
 		}
 	}

@@ -88,7 +88,8 @@ func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *ou
 	}
 	rank, found := nearestRank(h.Percent, count), 0
 	for passed := 0; ; found++ {
-		if passed += int(w.buckets[found]); passed > rank {
+		passed += int(w.buckets[found])
+		if passed > rank {
 			break
 		}
 	}

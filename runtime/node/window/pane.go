@@ -363,7 +363,8 @@ func (s *series) sum(kind datatype.Kind, to array.Builder) failure.Failure {
 		var total uint64
 		for _, v := range s.naturals {
 			sum, carry := bits.Add64(total, v, 0)
-			if total = sum; carry != 0 {
+			total = sum
+			if carry != 0 {
 				return overflowed(to, kind)
 			}
 		}

@@ -20,9 +20,9 @@ import (
 // rows of its open window and the values that left it and still count.
 // A write adds the rows that came since the last one. Those of closed ALIGNED windows are left out on restore.
 type savedWindows struct {
-	kept  bool // a checkpointer saves the windows
-	fresh []*window
-	gone  []uint64
+	checkpointed bool // a checkpointer saves the windows
+	fresh        []*window
+	gone         []uint64
 	// running and late are what was saved last; stopped tells that they change no more.
 	running, late int64
 	stopped       bool
@@ -30,14 +30,14 @@ type savedWindows struct {
 }
 
 func (s *savedWindows) change(w *window) {
-	if s.kept && !w.unsaved {
+	if s.checkpointed && !w.unsaved {
 		w.unsaved = true
 		s.fresh = append(s.fresh, w)
 	}
 }
 
 func (s *savedWindows) end(w *window) {
-	if s.kept {
+	if s.checkpointed {
 		w.unsaved = false // it is not live any more
 		s.gone = append(s.gone, w.key.Life())
 	}
@@ -153,7 +153,7 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 		}
 		changes.AddIntegers(sourcesTable, savedSources, cells)
 	}
-	saved.kept, saved.sources, saved.fresh, saved.gone = true, false, nil, nil
+	saved.checkpointed, saved.sources, saved.fresh, saved.gone = true, false, nil, nil
 	return changes
 }
 
@@ -186,7 +186,8 @@ func (c *capturedWindows) addRows(w *window, p *pane, all bool) {
 		c.extend(p, p.saved)
 	}
 	for ; p.saved < p.rows(); p.saved++ {
-		if c.incarnations = append(c.incarnations, w.key.Life()); p != &w.pane {
+		c.incarnations = append(c.incarnations, w.key.Life())
+		if p != &w.pane {
 			c.firsts = append(c.firsts, p.first)
 		}
 	}
@@ -315,7 +316,8 @@ func (r *Restoring) addRows(from nodestate.Table) {
 			w.paneOf(from.Integers(firsts)[row], aligned.last(at), len(values), new(sparePanes)).append(at, values, row)
 			continue
 		}
-		if w.append(at, values, row); w.rows() == 1 {
+		w.append(at, values, row)
+		if w.rows() == 1 {
 			w.start, w.latest = at, at
 		}
 		w.latest = max(w.latest, at)

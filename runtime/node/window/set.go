@@ -194,7 +194,8 @@ func finite(value float64) bool { return value-value == 0 }
 func (w *Set) arrive(state *window, at int64, values arguments, row int, now int64) {
 	timed := w.plan.Width.Duration > 0
 	if timed {
-		if at = min(at, now); state.latest > now {
+		at = min(at, now)
+		if state.latest > now {
 			state.rewind(now)
 		}
 	}
@@ -218,7 +219,7 @@ func (w *Set) arrive(state *window, at int64, values arguments, row int, now int
 // retain adds a row to a pane of a branch.
 func (w *Set) retain(state *window, to *pane, at int64, values arguments, row int) {
 	w.saved.change(state)
-	if to != &state.pane && to.saved == to.rows() && w.saved.kept {
+	if to != &state.pane && to.saved == to.rows() && w.saved.checkpointed {
 		state.grown = append(state.grown, to)
 	}
 	before := to.bytes
@@ -247,7 +248,8 @@ func (w *Set) close(state *window, at, now int64) {
 	state.leave(leaving)
 	state.restart()
 	state.rewritten = true
-	if w.rows, w.bytes = w.rows-leaving, w.bytes+state.bytes-before; state.rows() == 0 {
+	w.rows, w.bytes = w.rows-leaving, w.bytes+state.bytes-before
+	if state.rows() == 0 {
 		w.unpin(state)
 	}
 }
@@ -309,7 +311,8 @@ func (w *Set) Drop(keys []*branch.Key) int {
 		w.due.Disarm(state)
 		w.unpin(state)
 		w.saved.end(state)
-		if delete(w.windows, key); len(w.windows) == 0 {
+		delete(w.windows, key)
+		if len(w.windows) == 0 {
 			w.windows = map[*branch.Key]*window{} // a map keeps the room of everything that it ever held
 		}
 	}

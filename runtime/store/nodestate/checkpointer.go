@@ -39,9 +39,9 @@ func (c *Changes) empty() bool {
 
 // Config is what a checkpointer works with.
 type Config struct {
-	Place   Place
-	Meaning Meaning
-	Part    Part
+	Place       Place
+	Fingerprint Fingerprint
+	Part        Part
 	// Interval is the longest time between a change and its capture.
 	Interval time.Duration
 	// First makes durable what the captured state refers to, before that is written. It may be nil.
@@ -149,7 +149,7 @@ func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, 
 	if whole {
 		k.sections, k.stored = 0, 0
 	}
-	if err := k.store.write(k.Place, k.Meaning, k.sections, encoded); err != nil {
+	if err := k.store.write(k.Place, k.Fingerprint, k.sections, encoded); err != nil {
 		return bytes, err
 	}
 	k.sections += uint64(len(encoded))

@@ -18,7 +18,7 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 			t.Run(name+" of "+what, func(t *testing.T) {
 				disk := databasetest.NewDisk()
 				store, part := open(t, disk), newTexts()
-				checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+				checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 				saves := []func(string) error{
 					func(text string) error { return store.SaveOffsets(place, &checkpoint.Offsets{Topic: text}) },
 					func(text string) error { part.set(1, text); return checkpointer.Save(t.Context()) },
@@ -40,7 +40,7 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 				offsets, err := crashed.LoadOffsets(place)
 				require.NoError(t, err)
 				require.Equal(t, "saved", offsets.Topic)
-				rows, _ := read(t, crashed, meaning)
+				rows, _ := read(t, crashed, fingerprint)
 				require.Equal(t, map[uint64]string{1: "saved"}, rows)
 			})
 		}

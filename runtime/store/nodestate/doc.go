@@ -6,7 +6,7 @@
 // A Store holds, for each Place, the sections that its owner wrote since the last complete one. A
 // Checkpointer asks a Part for what changed, at most once in an interval, and makes it durable beside the
 // flow of rows; whatever a place holds was written in one piece. What a section means is known to
-// the part alone. Sections of another Meaning are never read, damaged ones are an error.
+// the part alone. Sections of another Fingerprint are never read, damaged ones are an error.
 //
 // The positions of sources whose domain owns them are records of their own. They are written when a
 // source asks, because it acknowledges by them.

@@ -19,7 +19,7 @@ const (
 )
 
 // format is the shape of the store: the layout of its keys and that of its records.
-// Layout 2 names state by its Meaning. Release 1 must refuse it, because it would drop such state.
+// Layout 2 names state by its Fingerprint. Release 1 must refuse it, because it would drop such state.
 var format = &database.Format{
 	Key: []byte{spaceFormat}, Layout: "2", Earlier: []string{"1"}, Fingerprint: checkpoint.Fingerprint, Readable: checkpoint.Readable,
 }
@@ -64,19 +64,19 @@ func written(what string, err error) error {
 	return new(failure.StoreWrite{Operation: what}).WithCause(err)
 }
 
-// Load applies the sections of a place in order and reports whether it holds state of that meaning. State
-// of an earlier run is none; that of another meaning fails with failure.ForeignState. With another error,
+// Load applies the sections of a place in order and reports whether it holds state of that fingerprint. State
+// of an earlier run is none; that of another fingerprint fails with failure.ForeignState. With another error,
 // failure.CorruptRecord or failure.StoreRead or one of apply, the applied ones must be thrown away: state
 // is restored in full or not at all. All of it comes from one view of the store.
-func (s *Store) Load(place Place, meaning Meaning, shape Shape, apply func(Section) error) (bool, error) {
+func (s *Store) Load(place Place, fingerprint Fingerprint, shape Shape, apply func(Section) error) (bool, error) {
 	view := s.db.Snapshot()
 	defer view.Close()
 	header, err := headerOf(view, place)
 	if err != nil || header == nil {
 		return false, err
 	}
-	if name := string(header.Fingerprint); !meaning.reads(name) {
-		if meaning.ended(name) {
+	if name := string(header.Fingerprint); !fingerprint.reads(name) {
+		if fingerprint.ended(name) {
 			return false, nil
 		}
 		return false, &failure.ForeignState{State: place.String()}
@@ -133,8 +133,8 @@ func headerOf(view database.Snapshot, place Place) (*checkpoint.Header, error) {
 
 // write adds sections behind the first ones of a place, in one piece and synced. With none before
 // them they replace whatever was there.
-func (s *Store) write(place Place, meaning Meaning, before uint64, sections [][]byte) error {
-	header := checkpoint.Header{Fingerprint: []byte(meaning.name()), Sections: before + uint64(len(sections))}
+func (s *Store) write(place Place, fingerprint Fingerprint, before uint64, sections [][]byte) error {
+	header := checkpoint.Header{Fingerprint: []byte(fingerprint.name()), Sections: before + uint64(len(sections))}
 	encoded, err := header.Encode()
 	if err != nil {
 		return written(place.String(), err)

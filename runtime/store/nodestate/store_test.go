@@ -25,8 +25,8 @@ var (
 	numbers = Shape{Rows: arrow.NewSchema([]arrow.Field{
 		{Name: "incarnation", Type: arrow.PrimitiveTypes.Uint64}, {Name: "text", Type: arrow.BinaryTypes.String},
 	}, nil)}
-	place   = Place{Domain: "shop", Kind: "relay", Name: "rates"}
-	meaning = Meaning{Text: "one"}
+	place       = Place{Domain: "shop", Kind: "relay", Name: "rates"}
+	fingerprint = Fingerprint{Text: "one"}
 )
 
 // table makes rows of numbers.
@@ -82,7 +82,7 @@ func (p *texts) Capture(_ context.Context, whole bool) (Changes, error) {
 }
 
 // read returns what a place holds.
-func read(t require.TestingT, store *Store, as Meaning) (map[uint64]string, bool) {
+func read(t require.TestingT, store *Store, as Fingerprint) (map[uint64]string, bool) {
 	all := map[uint64]string{}
 	found, err := store.Load(place, as, numbers, func(s Section) error {
 		for _, incarnation := range s.Gone {
@@ -109,7 +109,7 @@ func TestSavedStateAgainstMap(t *testing.T) {
 		fs := vfs.NewCrashableMem()
 		store := open(t, fs)
 		part := newTexts()
-		checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+		checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 		for range rapid.IntRange(1, 5).Draw(t, "steps") {
 			for range rapid.IntRange(0, 20).Draw(t, "changes") {
 				incarnation := rapid.Uint64Range(0, 9).Draw(t, "incarnation")
@@ -126,7 +126,7 @@ func TestSavedStateAgainstMap(t *testing.T) {
 			}
 			require.NoError(t, checkpointer.Save(context.Background()))
 			crashed := open(t, fs.CrashClone(vfs.CrashCloneCfg{}))
-			got, found := read(t, crashed, meaning)
+			got, found := read(t, crashed, fingerprint)
 			require.True(t, found)
 			require.Equal(t, part.all, got)
 			require.NoError(t, crashed.Close())
@@ -142,7 +142,7 @@ func TestSectionsAreWrittenAnew(t *testing.T) {
 	store := open(t, vfs.NewMem())
 	defer store.Close()
 	part := newTexts()
-	checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+	checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 	for round := range 300 {
 		for incarnation := range uint64(100) {
 			part.set(incarnation, fmt.Sprint(round))
@@ -166,9 +166,9 @@ func TestLargeStatesAreDivided(t *testing.T) {
 	for incarnation := range uint64(3) {
 		part.set(incarnation, long)
 	}
-	checkpointer := store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+	checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 	require.NoError(t, checkpointer.Save(t.Context()))
-	got, found := read(t, store, meaning)
+	got, found := read(t, store, fingerprint)
 	require.True(t, found)
 	require.Len(t, got, len(part.all))
 	require.Equal(t, long, got[2])
@@ -176,59 +176,61 @@ func TestLargeStatesAreDivided(t *testing.T) {
 		part.remove(incarnation)
 	}
 	require.NoError(t, checkpointer.Stop(t.Context()))
-	got, _ = read(t, store, meaning)
+	got, _ = read(t, store, fingerprint)
 	require.Empty(t, got)
 
 	part.set(1, string(make([]byte, 17<<20)))
-	checkpointer = store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour})
+	checkpointer = store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 	require.NoError(t, checkpointer.Stop(t.Context()))
-	got, _ = read(t, store, meaning)
+	got, _ = read(t, store, fingerprint)
 	require.Len(t, got[1], 17<<20, "a row may be larger than a section")
 }
 
-// State of another meaning is not read but told of; a new checkpointer replaces it.
+// State of another fingerprint is not read but told of; a new checkpointer replaces it.
 func TestOtherMeaning(t *testing.T) {
 	store := open(t, vfs.NewMem())
 	defer store.Close()
 	part := newTexts()
 	part.set(1, "a")
-	require.NoError(t, store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
-	refused := func(meaning Meaning) {
-		found, err := store.Load(place, meaning, numbers, func(Section) error { return errors.New("it was read") })
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	refused := func(fingerprint Fingerprint) {
+		found, err := store.Load(place, fingerprint, numbers, func(Section) error { return errors.New("it was read") })
 		require.False(t, found)
 		var foreign *failure.ForeignState
 		require.ErrorAs(t, err, &foreign)
 		require.Equal(t, "the saved state of relay 'rates' in domain 'shop'", foreign.State)
 	}
-	two := Meaning{Text: "two"}
+	two := Fingerprint{Text: "two"}
 	refused(two)
-	require.NoError(t, store.Keep(Config{Place: place, Meaning: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context()))
 	got, found := read(t, store, two)
 	require.True(t, found)
 	require.Empty(t, got)
-	refused(meaning)
+	refused(fingerprint)
 }
 
 // State that release 1 named is read, and gets its present name with the next write. State that counts in
 // one run only is none in the next.
 func TestMeanings(t *testing.T) {
-	run := func(number uint64) Meaning { return Meaning{Text: "rows", Released: []byte{1, 2, 3}, Run: &number} }
+	run := func(number uint64) Fingerprint {
+		return Fingerprint{Text: "rows", Released: []byte{1, 2, 3}, Run: &number}
+	}
 	store := open(t, vfs.NewMem())
 	defer store.Close()
 	part := newTexts()
 	part.set(1, "a")
-	released := Meaning{Text: "\x01\x02\x03", Run: run(7).Run}
-	require.NoError(t, store.Keep(Config{Place: place, Meaning: released, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	released := Fingerprint{Text: "\x01\x02\x03", Run: run(7).Run}
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: released, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	got, found := read(t, store, run(7))
 	require.True(t, found)
 	require.Equal(t, map[uint64]string{1: "a"}, got)
 	_, found = read(t, store, run(8))
 	require.False(t, found)
 
-	require.NoError(t, store.Keep(Config{Place: place, Meaning: run(7), Part: part, Interval: time.Hour}).Stop(t.Context()))
-	_, found = read(t, store, Meaning{Text: "rows", Run: run(7).Run})
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: run(7), Part: part, Interval: time.Hour}).Stop(t.Context()))
+	_, found = read(t, store, Fingerprint{Text: "rows", Run: run(7).Run})
 	require.True(t, found)
-	_, err := store.Load(place, Meaning{Text: "other rows", Run: run(7).Run}, numbers, nil)
+	_, err := store.Load(place, Fingerprint{Text: "other rows", Run: run(7).Run}, numbers, nil)
 	require.ErrorIs(t, err, failure.CodeForeignState)
 }
 
@@ -240,7 +242,7 @@ func TestCheckpointerSavesByItself(t *testing.T) {
 	part := newTexts()
 	part.set(1, "a")
 	checkpointer := store.Keep(Config{
-		Place: place, Meaning: meaning, Part: part, Interval: 10 * time.Millisecond,
+		Place: place, Fingerprint: fingerprint, Part: part, Interval: 10 * time.Millisecond,
 		Saved: func(_ time.Duration, _ int, err error) {
 			require.NoError(t, err)
 			select {
@@ -265,7 +267,7 @@ func TestPurge(t *testing.T) {
 	part.set(1, "a")
 	list := []Place{{"a", "relay", "r"}, {"a", "relay", "rr"}, {"a", "window processor", "r"}, {"aa", "relay", "r"}}
 	for _, p := range list {
-		require.NoError(t, store.Keep(Config{Place: p, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
+		require.NoError(t, store.Keep(Config{Place: p, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	}
 	require.NoError(t, store.Purge(list[0]))
 	places, err := store.Places("a")
@@ -286,11 +288,11 @@ func TestDamageIsNoticed(t *testing.T) {
 	defer store.Close()
 	part := newTexts()
 	part.set(7, "secret")
-	require.NoError(t, store.Keep(Config{Place: place, Meaning: meaning, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context()))
 	good, err := store.db.Get(place.section(0))
 	require.NoError(t, err)
 	load := func() error {
-		_, err := store.Load(place, meaning, numbers, func(Section) error { return nil })
+		_, err := store.Load(place, fingerprint, numbers, func(Section) error { return nil })
 		return err
 	}
 	for at := range good {

@@ -6,7 +6,7 @@ import (
 	"nervix/generated/message"
 )
 
-// Progress is what a window asks of a source beside its watermark. A Source or a Mirror answers.
+// Progress is what a window asks of a source beside its watermark. A Source or a Remote answers.
 type Progress interface {
 	Stalled() int64
 	Started() bool
@@ -14,9 +14,9 @@ type Progress interface {
 	Resume(latest int64)
 }
 
-// Mirror is the progress of a source on another cluster node, as that node has last told it. It is safe for
+// Remote is the progress of a source on another cluster node, as that node has last told it. It is safe for
 // concurrent use.
-type Mirror struct {
+type Remote struct {
 	mu      sync.Mutex
 	told    message.SourceProgress
 	stalled int64
@@ -27,13 +27,13 @@ type Mirror struct {
 	resumed bool
 }
 
-// NewMirror returns the mirror of an ingestor that has told nothing yet.
-func NewMirror(ingestor string) *Mirror {
-	return &Mirror{told: message.SourceProgress{Ingestor: ingestor, Latest: None}, latest: None}
+// NewRemote returns the progress of an ingestor that has told nothing yet.
+func NewRemote(ingestor string) *Remote {
+	return &Remote{told: message.SourceProgress{Ingestor: ingestor, Latest: None}, latest: None}
 }
 
 // Question returns what the node of the source is asked.
-func (m *Mirror) Question() message.SourceProgress {
+func (m *Remote) Question() message.SourceProgress {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	question := message.SourceProgress{Ingestor: m.told.Ingestor, Latest: m.latest}
@@ -43,7 +43,7 @@ func (m *Mirror) Question() message.SourceProgress {
 	return question
 }
 
-// Answer answers the question of a mirror. A source that the mirror does not know goes on from its time.
+// Answer answers the question of a Remote. A source that the Remote does not know goes on from its time.
 func (s *Source) Answer(question message.SourceProgress) message.SourceProgress {
 	if question.Run != s.run {
 		s.Resume(question.Latest)
@@ -53,7 +53,7 @@ func (s *Source) Answer(question message.SourceProgress) message.SourceProgress 
 }
 
 // Hear takes the answer to a question at the domain time now. A source that gives none, nil, was stalled since the last one.
-func (m *Mirror) Hear(now int64, question message.SourceProgress, answer *message.SourceProgress) {
+func (m *Remote) Hear(now int64, question message.SourceProgress, answer *message.SourceProgress) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	switch {
@@ -73,28 +73,28 @@ func (m *Mirror) Hear(now int64, question message.SourceProgress, answer *messag
 }
 
 // Stalled returns the domain time that the source is known to have been stalled for.
-func (m *Mirror) Stalled() int64 {
+func (m *Remote) Stalled() int64 {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.stalled
 }
 
 // Started reports whether the source has come far enough to deliver.
-func (m *Mirror) Started() bool {
+func (m *Remote) Started() bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.told.Started
 }
 
 // Latest returns the latest time that the source has told. Only a barrier learns whether it is idle.
-func (m *Mirror) Latest() (latest int64, idle bool) {
+func (m *Remote) Latest() (latest int64, idle bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.told.Latest, false
 }
 
 // Resume lets the next question tell the source the latest time that a predecessor had read.
-func (m *Mirror) Resume(latest int64) {
+func (m *Remote) Resume(latest int64) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if latest > m.latest {

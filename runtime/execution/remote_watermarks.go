@@ -13,13 +13,13 @@ import (
 	"nervix/runtime/watermark"
 )
 
-// mirrors are the sources of other cluster nodes that windows and correlators of this one depend on: by node, then by
+// remoteWatermarks are the sources of other nodes that windows and correlators of this one depend on: by node, then by
 // ingestor.
-type mirrors map[string]map[string]*watermark.Mirror
+type remoteWatermarks map[string]map[string]*watermark.Remote
 
-// mirror tells the tasks of a snapshot their sources on all nodes, and returns the mirrors among those.
-func (s *Snapshot) mirror(present mirrors) mirrors {
-	next := mirrors{}
+// followSources tells the tasks of a snapshot their sources on all nodes, and returns the remote watermarks among those.
+func (s *Snapshot) followSources(present remoteWatermarks) remoteWatermarks {
+	next := remoteWatermarks{}
 	for _, f := range s.layout.flows {
 		found, runs := s.byID[f.identity]
 		if !runs || s.layout.needs[f.identity] == 0 {
@@ -40,38 +40,39 @@ func (s *Snapshot) mirror(present mirrors) mirrors {
 	return next
 }
 
-// take returns the mirror of a source, which is the present one if there is one.
-func (m mirrors) take(present mirrors, host, ingestor string) *watermark.Mirror {
+// take returns the remote watermark of a source, which is the present one if there is one.
+func (m remoteWatermarks) take(present remoteWatermarks, host, ingestor string) *watermark.Remote {
 	if m[host] == nil {
-		m[host] = map[string]*watermark.Mirror{}
+		m[host] = map[string]*watermark.Remote{}
 	}
 	if m[host][ingestor] == nil {
-		if m[host][ingestor] = present[host][ingestor]; m[host][ingestor] == nil {
-			m[host][ingestor] = watermark.NewMirror(ingestor)
+		m[host][ingestor] = present[host][ingestor]
+		if m[host][ingestor] == nil {
+			m[host][ingestor] = watermark.NewRemote(ingestor)
 		}
 	}
 	return m[host][ingestor]
 }
 
-// watchSources keeps the mirrors up to date.
+// watchSources keeps the remote watermarks up to date.
 func (d *Domain) watchSources(ctx context.Context) {
-	for running := true; running; running = clock.Sleep(ctx, node.MirrorInterval) {
+	for running := true; running; running = clock.Sleep(ctx, node.RemoteInterval) {
 		s := d.snapshot.Load()
 		var round sync.WaitGroup
-		for host, of := range s.mirrors {
+		for host, of := range s.remoteWatermarks {
 			round.Go(func() { d.askSources(ctx, s.Revision.Domain, host, of) })
 		}
 		round.Wait()
 	}
 }
 
-func (d *Domain) askSources(ctx context.Context, domain, host string, of map[string]*watermark.Mirror) {
+func (d *Domain) askSources(ctx context.Context, domain, host string, of map[string]*watermark.Remote) {
 	question := &message.Progresses{Domain: domain}
-	for _, mirror := range of {
-		question.Sources = append(question.Sources, mirror.Question())
+	for _, remote := range of {
+		question.Sources = append(question.Sources, remote.Question())
 	}
 	var answers []message.SourceProgress
-	ctx, cancel := context.WithTimeout(ctx, 2*node.MirrorInterval)
+	ctx, cancel := context.WithTimeout(ctx, 2*node.RemoteInterval)
 	defer cancel()
 	if answer, err := interconnect.Call(ctx, d.config.Peers.port.Hub(), host, operation.SourceProgress, question); err == nil {
 		answers = answer.Sources

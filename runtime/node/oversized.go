@@ -10,25 +10,25 @@ import (
 	"nervix/runtime/program"
 )
 
-// Values are swollen when they take more than swollenRow bytes a row, and swollenFactor times their input on top.
+// Values are oversized when they take more than oversizedRow bytes a row, and oversizedFactor times their input on top.
 // Memory pressure pauses sources, which is too late for those: the records that are already in can fill the machine.
 const (
-	swollenRow    = 1 << 10
-	swollenFactor = 4
+	oversizedRow    = 1 << 10
+	oversizedFactor = 4
 )
 
-var errSwollen = &failure.InvalidArgument{Operation: "row", Reason: "the values to keep are far larger than the row, and the memory for such values is used up"}
+var errOversized = &failure.InvalidArgument{Operation: "row", Reason: "the values to keep are far larger than the row, and the memory for such values is used up"}
 
-// refuseSwollen returns nil when the node has room to keep computed values. Otherwise it returns a result in which
+// refuseOversized returns nil when the node has room to keep computed values. Otherwise it returns a result in which
 // every row fails. The shares of the memory are small because saving state copies it several times.
-func (t *Task) refuseSwollen(r *rows, kept []arrow.Array, operation program.Operation) *program.Result {
+func (t *Task) refuseOversized(r *rows, kept []arrow.Array, operation program.Operation) *program.Result {
 	bytes, memory := columnar.Bytes(kept), t.env.Budget
-	if usual := int64(r.count()) * swollenRow; bytes <= usual || memory == nil || bytes <= usual+swollenFactor*columnar.Bytes(r.frame.Input) {
+	if usual := int64(r.count()) * oversizedRow; bytes <= usual || memory == nil || bytes <= usual+oversizedFactor*columnar.Bytes(r.frame.Input) {
 		return nil
 	}
-	more := t.accounts.swollen + bytes
+	more := t.accounts.oversized + bytes
 	if more+t.accounts.state.Bytes()+t.accounts.routes.Bytes() <= memory.Limit()/8 && more+memory.Reserved() <= memory.Limit()/2 {
-		t.accounts.swollen = more
+		t.accounts.oversized = more
 		return nil
 	}
 	refused := &program.Result{Selected: []int32{}}
@@ -37,7 +37,7 @@ func (t *Task) refuseSwollen(r *rows, kept []arrow.Array, operation program.Oper
 	}
 	for _, half := range r.frame.Halves() {
 		for _, row := range half {
-			refused.Errors = append(refused.Errors, program.RowError{Row: row, Index: -1, Operation: operation, Failure: errSwollen})
+			refused.Errors = append(refused.Errors, program.RowError{Row: row, Index: -1, Operation: operation, Failure: errOversized})
 		}
 	}
 	return refused
@@ -53,16 +53,16 @@ func (t *Task) keepValues(ctx context.Context, r *rows, values *program.Values, 
 		}
 		return result, false
 	}
-	if refused := t.refuseSwollen(r, result.Columns, operation); refused != nil {
+	if refused := t.refuseOversized(r, result.Columns, operation); refused != nil {
 		result = *refused
 	}
 	r.restrictRoutes(ctx, t, &result)
 	return result, true
 }
 
-// failSwollen fails the rows of a route that has no room to keep their values, and reports whether it did.
-func (o *output) failSwollen(ctx context.Context, r *rows, kept []arrow.Array) bool {
-	refused := o.task.refuseSwollen(r, kept, program.OperationSet)
+// failOversized fails the rows of a route that has no room to keep their values, and reports whether it did.
+func (o *output) failOversized(ctx context.Context, r *rows, kept []arrow.Array) bool {
+	refused := o.task.refuseOversized(r, kept, program.OperationSet)
 	if refused != nil {
 		o.failed.apply(ctx, r, failedRows(r, refused), nil)
 	}

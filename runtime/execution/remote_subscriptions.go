@@ -14,12 +14,12 @@ import (
 	"nervix/runtime/relay"
 )
 
-// viewedBranches bounds the keys that a node remembers for the subscriptions to one relay of another node.
-const viewedBranches = 4096
+// subscribedBranches bounds the keys that a node remembers for the subscriptions to one relay of another node.
+const subscribedBranches = 4096
 
-// views carry the rows of relays to the subscriptions of other cluster nodes, and from the owners to those of this
+// remoteSubscriptions carry the rows of relays to the subscriptions of other nodes, and from the owners to those of this
 // one. They have channels of their own, so they come and go without a change of the domain.
-type views struct {
+type remoteSubscriptions struct {
 	port *forward.Port
 
 	mu sync.Mutex
@@ -36,8 +36,8 @@ type remote struct {
 	inlet *node.Inlet // nil while the domain does not run
 }
 
-// follow brings the views to a snapshot.
-func (v *views) follow(s *Snapshot) {
+// follow brings the remote subscriptions to a snapshot.
+func (v *remoteSubscriptions) follow(s *Snapshot) {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.s = s
@@ -54,7 +54,7 @@ func (v *views) follow(s *Snapshot) {
 }
 
 // review brings the outlets to what the other nodes subscribe to.
-func (v *views) review() {
+func (v *remoteSubscriptions) review() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	if v.s != nil {
@@ -62,7 +62,7 @@ func (v *views) review() {
 	}
 }
 
-func (v *views) serve() {
+func (v *remoteSubscriptions) serve() {
 	wanted := slices.DeleteFunc(v.port.Watchers(v.s.Revision.Domain), func(c forward.Channel) bool { return !v.s.layout.owns(c.Relay) })
 	for c, outlet := range v.outlets {
 		if !slices.Contains(wanted, c) {
@@ -80,7 +80,7 @@ func (v *views) serve() {
 }
 
 // of returns what a subscription to a relay attaches to; nil when there is no such relay.
-func (v *views) of(s *Snapshot, name string) *relay.Relay {
+func (v *remoteSubscriptions) of(s *Snapshot, name string) *relay.Relay {
 	local := s.Relays[name]
 	if local == nil || s.layout.owns(name) || s.Revision.Mode != revision.BuildModeRunning {
 		return local
@@ -89,7 +89,7 @@ func (v *views) of(s *Snapshot, name string) *relay.Relay {
 	defer v.mu.Unlock()
 	r := v.remotes[local]
 	if r == nil {
-		r = &remote{relay: relay.New(name, local.Schema, local.Capacity()), shape: viewedShape(s, name)}
+		r = &remote{relay: relay.New(name, local.Schema, local.Capacity()), shape: subscribedShape(s, name)}
 		v.remotes[local] = r
 	}
 	// An installation that changes nothing makes another snapshot of the same environment.
@@ -99,20 +99,20 @@ func (v *views) of(s *Snapshot, name string) *relay.Relay {
 	return r.relay
 }
 
-// viewedShape gives the rows branches of their own. Looking at a row must not create or evict a branch of the graph.
-func viewedShape(s *Snapshot, name string) forward.Shape {
+// subscribedShape gives the rows branches of their own. Looking at a row must not create or evict a branch of the graph.
+func subscribedShape(s *Snapshot, name string) forward.Shape {
 	shape := forward.Shape{Schema: s.Relays[name].Schema}
 	plan := s.Revision.Relays[slices.IndexFunc(s.Revision.Relays, func(r revision.Relay) bool { return r.Name == name })]
 	if plan.Branch.Branched {
 		declared := s.Revision.Branches[plan.Branch.Branch]
-		declared.MaxInstances = viewedBranches
+		declared.MaxInstances = subscribedBranches
 		shape.Branches = branch.NewRegistry(&declared, &s.Revision.Schemas[declared.Schema])
 	}
 	return shape
 }
 
 // connect gives a remote an inlet from the present owner.
-func (v *views) connect(r *remote) {
+func (v *remoteSubscriptions) connect(r *remote) {
 	c := forward.Channel{Domain: v.s.Revision.Domain, Relay: r.relay.Name, Role: message.RoleWatched, Peer: v.s.layout.owners[r.relay.Name]}
 	if r.inlet != nil && r.inlet.Receiver.Channel() == c {
 		return
@@ -131,11 +131,11 @@ func (r *remote) disconnect() {
 	}
 }
 
-// carriers returns the present inlets and outlets.
-func (v *views) carriers() carriers {
+// channels returns the present inlets and outlets.
+func (v *remoteSubscriptions) channels() channelTasks {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	present := carriers{maps.Clone(v.outlets), map[forward.Channel]*node.Inlet{}}
+	present := channelTasks{maps.Clone(v.outlets), map[forward.Channel]*node.Inlet{}}
 	for _, r := range v.remotes {
 		if r.inlet != nil {
 			present.inlets[r.inlet.Receiver.Channel()] = r.inlet
@@ -144,8 +144,8 @@ func (v *views) carriers() carriers {
 	return present
 }
 
-// close ends all views for good.
-func (v *views) close() {
+// close ends all remote subscriptions for good.
+func (v *remoteSubscriptions) close() {
 	v.mu.Lock()
 	defer v.mu.Unlock()
 	v.s = nil

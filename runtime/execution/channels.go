@@ -15,15 +15,15 @@ import (
 	"nervix/runtime/relay"
 )
 
-// carriers are the tasks that take the batches of a graph to other cluster nodes, and from them. A snapshot never
+// channelTasks are the tasks that take the batches of a graph to other nodes, and from them. A snapshot never
 // changes its own.
-type carriers struct {
+type channelTasks struct {
 	outlets map[forward.Channel]*node.Outlet
 	inlets  map[forward.Channel]*node.Inlet
 }
 
 // tasks lists those whose channels are chosen: inlets first, as rows pass them.
-func (c carriers) tasks(chosen func(forward.Channel) bool) (tasks []*node.Task) {
+func (c channelTasks) tasks(chosen func(forward.Channel) bool) (tasks []*node.Task) {
 	for channel, inlet := range c.inlets {
 		if chosen(channel) {
 			tasks = append(tasks, inlet.Task)
@@ -37,10 +37,10 @@ func (c carriers) tasks(chosen func(forward.Channel) bool) (tasks []*node.Task) 
 	return tasks
 }
 
-func (c carriers) all() []*node.Task { return c.tasks(func(forward.Channel) bool { return true }) }
+func (c channelTasks) all() []*node.Task { return c.tasks(func(forward.Channel) bool { return true }) }
 
 // without lists the tasks that the others do not have.
-func (c carriers) without(others carriers) []*node.Task {
+func (c channelTasks) without(others channelTasks) []*node.Task {
 	theirs := map[*node.Task]bool{}
 	for _, task := range others.all() {
 		theirs[task] = true
@@ -48,52 +48,54 @@ func (c carriers) without(others carriers) []*node.Task {
 	return slices.DeleteFunc(c.all(), func(task *node.Task) bool { return theirs[task] })
 }
 
-// carry returns the carriers of a revision. Those of the present one stay where their channel does, so that a change
+// channelTasksOf returns the channel tasks of a revision. Those of the present one stay where their channel does, so that a change
 // keeps the order and the queues of the relays that it does not touch.
-func (d *Domain) carry(env *node.Environment, l *layout, present carriers) carriers {
+func (d *Domain) channelTasksOf(env *node.Environment, l *layout, present channelTasks) channelTasks {
 	if env.Revision.Mode != revision.BuildModeRunning {
-		return carriers{}
+		return channelTasks{}
 	}
-	port, next := d.config.Peers.port, carriers{map[forward.Channel]*node.Outlet{}, map[forward.Channel]*node.Inlet{}}
+	port, next := d.config.Peers.port, channelTasks{map[forward.Channel]*node.Outlet{}, map[forward.Channel]*node.Inlet{}}
 	out, in := l.channels()
 	for c := range out {
-		if next.outlets[c] = present.outlets[c]; next.outlets[c] == nil {
+		next.outlets[c] = present.outlets[c]
+		if next.outlets[c] == nil {
 			next.outlets[c] = node.NewOutlet(env, port, c, func() bool { return d.skipsWait(c.Peer) })
 		}
 		next.outlets[c].Serve(l.needsBehind(c.Relay))
 	}
 	for c := range in {
-		if next.inlets[c] = present.inlets[c]; next.inlets[c] == nil {
+		next.inlets[c] = present.inlets[c]
+		if next.inlets[c] == nil {
 			next.inlets[c] = node.NewInlet(env, port, c, env.Relay(c.Relay), env.Shape(c.Relay))
 		}
 	}
 	return next
 }
 
-// run starts the tasks that the present snapshot adds, and ends the carriers that it has no more.
+// run starts the tasks that the present snapshot adds, and ends the channel tasks that it has no more.
 //
 // Invariant: a relay never lacks a consumer of its revision, because it would acknowledge rows without it. So new
-// tasks attach before old carriers leave, and other nodes learn of the revision in between. That makes a failover
+// tasks attach before old channel tasks leave, and other nodes learn of the revision in between. That makes a failover
 // safe without a pause.
 func (d *Domain) run(tasks []*node.Task) {
 	s := d.snapshot.Load()
-	tasks = slices.Concat(tasks, s.carriers.without(d.running))
+	tasks = slices.Concat(tasks, s.channels.without(d.running))
 	for _, task := range tasks {
 		task.Attach()
 	}
 	if s.Revision.Mode == revision.BuildModeRunning {
 		d.route(s)
-		for _, inlet := range s.carriers.inlets {
+		for _, inlet := range s.channels.inlets {
 			inlet.Receiver.Listen() // an offer that finds the revision without its receiver is refused
 		}
-		d.views.follow(s)
+		d.remoteSubscriptions.follow(s)
 		d.config.Peers.port.Install(s.Revision.Domain, message.Stamp{Source: s.Revision.SourceDigest, Revision: s.Revision.ClusterRevision})
 		d.copyStates(s)
 	}
-	for _, task := range d.running.without(s.carriers) {
+	for _, task := range d.running.without(s.channels) {
 		task.Stop(ack.ErrStopped)
 	}
-	d.running = s.carriers
+	d.running = s.channels
 	for _, task := range tasks {
 		task.Start()
 	}
@@ -102,7 +104,7 @@ func (d *Domain) run(tasks []*node.Task) {
 // route lets the producers of every relay reach its owner.
 func (d *Domain) route(s *Snapshot) {
 	for name, r := range s.Relays {
-		outlet := s.carriers.outlets[forward.Channel{Domain: s.Revision.Domain, Relay: name, Role: message.RoleProduced, Peer: s.layout.owners[name]}]
+		outlet := s.channels.outlets[forward.Channel{Domain: s.Revision.Domain, Relay: name, Role: message.RoleProduced, Peer: s.layout.owners[name]}]
 		switch {
 		case s.layout.owns(name):
 			r.Route(nil)
@@ -123,9 +125,9 @@ func (nowhere) Publish(_ context.Context, b *batch.Batch) error {
 	return relay.ErrClosed
 }
 
-// copyStates brings the copies of materialized relays up to date. A copy whose node has become the owner is all there is.
+// copyStates brings the copies of materialized relays up to date. A new owner treats its copy as complete.
 func (d *Domain) copyStates(s *Snapshot) {
-	for c, inlet := range s.carriers.inlets {
+	for c, inlet := range s.channels.inlets {
 		if c.Role == message.RoleRouted {
 			inlet.CopyState()
 		}
@@ -150,16 +152,16 @@ func (d *Domain) beginDrain(barrier pause.Barrier) (end func()) {
 	return func() { d.draining.Store(nil) }
 }
 
-// all lists the tasks of the graph, its carriers and those of its subscriptions.
+// all lists the tasks of the graph, its channel tasks and those of its subscriptions.
 func (d *Domain) all() []*node.Task {
 	s := d.snapshot.Load()
-	return slices.Concat(s.Tasks, s.carriers.all(), d.views.carriers().all())
+	return slices.Concat(s.Tasks, s.channels.all(), d.remoteSubscriptions.channels().all())
 }
 
 // withdraw stops the admission of all batches from other nodes.
 func (d *Domain) withdraw(ctx context.Context) {
 	d.config.Peers.port.Withdraw(d.revision.Domain)
-	for _, inlet := range slices.AppendSeq(slices.Collect(maps.Values(d.views.carriers().inlets)), maps.Values(d.running.inlets)) {
+	for _, inlet := range slices.AppendSeq(slices.Collect(maps.Values(d.remoteSubscriptions.channels().inlets)), maps.Values(d.running.inlets)) {
 		_ = inlet.Receiver.Shut(ctx) // it is shut also when the wait ends
 	}
 }

@@ -2,8 +2,8 @@ package nodestate
 
 import "encoding/binary"
 
-// Meaning tells what saved state means. State that means something else is never read as this one.
-type Meaning struct {
+// Fingerprint tells what saved state means. State that means something else is never read as this one.
+type Fingerprint struct {
 	// Text says what the state is laid out by: columns, keys, windows and branch. It outlives releases.
 	Text string
 	// Released is the name that release 1 gave to the same state; nil for none.
@@ -12,10 +12,10 @@ type Meaning struct {
 	Run *uint64
 }
 
-// name is how the header of a place names the meaning.
-func (m Meaning) name() string { return m.withRun([]byte(m.Text)) }
+// name is how the header of a place names the fingerprint.
+func (m Fingerprint) name() string { return m.withRun([]byte(m.Text)) }
 
-func (m Meaning) withRun(name []byte) string {
+func (m Fingerprint) withRun(name []byte) string {
 	if m.Run != nil {
 		name = binary.BigEndian.AppendUint64(name[:len(name):len(name)], *m.Run)
 	}
@@ -23,12 +23,12 @@ func (m Meaning) withRun(name []byte) string {
 }
 
 // reads reports whether state under a name means this.
-func (m Meaning) reads(name string) bool {
+func (m Fingerprint) reads(name string) bool {
 	return name == m.name() || m.Released != nil && name == m.withRun(m.Released)
 }
 
 // ended reports whether state under a name means this in some run.
-func (m Meaning) ended(name string) bool {
+func (m Fingerprint) ended(name string) bool {
 	if m.Run == nil || len(name) < 8 {
 		return false
 	}
@@ -36,5 +36,5 @@ func (m Meaning) ended(name string) bool {
 	return m.reads(name)
 }
 
-// Equal reports whether state of one meaning goes on under the other.
-func (m Meaning) Equal(other Meaning) bool { return m.name() == other.name() }
+// Equal reports whether state of one fingerprint goes on under the other.
+func (m Fingerprint) Equal(other Fingerprint) bool { return m.name() == other.name() }

@@ -12,7 +12,7 @@ import (
 	"nervix/runtime/store/nodestate"
 )
 
-// custody lets the state of a processor take rows over from their sources. A source would otherwise wait until its
+// writeAhead lets the state of a processor take rows over from their sources. A source would otherwise wait until its
 // rows have left, and a window longer than its in-flight limit would never close.
 //
 // One write holds three things: the state of the transform, the positions of the rows that went into it, and the
@@ -24,8 +24,8 @@ import (
 // Publishing before the write would save a sync. After a crash, the records would then come in another order and
 // fill other windows than those that consumers have already seen.
 //
-// Rows that no source awaits pass without waiting for a write. The custody goes on to the successors of its task.
-type custody struct {
+// Rows that no source awaits pass without waiting for a write. The write-ahead state goes on to the successors of its task.
+type writeAhead struct {
 	urgent chan struct{}
 	task   atomic.Pointer[Task]
 
@@ -41,8 +41,8 @@ type custody struct {
 	failed                    error // of the last write
 }
 
-func newCustody() *custody {
-	c := &custody{urgent: make(chan struct{}, 1), outbox: outbox.New()}
+func newWriteAhead() *writeAhead {
+	c := &writeAhead{urgent: make(chan struct{}, 1), outbox: outbox.New()}
 	c.settled = func() {
 		c.urge()
 		c.task.Load().wakeUp()
@@ -50,13 +50,13 @@ func newCustody() *custody {
 	return c
 }
 
-// keep gives the task a custody.
-func (t *Task) keep(c *custody) {
-	t.custody = c
+// keep gives the task a write-ahead state.
+func (t *Task) keep(c *writeAhead) {
+	t.writeAhead = c
 	c.task.Store(t)
 }
 
-func (c *custody) urge() {
+func (c *writeAhead) urge() {
 	select {
 	case c.urgent <- struct{}{}:
 	default:
@@ -64,20 +64,20 @@ func (c *custody) urge() {
 }
 
 // want asks for a write and returns its number. The caller holds the lock.
-func (c *custody) want() uint64 {
+func (c *writeAhead) want() uint64 {
 	c.wanted = c.captured + 1
 	c.urge()
 	return c.wanted
 }
 
-// guarded runs a change of the transform, then publishes those of its results that need not wait.
-func (t *Task) guarded(ctx context.Context, change func()) {
-	c := t.custody
+// changeState runs a change of the transform, then publishes those of its results that need not wait.
+func (t *Task) changeState(ctx context.Context, change func()) {
+	c := t.writeAhead
 	c.mu.Lock()
-	t.staging, t.owing, t.owed = true, false, 0
+	t.staging, t.persisting, t.persistBytes = true, false, 0
 	done := t.machine.Work.Done
-	if t.stateful.owes() {
-		t.owe()
+	if t.stateful.holdsAcknowledged() {
+		t.mustPersist()
 	}
 	change()
 	t.staging, t.taking, t.machine.Work.Done = false, false, done
@@ -86,14 +86,14 @@ func (t *Task) guarded(ctx context.Context, change func()) {
 	t.runPostponed(ctx)
 }
 
-// owe lets the results of the running change be stored. Its programs run to their end even if the task is halted,
-// because no source brings their rows again.
-func (t *Task) owe() { t.owing, t.machine.Work.Done = true, nil }
+// mustPersist tells that the sources of the running change are acknowledged, so its results must be persisted and its
+// programs must not be cancelled, even if the task is halted.
+func (t *Task) mustPersist() { t.persisting, t.machine.Work.Done = true, nil }
 
 // takeOver takes the shares of the rows, and leaves out of the selection what the state has seen before. It pins the
 // branches of the batch; the caller unpins them.
 func (t *Task) takeOver(r *rows) {
-	c := t.custody
+	c := t.writeAhead
 	var ended map[*branch.Key]bool // an expiring branch refuses pins before it counts as evicted
 	for _, key := range r.keys.Table {
 		if key.Pin() {
@@ -129,11 +129,11 @@ func (t *Task) takeOver(r *rows) {
 		r.frame.Selection = fresh
 	}
 	t.taking = true
-	t.owe()
+	t.mustPersist()
 }
 
 // capture adds the positions and results to the changes of a transform. The caller holds the lock.
-func (c *custody) capture(changes *nodestate.Changes, whole bool) {
+func (c *writeAhead) capture(changes *nodestate.Changes, whole bool) {
 	c.seen.Capture(changes, whole)
 	committed := c.outbox.Capture(changes, whole)
 	if c.wanted <= c.durable && len(changes.Named) == 0 && c.failed == nil {
@@ -150,7 +150,8 @@ func (c *custody) capture(changes *nodestate.Changes, whole bool) {
 			set.Resolve(err)
 		}
 		c.mu.Lock()
-		if c.failed = err; err == nil {
+		c.failed = err
+		if err == nil {
 			c.durable = number
 			c.outbox.Commit(committed)
 		}
@@ -160,7 +161,7 @@ func (c *custody) capture(changes *nodestate.Changes, whole bool) {
 }
 
 // skipWrite stands for a write in a process without a store.
-func (c *custody) skipWrite() {
+func (c *writeAhead) skipWrite() {
 	select {
 	case <-c.urgent:
 	default:
@@ -176,15 +177,16 @@ func (c *custody) skipWrite() {
 }
 
 // writing reports whether rows wait for a write that can be expected. The caller holds the lock.
-func (c *custody) writing() bool { return c.wanted > c.durable && c.failed == nil }
+func (c *writeAhead) writing() bool { return c.wanted > c.durable && c.failed == nil }
 
 // awaitWrite publishes what the next write makes durable. After a failed write the results stay with the state.
 func (t *Task) awaitWrite(ctx context.Context) {
-	for c := t.custody; c != nil && ctx.Err() == nil; {
+	for c := t.writeAhead; c != nil && ctx.Err() == nil; {
 		c.mu.Lock()
 		writing := c.writing()
 		c.mu.Unlock()
-		if t.release(ctx); !writing {
+		t.release(ctx)
+		if !writing {
 			return
 		}
 		select {
@@ -195,7 +197,7 @@ func (t *Task) awaitWrite(ctx context.Context) {
 }
 
 // measure returns the work that a drain waits for, and the rows and bytes of the stored results.
-func (c *custody) measure() (pending, rows int, bytes int64) {
+func (c *writeAhead) measure() (pending, rows int, bytes int64) {
 	if c == nil {
 		return 0, 0, 0
 	}
@@ -213,7 +215,7 @@ func (c *custody) measure() (pending, rows int, bytes int64) {
 
 // savedTransform is the state of a transform that outlives the process.
 type savedTransform interface {
-	// Capture returns what changed since the previous call, or everything. The lock of the custody is held.
+	// Capture returns what changed since the previous call, or everything. The lock of the write-ahead state is held.
 	Capture(whole bool) nodestate.Changes
 	// Saving tells whether a checkpointer runs.
 	Saving(on bool)
@@ -221,12 +223,12 @@ type savedTransform interface {
 
 // savedPart is what a checkpointer keeps of a processor.
 type savedPart struct {
-	custody   *custody
-	transform savedTransform
+	writeAhead *writeAhead
+	transform  savedTransform
 }
 
 // Urgent delivers when sources or results wait for a write.
-func (p savedPart) Urgent() <-chan struct{} { return p.custody.urgent }
+func (p savedPart) Urgent() <-chan struct{} { return p.writeAhead.urgent }
 
 // Kept implements nodestate.Part.
 func (p savedPart) Kept() { p.transform.Saving(true) }
@@ -236,9 +238,9 @@ func (p savedPart) Released() { p.transform.Saving(false) }
 
 // Capture runs between two changes of the transform.
 func (p savedPart) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
-	p.custody.mu.Lock()
-	defer p.custody.mu.Unlock()
+	p.writeAhead.mu.Lock()
+	defer p.writeAhead.mu.Unlock()
 	changes := p.transform.Capture(whole)
-	p.custody.capture(&changes, whole)
+	p.writeAhead.capture(&changes, whole)
 	return changes, nil
 }
