@@ -4,20 +4,23 @@
 export CGO_ENABLED ?= 0
 # The toolchain of go.mod has the security fixes. A machine that pins its own Go ignores that line without this one.
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
+# Programs, tests and releases have the same flags, so that each package is compiled once.
+# Tables for debuggers would take more than half the time of each link.
+export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env GOFLAGS)) -trimpath
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test invariants simulation scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test quick invariants simulation scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
-	go build -trimpath -ldflags '-X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
+	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
 
 demo: build ## Send 20,000 flights through a running server and check every total
-	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
+	go build -o $(BIN)/nervix-demo ./tools/demo
 	$(BIN)/nervix-demo -bin $(BIN)
 
 cluster-demo: build ## Send the flights through three nodes, kill one in the middle, and check every total; DEMOFLAGS='-kill windows'
-	go build -trimpath -o $(BIN)/nervix-demo ./tools/demo
+	go build -o $(BIN)/nervix-demo ./tools/demo
 	$(BIN)/nervix-demo -bin $(BIN) -cluster $(DEMOFLAGS)
 
 PLATFORMS ?= linux/amd64 linux/arm64 darwin/amd64 darwin/arm64
@@ -29,10 +32,10 @@ PACK = $(BIN)/pack -programs $(BIN)/release -version '$(VERSION)' -time $(SOURCE
 # The programs of this machine are always built, because they write the completions and manual pages.
 define stripped
 	for platform in $(sort $(HOST) $(1)); do \
-	  GOOS=$${platform%/*} GOARCH=$${platform#*/} go build -trimpath -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)' \
+	  GOOS=$${platform%/*} GOARCH=$${platform#*/} go build -buildvcs=false -ldflags '-s -w -X main.version=$(VERSION)' \
 	    -o $(BIN)/release/$${platform%/*}-$${platform#*/}/ ./cmd/... || exit; \
 	done
-	cd tools/pack && go build -trimpath -buildvcs=false -o ../../$(BIN)/pack .
+	cd tools/pack && go build -buildvcs=false -o ../../$(BIN)/pack .
 endef
 
 .PHONY: package install
@@ -45,29 +48,42 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	$(call stripped)
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
-test: ## Run the whole test suite; vet is a gate of its own
-	go test -vet=off -timeout 20m ./...
-	cd tools/bench && go test -vet=off . ./crossing ./engine ./peers
-	cd tools/pack && go test -vet=off .
-	cd tools/gate/vulnerability && go test -vet=off ./gate
+# Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
+test scenarios-on-three mysql compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+SUITE := go run ./tools/gate/suite
+TEST := $(SUITE) -vet=off -tags=invariants -timeout=40m
+# The packages that mostly wait start first, and have places beside those that compute.
+WAITING := ./tools/test/scenario
+PACKAGES ?= $(WAITING) ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate
+JOBS ?= $(shell expr $$(getconf _NPROCESSORS_ONLN) + 2)
 
-invariants: ## Run the data plane with the checks of its invariants compiled in
-	go test -vet=off -tags invariants $(addprefix ./runtime/,ack batch relay forward node/... execution/... connector/...) ./tools/test/search ./tools/test/commandsearch
+test: build ## Run the whole test suite, or PACKAGES; THOROUGH=1 repeats random cases as often as CI does
+	$(TEST) -p=$(JOBS) $(if $(THOROUGH),-count=1) $(PACKAGES)
+
+quick: ## Run the checks and tests that the uncommitted change can affect
+	@git diff --quiet HEAD -- spec gen || $(MAKE) generate
+	@packages=$$($(SUITE) -affected $(PACKAGES)) && if [ -z "$$packages" ]; then echo "nothing has changed"; else \
+	  ./tools/gate/check/run text tidy $$(git diff --quiet HEAD -- go.mod || echo vulnerabilities) code $$packages && \
+	  $(MAKE) test PACKAGES="$$(echo $$packages)"; fi
+
+invariants: ## Run the part of `make test` that checks the invariants of the data plane
+	$(MAKE) test PACKAGES='./runtime/... ./tools/test/search ./tools/test/commandsearch'
 
 simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and restarts, on two cores
 	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
 	./tools/gate/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 
-scenarios-on-three: ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
-	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
+scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
+	go test -vet=off -tags=invariants -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
 
-mysql: ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
+mysql: build ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
 	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }
-	go test -vet=off ./runtime/connector/mysql
-	go test -vet=off -run '^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/test/scenario
+	$(TEST) ./runtime/connector/mysql
+	$(TEST) '-run=^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/test/scenario
 
+CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector
-	CGO_ENABLED=1 go test -race ./controlplane/... ./runtime/... ./cmd/...
+	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))
 
 generate: ## Write generated/ from spec/
 	go generate ./...
@@ -76,25 +92,26 @@ toolchain: ## Install what generation needs below tools/toolchain, and check the
 	cd tools/toolchain && npm ci --ignore-scripts --no-audit --no-fund
 	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
 
-check: ## Formatting, vet, static analysis, known vulnerabilities, import rules, wording, tidiness
-	./tools/gate/check/run
+CHECKS ?= text tidy code vulnerabilities
+check: ## Wording, formatting, import rules and tidiness; vet and static analysis; known vulnerabilities
+	./tools/gate/check/run $(CHECKS)
 
 compat: build ## Show that what was stored with a release, and written against one, goes on working
-	go build -trimpath -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
+	go build -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
 	$(BIN)/compat -bin $(BIN)
-	go test -vet=off -run '^TestRollingUpgrade$$' ./tools/test/scenario -binaries $(abspath $(BIN)) \
-	  -released $(abspath $(BIN))/releases/$$(git rev-parse $$(tail -n 1 tools/test/compat/releases.txt))/bin
+	$(TEST) -run=TestRollingUpgrade ./tools/test/scenario \
+	  -released=$(TEST_BINARIES)/releases/$$(git rev-parse $$(tail -n 1 tools/test/compat/releases.txt))/bin
 
 SCALE ?= 1
 BASE ?=
 BENCHFLAGS ?=
 bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
-	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
+	cd tools/bench && go build -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
 	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
 	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
 
 bench-cluster: build ## Compare the CPU time of records that cross three processes with one; BENCHFLAGS='-profiles bin/profiles'
-	cd tools/bench && go build -trimpath -o ../../$(BIN)/ ./crossing
+	cd tools/bench && go build -o ../../$(BIN)/ ./crossing
 	$(BIN)/crossing -bin $(BIN) $(BENCHFLAGS)
 
 BENCHTIME ?= 0.2s
@@ -104,11 +121,11 @@ microbench: ## Benchmarks with allocations: every kernel, codec and node; HTTP i
 
 DURATION ?= 1h
 soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-overload -output json'
-	go build -trimpath -o $(BIN)/nervix-soak ./tools/test/soak
+	go build -o $(BIN)/nervix-soak ./tools/test/soak
 	$(BIN)/nervix-soak -bin $(BIN) -duration $(DURATION) $(SOAKFLAGS)
 
 FUZZTIME ?= 20s
-crowd: ## Serve users for two minutes among 1,000 clients that never authenticate
+crowd: build ## Serve users for two minutes among 1,000 clients that never authenticate
 	go test -count=1 -v -run /mixed ./tools/test/unauthenticated -for 2m -within 1s
 
 fuzz: ## Run every fuzz target for FUZZTIME, and random graphs for long

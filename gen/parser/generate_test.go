@@ -17,7 +17,7 @@ const root = "../.."
 // The committed parser is exactly what the spec generates.
 func TestGeneratedParserIsCurrent(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(root, "tools", "toolchain", "node_modules")); err != nil {
-		t.Skip("the grammar tool is not installed")
+		t.Skip("needs the grammar tool: make toolchain")
 	}
 	work := t.TempDir()
 	require.NoError(t, os.CopyFS(filepath.Join(work, "spec", "nspl"), os.DirFS(filepath.Join(root, "spec", "nspl"))))

@@ -23,7 +23,7 @@ import (
 
 var (
 	firstSeed = flag.Uint64("first", 1, "the first seed of the deliveries")
-	seedCount = flag.Uint64("seeds", 10, "how many seeds of deliveries run")
+	seedCount = flag.Uint64("seeds", 2, "how many seeds of deliveries run; make simulation runs hundreds")
 )
 
 const (

@@ -7,10 +7,11 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	"nervix/tools/harness/effort"
 )
 
 var (
-	programs = flag.Int("programs", 100_000, "random programs that are compared with the oracle")
+	programs = flag.Int("programs", effort.Times(10_000, 100_000), "random programs that are compared with the oracle")
 	fewer    = flag.Int("programs-short", 4000, "as many in short runs and under the race detector")
 )
 

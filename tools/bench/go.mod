@@ -149,3 +149,6 @@ require (
 	gopkg.in/natefinch/lumberjack.v2 v2.2.1 // indirect
 	gopkg.in/yaml.v3 v3.0.1 // indirect
 )
+
+// In the workspace this version would provide the packages of genproto/googleapis/rpc a second time.
+exclude google.golang.org/genproto v0.0.0-20230410155749-daa745c078e1

@@ -17,6 +17,7 @@ import (
 	"go.uber.org/goleak"
 
 	"nervix/cmd/nervix-cli/lsp"
+	"nervix/tools/harness/launch"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -311,10 +312,8 @@ func TestLanguageFeatures(t *testing.T) {
 
 // The command serves an editor over its standard streams, as editors start it.
 func TestBinary(t *testing.T) {
-	binary := filepath.Join(t.TempDir(), "nervix-cli")
-	build := exec.Command("go", "build", "-o", binary, "nervix/cmd/nervix-cli")
-	output, err := build.CombinedOutput()
-	require.NoError(t, err, "%s", output)
+	binary, err := launch.Program("nervix-cli", t.TempDir())
+	require.NoError(t, err)
 	catalogue := filepath.Join(t.TempDir(), "live.nspl")
 	require.NoError(t, os.WriteFile(catalogue, []byte("CREATE SCHEMA live (a I64);"), 0o600))
 	command := exec.Command(binary, "lsp", "--stdio", "--catalogue", catalogue)

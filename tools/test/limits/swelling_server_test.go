@@ -5,8 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -77,9 +75,8 @@ func posted(decoder, route string) string {
 }
 
 func TestCostlyRowsOnAServer(t *testing.T) {
-	binary := filepath.Join(t.TempDir(), "nervix-server")
-	output, err := exec.CommandContext(t.Context(), "go", "build", "-o", binary, "nervix/cmd/nervix-server").CombinedOutput()
-	require.NoError(t, err, "%s", output)
+	binary, err := launch.Program("nervix-server", t.TempDir())
+	require.NoError(t, err)
 	t.Run("memory", func(t *testing.T) { rowsStayWithinMemory(t, binary) })
 	t.Run("kept values", func(t *testing.T) { keptValuesStayWithinMemory(t, binary) })
 	t.Run("searches", func(t *testing.T) { searchesEndWithOwners(t, binary) })

@@ -12,10 +12,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/tools/harness/effort"
 	"nervix/tools/harness/localcluster"
 )
 
-var metamorphoses = flag.Int("metamorphoses", 2, "how many variants TestShapeOfARunChangesNoTotal runs on three nodes")
+var metamorphoses = flag.Int("metamorphoses", effort.Times(1, 2), "how many variants TestShapeOfARunChangesNoTotal runs on three nodes")
 
 // ledgerGraph prices orders once each, pairs them with payments, and sums them by count and by day. Every
 // statement gets an owner of its own, and every $FLUSH and $CAPACITY a value of its own.

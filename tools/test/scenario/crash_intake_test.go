@@ -15,6 +15,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/controlplane/client"
+	"nervix/tools/harness/effort"
 )
 
 // confirmingGraph buffers at every step, so that a kill always meets records on their way. Its deduplicator
@@ -36,7 +37,7 @@ CREATE EMITTER out FROM fresh TO KAFKA log TOPIC out MODE ACK PARALLEL MAX 100 A
     ENCODE USING json INHERIT ALL FLUSH EACH 5ms MAX BATCH SIZE 1MiB ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
 COMMIT;`
 
-// TestKillsLoseNoConfirmedRecord kills the server 60 times while 8 senders post to an endpoint in ACK mode.
+// TestKillsLoseNoConfirmedRecord kills the server again and again while 8 senders post to an endpoint in ACK mode.
 // Every record that was answered 200 is in the sink.
 func TestKillsLoseNoConfirmedRecord(t *testing.T) {
 	p := begun(t)
@@ -52,7 +53,7 @@ func TestKillsLoseNoConfirmedRecord(t *testing.T) {
 	for i := range senders {
 		senders[i].first = i << 32
 	}
-	for round := range 60 {
+	for round := range effort.Times(6, 60) {
 		if round > 0 {
 			require.NoError(t, p.start())
 		}

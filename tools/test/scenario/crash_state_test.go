@@ -17,6 +17,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/controlplane/client"
+	"nervix/tools/harness/effort"
 )
 
 // countingGraph sums orders twice: by the minute behind a deduplicator, and in windows of 30 behind a correlator and a
@@ -64,9 +65,10 @@ var countingClauses = strings.NewReplacer(
 // ordersPerRound fills whole windows of each of the three tenants of a round.
 const ordersPerRound = 270
 
-// TestKillsCountEachRecordOnce kills the server 60 times while it reads. A window may be published again, with the same
+// TestKillsCountEachRecordOnce kills the server again and again while it reads. A window may be published again, with the same
 // values; the different ones add up to the input.
 func TestKillsCountEachRecordOnce(t *testing.T) {
+	t.Parallel()
 	for name, offsets := range map[string][2]string{"group": {"CONSUMER GROUP orders", "CONSUMER GROUP payments"}, "domain": {"DOMAIN", "DOMAIN"}} {
 		t.Run(name, func(t *testing.T) {
 			p := begun(t)
@@ -76,7 +78,7 @@ func TestKillsCountEachRecordOnce(t *testing.T) {
 			graph := strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0], "$ORDERS", offsets[0], "$PAYMENTS", offsets[1]).
 				Replace(countingClauses.Replace(countingGraph))
 			completed(t, ctx, sessionOf(t, ctx, p, client.Config{Domain: "served"}), "CREATE DOMAIN served;", graph, "START;")
-			const kills = 60
+			kills := effort.Times(6, 60)
 			for round := range kills {
 				b.broken.Store(round%3 == 1)
 				b.produceRound(t, ctx, round)
@@ -88,7 +90,7 @@ func TestKillsCountEachRecordOnce(t *testing.T) {
 			b.broken.Store(false)
 			// An order of the next day closes the last minutes, and stays in its own.
 			require.NoError(t, b.writer.ProduceSync(ctx, orderRecord("orders", 100_000, 0)).FirstErr())
-			const orders = kills * ordersPerRound
+			orders := kills * ordersPerRound
 			want, got := windowSums{orders, orders * (orders - 1) / 2}, map[string]windowSums{}
 			for end := time.Now().Add(2 * patience); (got["counted"].Rows < orders || got["minutes"].Rows < orders) && time.Now().Before(end); {
 				<-time.After(200 * time.Millisecond)

@@ -19,10 +19,11 @@ import (
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 var (
-	kills = flag.Int("kills", 50, "how often the crash test kills the server")
+	kills = flag.Int("kills", effort.Times(8, 50), "how often the crash test kills the server")
 	seed  = flag.Uint64("seed", 0, "seed of the crash test; 0 takes the time")
 )
 

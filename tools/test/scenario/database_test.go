@@ -21,9 +21,10 @@ import (
 	"nervix/runtime/connector/postgres/postgrestest"
 	"nervix/runtime/connector/servertest"
 	"nervix/runtime/connector/table/tabletest"
+	"nervix/tools/harness/effort"
 )
 
-var databaseKills = flag.Int("database-kills", 2, "how often the tests of databases kill each side")
+var databaseKills = flag.Int("database-kills", effort.Times(1, 2), "how often the tests of databases kill each side")
 
 // dialect is what differs between the sinks for SQL tables.
 type dialect struct {

@@ -11,17 +11,21 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"nervix/runtime/net/certificate/certificatetest"
+	"nervix/tools/harness/launch"
 )
 
-// binaries is the directory with the programs under test.
-var binaries string
+var (
+	// binaries is the directory with the programs under test.
+	binaries string
+	programs = []string{"nervix-server", "nervix-cli"}
+)
 
 // parallel is how many scenarios run at a time: they wait more than they compute.
 const parallel = "4"
 
 var (
 	update = flag.Bool("update", false, "rewrite the expected files of the scenarios")
-	given  = flag.String("binaries", "", "directory of the programs to test; empty builds them")
+	given  = flag.String("binaries", "", "directory of the programs to test; empty takes $TEST_BINARIES, or builds them")
 )
 
 func TestMain(m *testing.M) {
@@ -29,7 +33,7 @@ func TestMain(m *testing.M) {
 	os.Exit(run(m))
 }
 
-// run builds the programs once, as they are shipped.
+// run finds or builds the programs once.
 func run(m *testing.M) int {
 	if given := flag.Lookup("test.parallel"); given.Value.String() == given.DefValue {
 		if err := given.Value.Set(parallel); err != nil {
@@ -50,14 +54,28 @@ func run(m *testing.M) int {
 		return 1
 	}
 	defer os.RemoveAll(directory)
-	build := exec.Command("go", "build", "-o", directory+string(filepath.Separator), "nervix/cmd/nervix-server", "nervix/cmd/nervix-cli")
-	build.Env = append(os.Environ(), "CGO_ENABLED=0")
-	if output, err := build.CombinedOutput(); err != nil {
-		fmt.Fprintf(os.Stderr, "the programs do not build: %v\n%s", err, output)
-		return 1
+	for _, name := range programs {
+		path, err := launch.Program(name, directory)
+		if err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			return 1
+		}
+		binaries = filepath.Dir(path)
 	}
-	binaries = directory
 	return m.Run()
+}
+
+// go test notes the files that tests look at, but not those of TestMain. Without this test it would take
+// the cached result of other programs.
+func TestProgramsAreThere(t *testing.T) {
+	if testing.Short() {
+		t.Skip("needs the programs")
+	}
+	for _, name := range programs {
+		if _, err := os.Stat(filepath.Join(binaries, name)); err != nil {
+			t.Error(err)
+		}
+	}
 }
 
 // scenarios runs the scripts of a directory below testdata, with further commands when there are

@@ -9,9 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/connector/mqtt/mqtttest"
+	"nervix/tools/harness/effort"
 )
 
-var mqttKills = flag.Int("mqtt-kills", 2, "how often the MQTT test kills the server and each broker")
+var mqttKills = flag.Int("mqtt-kills", effort.Times(1, 2), "how often the MQTT test kills the server and each broker")
 
 const (
 	mqttAddress = "mqtt://localhost:1883"

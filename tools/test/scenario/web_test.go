@@ -19,9 +19,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/client"
+	"nervix/tools/harness/effort"
 )
 
-var webKills = flag.Int("web-kills", 3, "how often TestKillsLoseNoConfirmedRequest kills each side")
+var webKills = flag.Int("web-kills", effort.Times(1, 3), "how often TestKillsLoseNoConfirmedRequest kills each side")
 
 // hookGraph has the ways in, for the emitters of each test.
 const hookGraph = `BEGIN;

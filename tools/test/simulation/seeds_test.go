@@ -25,7 +25,7 @@ import (
 
 var (
 	first = flag.Uint64("first", 1, "the first seed")
-	seeds = flag.Uint64("seeds", 16, "the number of seeded worlds")
+	seeds = flag.Uint64("seeds", 2, "the number of seeded worlds; make simulation runs hundreds")
 )
 
 func TestCommandsSurviveFaults(t *testing.T) {

@@ -4,25 +4,26 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"os/exec"
+	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
+
+	"nervix/tools/harness/launch"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // A short soak goes through everything once; the long ones are started by hand.
 func TestShortSoak(t *testing.T) {
-	binaries := t.TempDir()
-	built, err := exec.Command("go", "build", "-trimpath", "-o", binaries, "nervix/cmd/nervix-server").CombinedOutput()
-	require.NoError(t, err, "%s", built)
+	binary, err := launch.Program("nervix-server", t.TempDir())
+	require.NoError(t, err)
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
 	var progress bytes.Buffer
-	o := options{binaries: binaries, duration: 20 * time.Second, rate: 500, memory: 384, seed: 1}
+	o := options{binaries: filepath.Dir(binary), duration: 20 * time.Second, rate: 500, memory: 384, seed: 1}
 	result, err := run(ctx, o, newProgress(&progress, false, o.duration))
 	require.NoError(t, err, &progress)
 	var out bytes.Buffer

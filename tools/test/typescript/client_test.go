@@ -2,10 +2,8 @@ package typescript
 
 import (
 	"context"
-	"errors"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"testing"
 	"time"
 
@@ -14,22 +12,26 @@ import (
 	"nervix/tools/harness/launch"
 )
 
-// missing tells what the machine lacks.
-func missing() error {
-	_, node := exec.LookPath("node")
-	_, npm := exec.LookPath("npm")
-	_, flatc := exec.LookPath("flatc")
-	_, packages := os.Stat("node_modules")
-	return errors.Join(node, npm, flatc, packages)
+// missing tells what the machine lacks; empty if nothing.
+func missing() string {
+	for _, program := range []string{"node", "npm", "flatc"} {
+		if _, err := exec.LookPath(program); err != nil {
+			return program + " is not installed"
+		}
+	}
+	if _, err := os.Stat("node_modules"); err != nil {
+		return "needs its node packages: npm ci --prefix tools/test/typescript"
+	}
+	return ""
 }
 
 func TestClientMadeFromThePublishedSchema(t *testing.T) {
 	if testing.Short() {
 		t.Skip("starts a server process")
 	}
-	if err := missing(); err != nil {
-		require.Empty(t, os.Getenv("REQUIRE_TYPESCRIPT"), "%v", err)
-		t.Skipf("needs node, flatc and `npm ci` in tools/test/typescript: %v", err)
+	if lack := missing(); lack != "" {
+		require.Empty(t, os.Getenv("REQUIRE_TYPESCRIPT"), lack)
+		t.Skip(lack)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 8*time.Minute)
 	defer cancel()
@@ -39,9 +41,9 @@ func TestClientMadeFromThePublishedSchema(t *testing.T) {
 		return string(output)
 	}
 	home := t.TempDir()
-	binary := filepath.Join(home, "nervix-server")
 	run("npm", "run", "build")
-	run("go", "build", "-ldflags=-s -w", "-o", binary, "nervix/cmd/nervix-server")
+	binary, err := launch.Program("nervix-server", home)
+	require.NoError(t, err)
 
 	const password = "typescript"
 	server, err := launch.Start(ctx, binary, home, "--superuser-password", password, "--session-row-window", "2")

@@ -10,8 +10,6 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -45,9 +43,8 @@ CREATE INGESTOR items_in FROM ENDPOINT door MODE NO_ACK SEQUENTIAL ON QUIESCE RE
 )
 
 func TestUsersAreServedAmongStrangers(t *testing.T) {
-	binary := filepath.Join(t.TempDir(), "nervix-server")
-	built, err := exec.Command("go", "build", "-o", binary, "nervix/cmd/nervix-server").CombinedOutput()
-	require.NoError(t, err, "%s", built)
+	binary, err := launch.Program("nervix-server", t.TempDir())
+	require.NoError(t, err)
 
 	for name, crowd := range map[string]struct {
 		count int

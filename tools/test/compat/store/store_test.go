@@ -2,18 +2,16 @@ package store
 
 import (
 	"bytes"
-	"flag"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
 	"github.com/pmezard/go-difflib/difflib"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
-)
 
-var given = flag.String("binaries", "", "directory of the programs to test; empty builds them")
+	"nervix/tools/harness/launch"
+)
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
@@ -44,15 +42,12 @@ func TestReleasedStores(t *testing.T) {
 	}
 }
 
-// build returns a directory with the programs, as they are shipped.
+// build returns a directory with both programs.
 func build(t *testing.T) string {
-	if *given != "" {
-		return *given
-	}
-	programs := t.TempDir()
-	command := exec.CommandContext(t.Context(), "go", "build", "-o", programs+string(filepath.Separator), "nervix/cmd/nervix-server", "nervix/cmd/nervix-cli")
-	command.Env = append(os.Environ(), "CGO_ENABLED=0")
-	output, err := command.CombinedOutput()
-	require.NoErrorf(t, err, "the programs do not build:\n%s", output)
-	return programs
+	directory := t.TempDir()
+	_, err := launch.Program("nervix-cli", directory)
+	require.NoError(t, err)
+	server, err := launch.Program("nervix-server", directory)
+	require.NoError(t, err)
+	return filepath.Dir(server)
 }
