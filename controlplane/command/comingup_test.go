@@ -34,7 +34,7 @@ type mortal struct {
 	file     string
 	attempts *crashloop.Guard
 	ending   chan struct{}
-	hangs    atomic.Value // "check", "pause", "prepare" or "activate"
+	hangs    atomic.Value // "check", "pause", "load", "prepare" or "activate"
 	hung     atomic.Int32
 	spared   atomic.Int32  // how often that work succeeds first
 	loading  time.Duration // of every other domain
@@ -83,7 +83,7 @@ func (m *mortal) Engage(ctx context.Context, barrier pause.Barrier, id pause.Ide
 }
 
 func (m *mortal) Prepare(ctx context.Context, barrier pause.Barrier, view *state.View, domain string) (bool, error) {
-	if m.hang("prepare", domain, ctx.Done()) {
+	if m.hang("load", domain, m.ending) || m.hang("prepare", domain, ctx.Done()) {
 		return false, ctx.Err()
 	}
 	if domain != "bad" && m.loading > 0 {
@@ -323,5 +323,39 @@ func TestDomainWhoseSourcesEndedTheProcessTwiceStaysDown(t *testing.T) {
 			require.Equal(t, tries, m.hung.Load())
 		}
 		require.ErrorIs(t, m.awaitDomains(), failure.CodeDomainDown)
+	})
+}
+
+// A load cannot be cancelled, so it still runs when the repair begins the next one.
+func TestOneCrashDuringARepairCountsOnce(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.hangs.Store("load")
+		m.restart(false)
+		_, err := m.run("1", "bad", `DROP RELAY r;`)
+		require.ErrorIs(t, err, failure.CodeDomainComingUp)
+		m.hangs.Store("")
+		m.restart(true)
+		require.NoError(t, m.awaitDomains())
+	})
+}
+
+// The cancelled load ends when the next one has begun.
+func TestCrashCountsAfterTheEndOfACancelledAttempt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		file := filepath.Join(t.TempDir(), "attempts")
+		guard, err := crashloop.Open(file)
+		require.NoError(t, err)
+		defer guard.Close()
+		first, cancel := context.WithCancel(t.Context())
+		for _, ctx := range []context.Context{first, t.Context()} {
+			go func() { _ = guard.Run(ctx, "load", func() error { <-ctx.Done(); return nil }) }()
+		}
+		synctest.Wait()
+		cancel()
+		synctest.Wait()
+		next, err := crashloop.Open(file)
+		require.NoError(t, err)
+		defer next.Close()
+		require.Equal(t, []bool{true, false}, []bool{next.Crashed("load"), next.Exhausted("load")})
 	})
 }

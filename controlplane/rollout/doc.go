@@ -12,8 +12,8 @@
 // when an installation begins or begins again (progress.go). Installations of one domain never overlap; those of
 // different domains do.
 //
-// The first installation of a tenure is an ordinary one that waits for its turn, and gives way to any change. While
-// it lasts, the domain is "coming up" (comingup.go).
+// The first installation of a tenure is an ordinary one that waits for its turn, and gives way to any change of a
+// definition. While it lasts, the domain is "coming up" (comingup.go).
 //
 // # Who takes part
 //

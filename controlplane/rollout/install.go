@@ -26,10 +26,16 @@ func (r *Rollout) install(ctx context.Context, p *progress) {
 			// No command waits for what an upload or a restart leads to, and a later one must not take that result.
 			d := committed(r.config.State.View(), p.domain)
 			p.unheard = p.unheard || p.differs(d)
+			// A rebuild still counts after a failover, but not for the next command's change.
+			widened = widened && p.onlyPlacementDiffers(d)
 			p.tried, p.arrivals, p.interrupt = d, r.arrivals, cancel
 		})
 		var rebuilt bool
 		rebuilt, again, err = r.round(round, p)
+		if err == nil && !again {
+			// Not within the round: the new schedule interrupts that, and the failover would go unreported.
+			again, _ = r.failOver(ctx, p.domain)
+		}
 		widened, again = widened || rebuilt, again || round.Err() != nil
 		cancel()
 	}
@@ -68,11 +74,9 @@ func (r *Rollout) round(ctx context.Context, p *progress) (widened, again bool, 
 			return widened, true, nil
 		}
 	}
-	if fault := activated.fault(); fault != nil {
-		return widened, false, fault
-	}
-	again, _ = r.failOver(ctx, p.domain)
-	return widened, again, nil
+	// A node that was lost since it was prepared has started no source, and lacks the domain when it returns.
+	r.update(p, func() { p.prepared = activated.incarnations() })
+	return widened, false, activated.fault()
 }
 
 // prepare has every live node build the committed revision, and returns their incarnations. A node that joins or
@@ -93,10 +97,10 @@ func (r *Rollout) prepare(ctx context.Context, p *progress) (incarnations map[st
 			clock.Sleep(ctx, retryInterval/10)
 			continue
 		}
-		incarnations = map[string]uint64{}
+		incarnations = all.incarnations()
 		r.update(p, func() {
-			for _, a := range all {
-				incarnations[a.node], r.node(a.node).incarnation = a.Run, a.Run
+			for name, incarnation := range incarnations {
+				r.node(name).incarnation = incarnation
 			}
 			p.prepared = incarnations
 		})

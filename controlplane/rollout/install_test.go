@@ -17,6 +17,7 @@ import (
 	"nervix/controlplane/agent"
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/message"
@@ -43,6 +44,10 @@ type site struct {
 	machine *state.Machine
 	stop    func()
 	arrived atomic.Uint64
+	// unready keeps sources from starting.
+	unready atomic.Bool
+	// other is a second node; nil for none.
+	other atomic.Pointer[flaky]
 
 	mu      sync.Mutex
 	running map[string]chan ending
@@ -77,8 +82,40 @@ func (s *site) lead() {
 	s.stop = func() { cancel(); loop.Wait() }
 }
 
-func (s *site) Silent() bool       { return false }
-func (s *site) Agent(string) Agent { return s }
+func (s *site) Silent() bool { return false }
+
+func (s *site) Members() scheduler.Members {
+	members := s.One.Members()
+	if other := s.other.Load(); other != nil && !other.lost.Load() {
+		members.Live = append(members.Live, "other")
+	}
+	return members
+}
+
+func (s *site) Agent(node string) Agent {
+	if node == "other" {
+		return s.other.Load()
+	}
+	return s
+}
+
+// flaky is a node that is lost when it is first asked to start its sources.
+type flaky struct{ asked, lost, active atomic.Bool }
+
+func (*flaky) Heartbeat(context.Context, *agent.Heartbeat) (*agent.Presence, error) {
+	return &agent.Presence{Run: 2}, nil
+}
+
+func (f *flaky) Handle(_ context.Context, _ string, request agent.Request) (agent.Status, error) {
+	if request.Duty == message.DutyActivate {
+		if !f.asked.Swap(true) {
+			f.lost.Store(true)
+			return agent.Status{}, errBroken
+		}
+		f.active.Store(true)
+	}
+	return agent.Status{Compliance: message.Compliance{Run: 2, Stage: message.StageDone}}, nil
+}
 
 func (s *site) Heartbeat(context.Context, *agent.Heartbeat) (*agent.Presence, error) {
 	return &agent.Presence{Run: 1, Arrivals: s.arrived.Load()}, nil
@@ -93,6 +130,10 @@ func (s *site) contentArrives() {
 
 func (s *site) Handle(ctx context.Context, _ string, request agent.Request) (agent.Status, error) {
 	status := agent.Status{Compliance: message.Compliance{Run: 1, Stage: message.StageDone}}
+	if request.Duty == message.DutyActivate && s.unready.Load() {
+		<-ctx.Done()
+		return agent.Status{}, ctx.Err()
+	}
 	if request.Duty != message.DutyPrepare {
 		return status, nil
 	}
@@ -318,6 +359,48 @@ func TestCommandDoesNotHearWhatAnUploadLedTo(t *testing.T) {
 		require.Empty(t, heard)
 		s.ends("d", ending{})
 		require.Equal(t, ending{}, <-heard)
+	})
+}
+
+func TestCommandDoesNotHearWhatARepairHasStoppedWaitingFor(t *testing.T) {
+	withSite(t, func(t *testing.T, s *site) {
+		s.lead()
+		s.change()
+		require.ErrorIs(t, s.await(t.Context()).Err, failure.CodeDomainComingUp)
+		s.ends("d", ending{Err: errBroken})
+		heard := s.awaited()
+		require.Empty(t, heard)
+		s.ends("d", ending{})
+		require.Equal(t, ending{}, <-heard)
+	})
+}
+
+func TestCommandDoesNotHearThatAnEarlierChangeWasWidened(t *testing.T) {
+	withSite(t, func(t *testing.T, s *site) {
+		s.unready.Store(true)
+		s.change()
+		s.ends("d", ending{Widened: true})
+		s.change()
+		heard := s.awaited()
+		s.ends("d", ending{})
+		require.Equal(t, ending{}, <-heard)
+	})
+}
+
+// The schedule stays, as it does when no other node may take over, so nothing else installs the domain again.
+func TestNodeThatMissedTheActivationStartsItsSourcesOnItsReturn(t *testing.T) {
+	withSite(t, func(t *testing.T, s *site) {
+		other := new(flaky)
+		s.other.Store(other)
+		s.change()
+		s.ends("d", ending{})
+		time.Sleep(time.Second)
+		s.rests()
+		other.lost.Store(false)
+		time.Sleep(time.Second)
+		s.ends("d", ending{})
+		require.True(t, other.active.Load())
+		s.rests()
 	})
 }
 

@@ -26,8 +26,8 @@ type progress struct {
 	// widened and err tell how the last installation ended.
 	widened bool
 	err     error
-	// prepared has the incarnation of each node that was last prepared, well or not. finished is that of the last
-	// installation that has ended.
+	// prepared has the incarnation of each node that was last prepared, well or not, and was not lost before the
+	// activation. finished is that of the last installation that has ended.
 	prepared, finished map[string]uint64
 	// unplaced tells that a step has no owner, and that the log has said so.
 	unplaced bool
@@ -43,6 +43,7 @@ type progress struct {
 // facts are what has happened since a domain was last tried.
 type facts struct {
 	changed bool // its schedule
+	moved   bool // of its schedule, only owners and listeners have changed
 	lacking bool // a node has started or returned
 	content bool // it failed for want of a resource, which may be there now
 }
@@ -63,8 +64,9 @@ func decide(p *progress, f facts) action {
 			return begin
 		}
 	case machine.RolloutStatePreparing:
-		// A first installation may hang on a bad definition, which the change repairs. A later one may be draining.
-		if f.changed && p.comingUp {
+		// A first installation may hang on a bad definition, which the change repairs. Any installation may be
+		// draining, so a failover, which repairs no definition, waits for it.
+		if p.comingUp && f.changed && !f.moved {
 			return interrupt
 		}
 	case machine.RolloutStateActivating:
@@ -112,6 +114,16 @@ func (p *progress) differs(d *state.Domain) bool {
 		p.tried = d // spares the next comparison
 	}
 	return false
+}
+
+// onlyPlacementDiffers reports whether the schedule is the last one tried, apart from its owners and listeners.
+func (p *progress) onlyPlacementDiffers(d *state.Domain) bool {
+	if p.tried == nil || p.tried.Schedule == nil || d.Schedule == nil {
+		return false
+	}
+	moved := *p.tried.Schedule
+	moved.Nodes = d.Schedule.Nodes
+	return moved.Equal(d.Schedule)
 }
 
 // mayHaveContent reports whether an upload or a fetch may have brought what the last installation lacked.

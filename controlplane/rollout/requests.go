@@ -32,6 +32,14 @@ func (all answers) any(stage message.Stage) bool {
 	return slices.ContainsFunc(all, func(a answer) bool { return a.Stage == stage })
 }
 
+func (all answers) incarnations() map[string]uint64 {
+	byNode := map[string]uint64{}
+	for _, a := range all {
+		byNode[a.node] = a.Run
+	}
+	return byNode
+}
+
 // fault returns the first fault. It names its node, unless all have failed.
 func (all answers) fault() error {
 	failed := slices.DeleteFunc(slices.Clone(all), func(a answer) bool { return a.Fault == nil })

@@ -115,7 +115,9 @@ func (r *Rollout) review(live []string) (begun []*progress) {
 	}
 	for name, p := range r.domains {
 		d := committed(view, name)
-		switch decide(p, facts{changed: p.differs(d), lacking: d.Schedule != nil && r.lacks(p), content: p.mayHaveContent(d, r.arrivals)}) {
+		f := facts{changed: p.differs(d), lacking: d.Schedule != nil && r.lacks(p), content: p.mayHaveContent(d, r.arrivals)}
+		f.moved = f.changed && p.onlyPlacementDiffers(d)
+		switch decide(p, f) {
 		case begin:
 			p.advance(machine.RolloutEventBegin)
 			p.unheard, p.interrupt = false, func() {}
@@ -186,18 +188,21 @@ func (r *Rollout) until(ctx context.Context, domain string, holds func(*progress
 // for a further installation, so that a command which changes nothing tries a failed domain again. For a domain that
 // does not come up within Config.ComingUpTimeout it fails with failure.DomainComingUp, so that the next repair can follow.
 func (r *Rollout) Await(ctx context.Context, domain string) (widened bool, err error) {
+	var asked *progress
 	ask := func(p *progress) bool {
 		r.wake()
 		if p.state == machine.RolloutStateSettled && p.unheard && !p.differs(committed(r.config.State.View(), domain)) {
 			widened, err, p.unheard = p.widened, p.err, false
 			return true
 		}
-		p.awaited = true
+		asked, p.awaited = p, true
 		return false
 	}
 	if r.patiently(ctx, domain, func(p *progress) bool { return !p.comingUp || ask(p) }) && r.until(ctx, domain, ask) {
 		return widened, err
 	}
+	// The result comes too late, and a later command must not take it. Those that still wait ask again.
+	r.update(asked, func() { asked.awaited, asked.unheard = false, false })
 	return false, cmp.Or[error](ctx.Err(), new(failure.ActivationFailed{Domain: domain}).WithCause(&failure.DomainComingUp{Domain: domain}))
 }
 

@@ -31,6 +31,7 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/generated/setting"
+	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
@@ -81,6 +82,10 @@ type world struct {
 	stalled chan struct{}
 	// delay is what each publication takes, and logDelay each report.
 	delay, logDelay atomic.Int64
+	// answerDelay lies between the effect of a proposal and its answer.
+	answerDelay atomic.Int64
+	// built runs once, when node a has next built a revision.
+	built atomic.Pointer[func()]
 }
 
 // node is one process.
@@ -137,6 +142,14 @@ func elapse(d time.Duration) {
 
 // Propose implements command.Log.
 func (w *world) Propose(ctx context.Context, proposal []byte) (consensus.Result, error) {
+	result, err := w.apply(ctx, proposal)
+	if delay := time.Duration(w.answerDelay.Load()); delay > 0 && !clock.Sleep(ctx, delay) {
+		return consensus.Result{}, ctx.Err()
+	}
+	return result, err
+}
+
+func (w *world) apply(ctx context.Context, proposal []byte) (consensus.Result, error) {
 	w.log <- struct{}{}
 	defer func() { <-w.log }()
 	w.index++
@@ -401,8 +414,18 @@ func (w *world) scheduled(name string) record.ScheduledNode {
 	return *scheduler.Find(d.Schedule, d.Record.Nodes[slices.IndexFunc(d.Record.Nodes, func(n record.ScheduledNode) bool { return n.Key.Name == name })].Key)
 }
 
-func (*node) Prepare(*revision.ExecutionRevision) (func(), error) { return func() {}, nil }
-func (*node) Replace(string, *revision.ExecutionRevision)         {}
+func (n *node) Prepare(*revision.ExecutionRevision) (func(), error) {
+	return func() {
+		if n.name != "a" {
+			return
+		}
+		if built := n.built.Swap(nil); built != nil {
+			(*built)()
+		}
+	}, nil
+}
+
+func (*node) Replace(string, *revision.ExecutionRevision) {}
 
 // Report implements report.Reporter.
 func (n *node) Report(event report.Event) {

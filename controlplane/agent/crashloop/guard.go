@@ -50,6 +50,7 @@ type Guard struct {
 	mu      sync.Mutex
 	file    *os.File
 	crashes map[string]int
+	// running has a work once for each of its attempts. One that was cancelled may last into the next.
 	running []string
 	// retrying holds a value while work runs that has ended the process before.
 	retrying chan struct{}
@@ -110,7 +111,9 @@ func (g *Guard) RunPart(ctx context.Context, work string, last bool, attempt fun
 	// Nothing below is deferred: a panic must leave the attempt counted.
 	err := attempt()
 	g.change(func() {
-		g.running = slices.DeleteFunc(g.running, func(other string) bool { return other == work })
+		if at := slices.Index(g.running, work); at >= 0 { // Close empties the list
+			g.running = slices.Delete(g.running, at, at+1)
+		}
 		if ctx.Err() == nil && (last || err != nil) {
 			delete(g.crashes, work)
 		}
@@ -163,7 +166,7 @@ func (g *Guard) write() {
 	counts := map[string]int{}
 	maps.Copy(counts, g.crashes)
 	for _, work := range g.running {
-		counts[work]++
+		counts[work] = g.crashes[work] + 1
 	}
 	text, _ := json.Marshal(counts)
 	_, _ = g.file.WriteAt(append(text, '\n'), 0)
