@@ -159,13 +159,3 @@ func (c *Cluster) Close() error {
 	<-c.done
 	return c.closed
 }
-
-// pause returns false if the node stops before the time has passed.
-func (c *Cluster) pause(d time.Duration) bool {
-	select {
-	case <-time.After(d):
-		return true
-	case <-c.life.Done():
-		return false
-	}
-}

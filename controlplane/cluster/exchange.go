@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
 
@@ -30,7 +31,7 @@ func (c *Cluster) toEndpoint(endpoint string) carrier {
 }
 
 func (c *Cluster) gossipRounds() {
-	for c.gossipRound(); c.pause(gossip.Interval); {
+	for c.gossipRound(); clock.Sleep(c.life, gossip.Interval); {
 		c.gossipRound()
 	}
 }

@@ -7,6 +7,7 @@ import (
 
 	"nervix/controlplane/cluster/gossip"
 	"nervix/generated/failure"
+	"nervix/runtime/clock"
 )
 
 // foundingRounds is how often in a row the seeds must know of no cluster before one is founded.
@@ -21,7 +22,7 @@ type seed struct {
 // askSeeds gossips with the seeds at which no live node is known, and founds the cluster if it may.
 func (c *Cluster) askSeeds() {
 	var seeds map[string]*seed
-	for rounds, running := 0, true; running; running = c.pause(gossip.Interval) {
+	for rounds, running := 0, true; running; running = clock.Sleep(c.life, gossip.Interval) {
 		seeds = c.seedRound(seeds)
 		rounds++
 		for _, s := range seeds {

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
 
@@ -64,7 +65,7 @@ func (p *peer) available(now time.Time, interval time.Duration) bool {
 
 func (c *Cluster) probeRounds() {
 	places := make(chan struct{}, maxProbes)
-	for c.pause(probeInterval) {
+	for clock.Sleep(c.life, probeInterval) {
 		c.mu.Lock()
 		targets := slices.DeleteFunc(c.sorted(), func(p *peer) bool { return !p.joined })
 		c.mu.Unlock()

@@ -2,11 +2,11 @@ package command
 
 import (
 	"context"
-	"time"
 
 	"nervix/controlplane/access"
 	"nervix/generated/record"
 	"nervix/generated/statement"
+	"nervix/runtime/clock"
 )
 
 // sweepLimit bounds the records that one sweep changes.
@@ -89,14 +89,7 @@ func (s *Service) resume() {
 
 // maintain runs Maintain at its interval until the tenure ends.
 func (s *Service) maintain(ctx context.Context) {
-	ticker := time.NewTicker(s.config.Maintenance)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-			return
-		}
+	for clock.Sleep(ctx, s.config.Maintenance) {
 		if err := s.Maintain(ctx); err != nil && ctx.Err() == nil {
 			s.config.Logger.Warn("maintenance of the command history failed", "error", err)
 		}

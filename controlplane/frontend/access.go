@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/statement"
+	"nervix/runtime/clock"
 )
 
 // reviewInterval is how long an idle session or subscription outlives its right. Requests, rows and notices are
@@ -21,13 +22,8 @@ const reviewInterval = time.Second
 
 // Run ends the sessions and subscriptions that have lost their right, until the context ends.
 func (s *Server) Run(ctx context.Context) {
-	ticker := time.NewTicker(reviewInterval)
-	defer ticker.Stop()
 	for ctx.Err() == nil {
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-		}
+		clock.Sleep(ctx, reviewInterval)
 		for _, c := range s.Notices.audience("", time.Time{}) {
 			c.review()
 		}

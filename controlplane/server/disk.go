@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/runtime/clock"
 	"nervix/runtime/store/database"
 )
 
@@ -32,18 +33,11 @@ func (s *Server) makePrivate() {
 
 // watchDisk checks the directories of the store until the context ends.
 func (s *Server) watchDisk(ctx context.Context) {
-	ticker := time.NewTicker(diskCheckInterval)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ticker.C:
-			s.checkDisk()
-			// One full disk must not stop all commands of a cluster.
-			if s.health.unfit.Load() != nil {
-				s.topology.yield(ctx)
-			}
-		case <-ctx.Done():
-			return
+	for clock.Sleep(ctx, diskCheckInterval) {
+		s.checkDisk()
+		// One full disk must not stop all commands of a cluster.
+		if s.health.unfit.Load() != nil {
+			s.topology.yield(ctx)
 		}
 	}
 }

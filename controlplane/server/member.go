@@ -162,10 +162,8 @@ func (m *member) yield(ctx context.Context) {
 }
 
 func (m *member) resign(ctx context.Context) {
-	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
-	defer cancel()
 	m.commands.Resign()
-	m.group.HandOver(ctx)
+	m.yield(ctx)
 }
 
 func (m *member) describe(c *inspect.Cluster) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
 
@@ -46,15 +47,10 @@ func (m *member) expiring() time.Time {
 
 // watchExpiry warns of the end of the certificate, until the context ends.
 func (m *member) watchExpiry(ctx context.Context) {
-	ticker := time.NewTicker(expiryReminder)
-	defer ticker.Stop()
 	for ctx.Err() == nil {
 		if end := m.expiring(); !end.IsZero() {
 			m.log.Warn("the certificate of this node must be renewed, as with nervix-cli cluster certify; without it the node reaches no other", "ends", end)
 		}
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-		}
+		clock.Sleep(ctx, expiryReminder)
 	}
 }

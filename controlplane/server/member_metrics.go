@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/metric"
 	"nervix/generated/operation"
+	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 )
 
@@ -39,8 +40,6 @@ func (m *member) watchInterconnect() {
 
 // countInterconnect carries the totals of the hub into counters, until the context ends.
 func (m *member) countInterconnect(ctx context.Context) {
-	ticker := time.NewTicker(countInterval)
-	defer ticker.Stop()
 	for before := (interconnect.Stats{}); ctx.Err() == nil; {
 		now := m.hub.Stats()
 		is, was := now.Failures, before.Failures
@@ -56,9 +55,6 @@ func (m *member) countInterconnect(ctx context.Context) {
 			}
 		}
 		before = now
-		select {
-		case <-ticker.C:
-		case <-ctx.Done():
-		}
+		clock.Sleep(ctx, countInterval)
 	}
 }

@@ -10,6 +10,7 @@ import (
 
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/runtime/clock"
 	"nervix/runtime/net/connlimit"
 )
 
@@ -32,10 +33,7 @@ func (s *Server) authenticate(ctx context.Context, over *link, from reader) (Pee
 		s.config.Attempted(attempt)
 	}
 	if attempt.Err != nil {
-		select {
-		case <-time.After(time.Until(answerAt)):
-		case <-ctx.Done():
-		}
+		clock.Sleep(ctx, time.Until(answerAt))
 		return Peer{}, attempt.Err
 	}
 	id, err := uuid.NewV7()

@@ -6,6 +6,39 @@ import (
 	"nervix/generated/statement"
 )
 
+// clauses points at the clauses that several kinds of steps have. Each is nil where ALTER does not know it for a kind.
+type clauses struct {
+	inputs    *[]model.Input
+	collect   **model.Collect
+	filter    *model.Expression
+	detached  *bool
+	branching *model.Branching
+	states    *[]model.StateDependency
+	routes    *[]model.Route
+}
+
+func (c *candidate) clauses() clauses {
+	switch m := c.model.(type) {
+	case *model.Junction:
+		return clauses{&m.Inputs, &m.Collect, &m.Filter, &m.Detached, &m.Branching, &m.States, &m.Routes}
+	case *model.Deduplicator:
+		return clauses{&m.Inputs, &m.Collect, &m.Filter, &m.Detached, &m.Branching, &m.States, &m.Routes}
+	case *model.Reorderer:
+		return clauses{&m.Inputs, &m.Collect, &m.Filter, &m.Detached, &m.Branching, &m.States, &m.Routes}
+	case *model.Reingestor:
+		return clauses{inputs: &m.Inputs, collect: &m.Collect, filter: &m.Filter, detached: &m.Detached, states: &m.States}
+	case *model.Ingestor:
+		return clauses{filter: &m.Filter}
+	case *model.Emitter:
+		return clauses{collect: &m.Collect, detached: &m.Detached}
+	case *model.Relay:
+		return clauses{branching: &m.Branching}
+	case *model.Generator:
+		return clauses{branching: &m.Branching}
+	}
+	return clauses{}
+}
+
 // inputs are the inputs of a node. The inputs of emitters are of a type of their own with the same
 // fields.
 type inputs struct {
@@ -24,23 +57,15 @@ func (c *candidate) inputs() named {
 
 // inputList returns the inputs of the candidate; nil when ALTER knows none of its kind.
 func (c *candidate) inputList() *inputs {
-	var items *[]model.Input
-	switch m := c.model.(type) {
-	case *model.Reingestor:
-		items = &m.Inputs
-	case *model.Junction:
-		items = &m.Inputs
-	case *model.Deduplicator:
-		items = &m.Inputs
-	case *model.Reorderer:
-		items = &m.Inputs
-	case *model.Emitter:
+	if m, isEmitter := c.model.(*model.Emitter); isEmitter {
 		return &inputs{
 			named: list[model.EmitterInput]{&m.Inputs, func(input *model.EmitterInput) string { return input.Relay }},
 			at:    func(position int) *model.Input { return (*model.Input)(&m.Inputs[position]) },
 			add:   func(input model.Input) { m.Inputs = append(m.Inputs, model.EmitterInput(input)) },
 		}
-	default:
+	}
+	items := c.clauses().inputs
+	if items == nil {
 		return nil
 	}
 	return &inputs{
@@ -98,19 +123,8 @@ func (c *candidate) VisitSetInputWhere(o *statement.SetInputWhere) failure.Place
 
 // VisitSetCollect sets or drops the collection of the inputs.
 func (c *candidate) VisitSetCollect(o *statement.SetCollect) failure.Placed {
-	var collect **model.Collect
-	switch m := c.model.(type) {
-	case *model.Reingestor:
-		collect = &m.Collect
-	case *model.Junction:
-		collect = &m.Collect
-	case *model.Deduplicator:
-		collect = &m.Collect
-	case *model.Reorderer:
-		collect = &m.Collect
-	case *model.Emitter:
-		collect = &m.Collect
-	default:
+	collect := c.clauses().collect
+	if collect == nil {
 		return c.foreign("COLLECT")
 	}
 	if o.Collect == nil && *collect == nil {
@@ -122,19 +136,8 @@ func (c *candidate) VisitSetCollect(o *statement.SetCollect) failure.Placed {
 
 // VisitSetFilter sets or drops the filter.
 func (c *candidate) VisitSetFilter(o *statement.SetFilter) failure.Placed {
-	var filter *model.Expression
-	switch m := c.model.(type) {
-	case *model.Ingestor:
-		filter = &m.Filter
-	case *model.Reingestor:
-		filter = &m.Filter
-	case *model.Junction:
-		filter = &m.Filter
-	case *model.Deduplicator:
-		filter = &m.Filter
-	case *model.Reorderer:
-		filter = &m.Filter
-	default:
+	filter := c.clauses().filter
+	if filter == nil {
 		return c.foreign("FILTER")
 	}
 	if o.Filter == nil && *filter == nil {
@@ -146,58 +149,28 @@ func (c *candidate) VisitSetFilter(o *statement.SetFilter) failure.Placed {
 
 // VisitSetAttachment attaches or detaches a node; what it already is changes nothing.
 func (c *candidate) VisitSetAttachment(o *statement.SetAttachment) failure.Placed {
-	switch m := c.model.(type) {
-	case *model.Reingestor:
-		m.Detached = o.Detached
-	case *model.Junction:
-		m.Detached = o.Detached
-	case *model.Deduplicator:
-		m.Detached = o.Detached
-	case *model.Reorderer:
-		m.Detached = o.Detached
-	case *model.Emitter:
-		m.Detached = o.Detached
-	default:
+	detached := c.clauses().detached
+	if detached == nil {
 		return c.foreign("SET ATTACHED")
 	}
+	*detached = o.Detached
 	return nil
 }
 
 // VisitSetBranching changes the branch of a relay or node.
 func (c *candidate) VisitSetBranching(o *statement.SetBranching) failure.Placed {
-	switch m := c.model.(type) {
-	case *model.Relay:
-		m.Branching = o.Branching
-	case *model.Junction:
-		m.Branching = o.Branching
-	case *model.Deduplicator:
-		m.Branching = o.Branching
-	case *model.Reorderer:
-		m.Branching = o.Branching
-	case *model.Generator:
-		m.Branching = o.Branching
-	default:
+	branching := c.clauses().branching
+	if branching == nil {
 		return c.foreign("SET BRANCHED BY")
 	}
+	*branching = o.Branching
 	return nil
 }
 
 // states returns the materialized dependencies of the candidate.
 func (c *candidate) states() (list[model.StateDependency], bool) {
-	var items *[]model.StateDependency
-	switch m := c.model.(type) {
-	case *model.Reingestor:
-		items = &m.States
-	case *model.Junction:
-		items = &m.States
-	case *model.Deduplicator:
-		items = &m.States
-	case *model.Reorderer:
-		items = &m.States
-	default:
-		return list[model.StateDependency]{}, false
-	}
-	return list[model.StateDependency]{items, func(state *model.StateDependency) string { return state.Relay }}, true
+	items := c.clauses().states
+	return list[model.StateDependency]{items, func(state *model.StateDependency) string { return state.Relay }}, items != nil
 }
 
 // VisitAddState adds a dependency on a relay that is none yet.

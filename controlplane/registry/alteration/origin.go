@@ -41,9 +41,9 @@ func traces(c *candidate, operation statement.Operation) []trace {
 		*statement.SetFieldOptional, *statement.SetFieldSensitive, *statement.SetFieldExternal, *statement.SetWireMode:
 		return fieldTraces(c, o)
 	case *statement.AddRoute:
-		return routeTraces(c.plainRoutes(), &o.Route)
+		return routeTraces(c.clauses().routes, &o.Route)
 	case *statement.ReplaceRoute:
-		return routeTraces(c.plainRoutes(), &o.Route)
+		return routeTraces(c.clauses().routes, &o.Route)
 	case *statement.AddEntryRoute:
 		return routeTraces(c.entryRoutes(), &o.Route)
 	case *statement.ReplaceEntryRoute:

@@ -18,19 +18,6 @@ func setRouteList(items *[]model.SetRoute) list[model.SetRoute] {
 	return list[model.SetRoute]{items, func(route *model.SetRoute) string { return route.Relay }}
 }
 
-// plainRoutes returns the routes of a processor; nil for other kinds.
-func (c *candidate) plainRoutes() *[]model.Route {
-	switch m := c.model.(type) {
-	case *model.Junction:
-		return &m.Routes
-	case *model.Deduplicator:
-		return &m.Routes
-	case *model.Reorderer:
-		return &m.Routes
-	}
-	return nil
-}
-
 // entryRoutes returns the routes of an ingestor or reingestor; nil for other kinds.
 func (c *candidate) entryRoutes() *[]model.EntryRoute {
 	switch m := c.model.(type) {
@@ -52,7 +39,7 @@ func (c *candidate) setRoutes() *[]model.SetRoute {
 
 // routes returns the routes of the candidate; nil when ALTER knows none of its kind.
 func (c *candidate) routes() named {
-	if items := c.plainRoutes(); items != nil {
+	if items := c.clauses().routes; items != nil {
 		return routeList(items)
 	}
 	if items := c.entryRoutes(); items != nil {
@@ -87,7 +74,7 @@ func replace[T any](c *candidate, routes list[T], route T) failure.Placed {
 
 // VisitAddRoute adds a route to a processor. Several routes may lead to one relay.
 func (c *candidate) VisitAddRoute(o *statement.AddRoute) failure.Placed {
-	routes := c.plainRoutes()
+	routes := c.clauses().routes
 	if routes == nil {
 		return c.foreign("ADD ROUTE of a processor")
 	}
@@ -97,7 +84,7 @@ func (c *candidate) VisitAddRoute(o *statement.AddRoute) failure.Placed {
 
 // VisitReplaceRoute replaces the only route of a processor to a relay.
 func (c *candidate) VisitReplaceRoute(o *statement.ReplaceRoute) failure.Placed {
-	routes := c.plainRoutes()
+	routes := c.clauses().routes
 	if routes == nil {
 		return c.foreign("REPLACE ROUTE of a processor")
 	}

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/record"
+	"nervix/runtime/clock"
 )
 
 const (
@@ -45,10 +46,7 @@ func (d *Distributor) Await(ctx context.Context, upload *record.ResourceVersion)
 		case late != "" && time.Now().After(deadline):
 			return &failure.UploadNotFetched{Node: late, Within: patience}
 		}
-		select {
-		case <-time.After(pause):
-		case <-ctx.Done():
-		}
+		clock.Sleep(ctx, pause)
 	}
 }
 
