@@ -203,7 +203,7 @@ func (c *conversation) single(ctx context.Context, request session.Request, pars
 	}
 	a := statement.VisitClass(parsed.Statement, immediate{ctx, c, request.Domain})
 	if parsed.Statement.Class() == statement.ClassRead {
-		// On a node that was behind, the barrier of the read may have brought the loss of the right.
+		// On a node that was behind, catching up for the read may have brought the loss of the right.
 		if err := c.permit(request.Domain, parsed.Statement); err != nil {
 			return wire.Result{}, err
 		}

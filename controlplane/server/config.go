@@ -116,7 +116,7 @@ func sessions(s *setting.Server) session.Config {
 	c := session.DefaultConfig()
 	c.Node = s.NodeID
 	c.Sessions, c.Commands, c.Notices, c.Window = s.SessionLimit, s.SessionRequestQueue, s.SessionNoticeQueue, s.SessionRowWindow
-	c.FrameBytes, c.Strangers = int(s.SessionFrameLimit), s.SessionLoginLimit
+	c.FrameBytes, c.Unauthenticated = int(s.SessionFrameLimit), s.SessionLoginLimit
 	// A silent peer is probed before the timeout, and has the rest of it to answer.
 	c.KeepaliveTimeout = s.SessionIdleTimeout / protocol.AnswerDivisor
 	c.KeepaliveInterval = s.SessionIdleTimeout - c.KeepaliveTimeout

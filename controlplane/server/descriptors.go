@@ -19,7 +19,7 @@ func descriptorLimit() int {
 // fitConnections lowers the largest bounds on connections until all together leave a quarter of the
 // descriptors to the store and the connectors. It reports whether it lowered any.
 func (c *configuration) fitConnections(descriptors int) (lowered bool) {
-	bounds := []*int{&c.sessions.Sessions, &c.sessions.Strangers}
+	bounds := []*int{&c.sessions.Sessions, &c.sessions.Unauthenticated}
 	for _, each := range []struct {
 		address string
 		bound   *int

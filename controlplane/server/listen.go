@@ -45,7 +45,7 @@ func (s *Server) boundListeners() {
 	c := &s.config
 	if limit := descriptorLimit(); c.fitConnections(limit) {
 		s.log.Warn("the limit of open files lowers the bounds on connections; raise it with ulimit -n or LimitNOFILE", "files", limit,
-			"session-limit", c.sessions.Sessions, "session-login-limit", c.sessions.Strangers, "http-max-connections", c.intake.Connections)
+			"session-limit", c.sessions.Sessions, "session-login-limit", c.sessions.Unauthenticated, "http-max-connections", c.intake.Connections)
 	}
 	if s.listeners.observability != nil {
 		// No connection counts as busy: its requests are short, and can be repeated.

@@ -72,7 +72,7 @@ func (s *Server) watch() {
 	m.Sessions.Watch(func() float64 { return float64(s.sessions.Queues().Sessions) })
 	m.IntakeInFlight.Watch(func() float64 { return float64(s.intake.InFlight()) })
 
-	s.watchQueue(metric.QueueSessionLogins, func() (int, int) { return s.sessions.Strangers(), s.config.sessions.Strangers })
+	s.watchQueue(metric.QueueSessionLogins, func() (int, int) { return s.sessions.Unauthenticated(), s.config.sessions.Unauthenticated })
 	s.watchQueue(metric.QueueSessionRequests, func() (int, int) { q := s.sessions.Queues(); return q.Requests, q.RequestLimit })
 	s.watchQueue(metric.QueueSessionNotices, func() (int, int) { q := s.sessions.Queues(); return q.Notices, q.NoticeLimit })
 	s.watchQueue(metric.QueueSessionRows, func() (int, int) { q := s.sessions.Queues(); return q.Rows, q.RowLimit })

@@ -62,6 +62,6 @@ func TestConnectionsFitTheDescriptors(t *testing.T) {
 	for descriptors, want := range map[int][]int{1024: {153, 154, 154, 153}, 8192: {1024, 1024, 1920, 256}, 16384: {1024, 1024, 4096, 256}} {
 		c := configure(setting.NewServer())
 		require.Equal(t, descriptors < 16384, c.fitConnections(descriptors))
-		require.Equal(t, want, []int{c.sessions.Sessions, c.sessions.Strangers, c.intake.Connections, c.observers})
+		require.Equal(t, want, []int{c.sessions.Sessions, c.sessions.Unauthenticated, c.intake.Connections, c.observers})
 	}
 }

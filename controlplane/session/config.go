@@ -19,8 +19,8 @@ type Config struct {
 	FrameBytes int
 	// Sessions bounds the authenticated streams.
 	Sessions int
-	// Strangers bounds the connections without a session, and likewise the streams that have not authenticated.
-	Strangers int
+	// Unauthenticated bounds the connections without a session, and likewise the streams that have not authenticated.
+	Unauthenticated int
 	// AuthDeadline bounds the time from the start of a stream to Welcome or Refused, delay of
 	// failed attempts included.
 	AuthDeadline time.Duration
@@ -84,7 +84,7 @@ func DefaultConfig() Config {
 	return Config{
 		FrameBytes:        16 << 20,
 		Sessions:          1024,
-		Strangers:         1024,
+		Unauthenticated:   1024,
 		AuthDeadline:      protocol.LoginSeconds * time.Second,
 		Commands:          64,
 		Inspections:       16,
@@ -110,11 +110,11 @@ const (
 	// streamWindow is what a client may send on a stream before the server asks for it, and the least
 	// that gRPC offers. connectionWindow bounds only bytes in transit; no buffer belongs to it.
 	streamWindow, connectionWindow = 64 << 10, 16 << 20
-	// strangerBytes bounds all that a connection sends before its first session. It is above the window, so that
+	// unauthenticatedBytes bounds all that a connection sends before its first session. It is above the window, so that
 	// a client with a large first frame hears why it is refused.
-	strangerBytes = streamWindow + 32<<10
-	// strangerGrace is the time that a new connection has for its login before it can be displaced.
-	strangerGrace = 250 * time.Millisecond
+	unauthenticatedBytes = streamWindow + 32<<10
+	// loginGrace is the time that a new connection has for its login before it can be displaced.
+	loginGrace = 250 * time.Millisecond
 	// connectionStreams bounds the streams of a connection, headerBytes the metadata of a stream.
 	connectionStreams, headerBytes = 64, 8 << 10
 	// readBufferBytes is small because every connection has the buffer; large reads go past it.

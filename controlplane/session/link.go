@@ -19,7 +19,7 @@ import (
 	"nervix/runtime/net/connlimit"
 )
 
-// link is one connection. It holds a place among the strangers while it carries no session.
+// link is one connection. It holds a slot for unauthenticated connections while it carries no session.
 type link struct {
 	*connlimit.Conn
 	server *Server
@@ -44,11 +44,11 @@ func linkOf(ctx context.Context) *link {
 // AuthType implements credentials.AuthInfo, by which gRPC hands the link to its streams.
 func (*link) AuthType() string { return "nervix" }
 
-// Read implements net.Conn. What a stranger may send in all bounds what the transport can hold of it.
+// Read implements net.Conn. It limits what an unauthenticated client sends, and so what the transport holds for it.
 func (l *link) Read(to []byte) (int, error) {
 	n, err := l.Conn.Read(to)
 	if !l.trusted.Load() {
-		if l.read += n; l.read > strangerBytes {
+		if l.read += n; l.read > unauthenticatedBytes {
 			l.Cut(metric.CauseTooLarge)
 		}
 	}
@@ -84,7 +84,7 @@ func (l *link) carry() (drop func()) {
 		l.mu.Lock()
 		defer l.mu.Unlock()
 		if l.sessions--; l.sessions == 0 && !l.closed {
-			l.place = l.server.strangers.Seize(l.origin, l.Displace)
+			l.place = l.server.unauthenticated.Seize(l.origin, l.Displace)
 		}
 	}
 }
@@ -104,7 +104,7 @@ type greeter struct {
 func (g greeter) ServerHandshake(accepted net.Conn) (net.Conn, credentials.AuthInfo, error) {
 	conn := accepted.(*connlimit.Conn)
 	l := &link{Conn: conn, server: g.server, origin: connlimit.Origin(conn.RemoteAddr()), place: conn.Slot}
-	// A stranger does not delay the stop.
+	// An unauthenticated client does not delay the stop.
 	l.unwatch = context.AfterFunc(g.server.stopping, func() {
 		if !l.trusted.Load() {
 			l.linger()

@@ -39,9 +39,9 @@ func (s *Server) countRefusal(code failure.Code) {
 	}
 }
 
-// Strangers returns the number of connections without a session, or of streams that have not
-// authenticated if those are more. Config.Strangers bounds it.
-func (s *Server) Strangers() int { return max(s.strangers.Len(), s.logins.Len()) }
+// Unauthenticated returns the number of connections without a session, or of streams that have not
+// authenticated if those are more. Config.Unauthenticated bounds it.
+func (s *Server) Unauthenticated() int { return max(s.unauthenticated.Len(), s.logins.Len()) }
 
 // track makes a session part of the queues that metrics show, until the result is called.
 func (s *Server) track(opened *session) (untrack func()) {

@@ -37,8 +37,8 @@ type Server struct {
 	sessions sync.Mutex
 	open     map[*session]struct{}
 
-	// strangers holds the connections without a session, logins the streams that have not authenticated.
-	strangers, logins *connlimit.Slots
+	// unauthenticated holds the connections without a session, logins the streams that have not authenticated.
+	unauthenticated, logins *connlimit.Slots
 	// places holds one token per session.
 	places chan struct{}
 	// stopping ends when Stop begins.
@@ -55,17 +55,17 @@ func New(config Config, handler Handler) *Server {
 		config.Metrics, _ = metric.New(nil)
 	}
 	s := &Server{
-		config:    config,
-		limits:    wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
-		handler:   handler,
-		open:      map[*session]struct{}{},
-		throttle:  newThrottle(config.Throttle),
-		rows:      config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
-		requests:  config.Budget.Open(metric.HoldingSessions, metric.None, "requests of sessions"),
-		room:      semaphore.NewWeighted(serverFrames * int64(config.FrameBytes)),
-		strangers: connlimit.NewSlots(config.Strangers),
-		logins:    connlimit.NewSlots(config.Strangers),
-		places:    make(chan struct{}, config.Sessions),
+		config:          config,
+		limits:          wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
+		handler:         handler,
+		open:            map[*session]struct{}{},
+		throttle:        newThrottle(config.Throttle),
+		rows:            config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
+		requests:        config.Budget.Open(metric.HoldingSessions, metric.None, "requests of sessions"),
+		room:            semaphore.NewWeighted(serverFrames * int64(config.FrameBytes)),
+		unauthenticated: connlimit.NewSlots(config.Unauthenticated),
+		logins:          connlimit.NewSlots(config.Unauthenticated),
+		places:          make(chan struct{}, config.Sessions),
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	options := []grpc.ServerOption{
@@ -98,8 +98,8 @@ func New(config Config, handler Handler) *Server {
 // Serve accepts connections until Stop; it closes the listener. It returns nil after Stop.
 func (s *Server) Serve(listener net.Listener) error {
 	return s.grpc.Serve(connlimit.Listen(listener, connlimit.Config{
-		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Slots: s.strangers,
-		Grace: strangerGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
+		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Slots: s.unauthenticated,
+		Grace: loginGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
 	}))
 }
 

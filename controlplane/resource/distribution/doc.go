@@ -9,7 +9,7 @@
 // tries those in the order of their answers. One content has one fetch at a time. A fetch holds its content against
 // removal. It is cancelled when the state no longer names the content, and what it has installed is then removed.
 //
-// # The barrier
+// # Waiting for all nodes
 //
 // The state names the content of an upload from its admission on. The leader records the version only after Await
 // has found the content on all available nodes, so an upload that fails makes no version. Await keeps nothing between

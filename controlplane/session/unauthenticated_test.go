@@ -58,7 +58,7 @@ func inFakeTime(t *testing.T, test func(*testing.T)) {
 func TestSilentStreamsTakeNoSession(t *testing.T) {
 	inFakeTime(t, func(t *testing.T) {
 		config, families := measured(t)
-		config.Sessions, config.Strangers = 1, 10
+		config.Sessions, config.Unauthenticated = 1, 10
 		server := sessiontest.StartInMemory(t, config, &sessiontest.Handler{})
 		require.Equal(t, 1100, openStreams(t, server, 1100, nil))
 		openRaw(t, server)
@@ -88,7 +88,7 @@ func TestBytesOfAStrangerAreBounded(t *testing.T) {
 func TestIdleConnectionsDisplaceNoSession(t *testing.T) {
 	inFakeTime(t, func(t *testing.T) {
 		config, families := measured(t)
-		config.Strangers = 2
+		config.Unauthenticated = 2
 		server := sessiontest.StartInMemory(t, config, &sessiontest.Handler{})
 		first := openRaw(t, server)
 		for range 10 {
