@@ -121,14 +121,6 @@ func NewHost(config Config) *Host {
 	return h
 }
 
-// Node returns the name of the node if it has peers, and otherwise nothing.
-func (h *Host) Node() string {
-	if h.config.Peers.port.Hub() == nil {
-		return ""
-	}
-	return h.config.Node
-}
-
 func (h *Host) slot(domain string) *slot {
 	h.mu.Lock()
 	defer h.mu.Unlock()
