@@ -96,9 +96,11 @@ func (t *Task) buffers() iter.Seq[*timedBuffer] {
 				return
 			}
 		}
-		for out := range t.buffered() {
-			if out.buffer != nil && !yield(&out.timedBuffer) {
-				return
+		for _, list := range [2][]*output{t.outputs, t.errors} { // an iterator within this one would allocate
+			for _, out := range list {
+				if out.buffer != nil && !yield(&out.timedBuffer) {
+					return
+				}
 			}
 		}
 	}

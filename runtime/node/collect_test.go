@@ -87,3 +87,12 @@ func TestCollectionIsAdopted(t *testing.T) {
 	d.feed(0, order{"a", 4})
 	require.Empty(t, d.published(1))
 }
+
+// A task does both after every batch.
+func TestMeasuringAndSleepingAllocateNothing(t *testing.T) {
+	d := drive(t, collecting(&revision.Collect{For: 10, MaxBytes: 1 << 20}))
+	require.Zero(t, testing.AllocsPerRun(10, func() {
+		d.task.measure()
+		d.task.sleep()
+	}))
+}
