@@ -118,7 +118,9 @@ func TestEvictionBeforeAShutdownIsCounted(t *testing.T) {
 			p.feed(event(1, 0), event(1, 0))
 			p.published()
 		}
-		p.feed(strings.Replace(event(1, 0), `"a"`, `"c"`, 1))
+		// Two rows close their window. One would be retained if the window took it in the moment before its end.
+		evicting := strings.Replace(event(1, 0), `"a"`, `"c"`, 1)
+		p.feed(evicting, evicting)
 		p.published()
 		first := p.bench
 		p.restart(0)

@@ -142,12 +142,16 @@ func (s *Server) end(signal os.Signal) {
 	if s.process == nil {
 		return
 	}
-	_ = s.process.Signal(signal) // it may have ended by itself
-	select {
-	case <-s.exited:
-		s.process = nil
-	case <-time.After(patience):
-		s.t.Fatalf("%s does not end:\n%s", s.command[0], s.Log())
+	// Mosquitto misses a signal that comes just after it has begun to listen, so the signal is repeated.
+	for late := time.After(patience); s.process != nil; {
+		_ = s.process.Signal(signal) // it may have ended by itself
+		select {
+		case <-s.exited:
+			s.process = nil
+		case <-time.After(patience / 10):
+		case <-late:
+			s.t.Fatalf("%s does not end:\n%s", s.command[0], s.Log())
+		}
 	}
 }
 
