@@ -79,12 +79,14 @@ func (r *relay) meets(other *relay) bool {
 
 // node holds what no change alters. Everything else is drawn when a statement is written.
 type node struct {
-	feedsState bool // a deduplicator in front of state that takes rows over
-	kind, name string
-	from, to   []*relay
-	feed       *feed
-	detached   bool
-	waits      bool // for the state of its branch
+	feedsState  bool // a deduplicator in front of state that takes rows over
+	feedsWindow bool // some path leads from it to a window
+	errorRoutes map[*relay]bool
+	kind, name  string
+	from, to    []*relay
+	feed        *feed
+	detached    bool
+	waits       bool // for the state of its branch
 	// fixed is the clause whose change would purge state or offsets.
 	fixed string
 	paths []path // that end with the node

@@ -93,6 +93,7 @@ func newLedger(j *journal, g *graph) *ledger {
 	for _, p := range l.paths {
 		for i, n := range p {
 			n.feedsState = n.feedsState || n.kind == deduplicator && p[i+1:].stored()
+			n.feedsWindow = n.feedsWindow || p[i+1:].has(window)
 		}
 	}
 	return l

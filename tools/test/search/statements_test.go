@@ -122,8 +122,8 @@ func (g *graph) route(n *node, to *relay) string {
 	body, onError := "INHERIT ALL", "LOG"
 	switch n.kind {
 	case junction, deduplicator:
-		if g.oneIn(4) { // every fifth row takes the error route to the same relay
-			body, onError = body+" WHERE 1 / (output.low % 5) >= 0", "SEND TO "+to.name+" "+copyOf("input")
+		if n.hasErrorRoute(to, g.oneIn(4)) { // every fifth record takes it, to the same relay
+			body, onError = body+" WHERE 1 / (output.entry % 5) <= 1", "SEND TO "+to.name+" "+copyOf("input")
 		}
 	case ingestor, reingestor:
 		body += " " + to.branching() + when(to.branched && (n.kind == ingestor || !n.from[0].branched), " SET tenant = message.tenant")
@@ -135,6 +135,18 @@ func (g *graph) route(n *node, to *relay) string {
 		body = "SET tenant = FIRST(input.tenant), entry = 0 - MIN(input.low), low = MIN(input.low), high = MAX(input.low), total = SUM(input.low), members = COUNT(input.low), closed = now()"
 	}
 	return fmt.Sprintf("TO %s %s%s ON MESSAGE ERROR %s", to.name, body, when(n.kind != window, " "+g.flush()), onError)
+}
+
+// hasErrorRoute returns what was drawn, or in front of a window what was drawn first. State knows a record by the routes
+// on which it came, so one that a change has given other routes counts again, as the manual says.
+func (n *node) hasErrorRoute(to *relay, drawn bool) bool {
+	if n.errorRoutes == nil {
+		n.errorRoutes = map[*relay]bool{}
+	}
+	if _, known := n.errorRoutes[to]; !known || !n.feedsWindow {
+		n.errorRoutes[to] = drawn
+	}
+	return n.errorRoutes[to]
 }
 
 func copyOf(row string) string {
