@@ -382,7 +382,7 @@ func (h *Host) Close(ctx context.Context) int {
 // errRelayMissing is a defect of the plan, found before anything is installed.
 var errRelayMissing = errors.New("the revision names a relay that it does not hold")
 
-// Claim removes from the disk what a dropped namesake has left of a domain that is not installed; see stepstate.Store.Claim.
+// Claim removes from the disk what a dropped namesake has left of a domain that is not installed; see nodestate.Store.Claim.
 func (h *Host) Claim(domain string, born, now uint64) error {
 	if h.config.Store == nil {
 		return nil
