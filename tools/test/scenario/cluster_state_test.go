@@ -18,6 +18,12 @@ func (c *running) restart(n *localcluster.Node) {
 	c.t.Helper()
 	c.must(n.Stop())
 	c.startAll()
+	// A follower sends no read to a node until its own probe has found the new process.
+	for _, other := range c.Running(n) {
+		c.shows(other, "both peers as connected", func(s localcluster.Status) bool {
+			return strings.Count(strings.Join(s.Sections["interconnect"], ""), "status=connected ") == len(c.Nodes)-1
+		})
+	}
 }
 
 // moves waits until the leader has given a node of the domain served to an owner, and has installed that.
