@@ -10,7 +10,7 @@ export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env 
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test quick invariants simulation scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test quick simulation scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -65,9 +65,6 @@ quick: ## Run the checks and tests that the uncommitted change can affect
 	@packages=$$($(SUITE) -affected $(PACKAGES)) && if [ -z "$$packages" ]; then echo "nothing has changed"; else \
 	  ./tools/gate/check/run text tidy $$(git diff --quiet HEAD -- go.mod || echo vulnerabilities) code $$packages && \
 	  $(MAKE) test PACKAGES="$$(echo $$packages)"; fi
-
-invariants: ## Run the part of `make test` that checks the invariants of the data plane
-	$(MAKE) test PACKAGES='./runtime/... ./tools/test/search ./tools/test/commandsearch'
 
 simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and restarts, on two cores
 	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
