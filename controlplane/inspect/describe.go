@@ -3,6 +3,7 @@ package inspect
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
@@ -13,6 +14,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 )
 
@@ -195,6 +197,20 @@ func (d *description) connection(local execution.Inspection) {
 	d.line("transient error", problem)
 	d.line("reconnect backoff", backoff)
 	d.line("reconnect wait", wait)
+	var warnings []string
+	for _, notice := range local.Notices {
+		switch notice.Kind {
+		case connector.NoticeGap:
+			d.line("last gap", notice.Time.UTC().Format(time.RFC3339)+" "+notice.Text)
+		case connector.NoticeWarning:
+			warnings = append(warnings, notice.Text)
+		case connector.NoticeFact:
+			d.line(notice.Subject, notice.Text)
+		}
+	}
+	if len(warnings) > 0 {
+		d.line("connection warning", strings.Join(warnings, "; "))
+	}
 }
 
 func (d *description) junction(m *model.Junction) {

@@ -115,11 +115,11 @@ type Source struct {
 // Sink is one variant of model.Sink.
 type Sink struct {
 	Common       `yaml:",inline"`
-	Retry        bool   `yaml:"retry"`   // RETRY POLICY stands in the sink itself
-	Batched      bool   `yaml:"batched"` // WITH MAX BATCH
-	Keyed        bool   `yaml:"keyed"`   // records have keys and timestamps, and may be tombstones
-	Codec        string `yaml:"codec"`
-	Construction string `yaml:"construction"`
+	Retry        bool     `yaml:"retry"`   // RETRY POLICY stands in the sink itself
+	Batched      bool     `yaml:"batched"` // WITH MAX BATCH
+	Writes       []string `yaml:"writes"`  // the functions beside write_header that INVOKE may call
+	Codec        string   `yaml:"codec"`
+	Construction string   `yaml:"construction"`
 }
 
 // catalog is the whole spec.

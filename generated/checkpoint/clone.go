@@ -19,6 +19,29 @@ func (v *Offsets) Clone() *Offsets {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Sessions) Clone() *Sessions {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.List = slices.Clone(v.List)
+	for i := range c.List {
+		c.List[i] = *v.List[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Session) Clone() *Session {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Filters = slices.Clone(v.Filters)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *PartitionOffset) Clone() *PartitionOffset {
 	if v == nil {
 		return nil

@@ -27,6 +27,44 @@ func (v *Offsets) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Sessions) Encode() ([]byte, error) {
+	return canonical.Encode("Sessions", checkpointwire.NewRootSessions, v.ToWire)
+}
+
+// DecodeSessions reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSessions(data []byte) (*Sessions, error) {
+	v := new(Sessions)
+	if err := canonical.Decode("Sessions", data, checkpointwire.ReadRootSessions, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Sessions) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Session) Encode() ([]byte, error) {
+	return canonical.Encode("Session", checkpointwire.NewRootSession, v.ToWire)
+}
+
+// DecodeSession reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSession(data []byte) (*Session, error) {
+	v := new(Session)
+	if err := canonical.Decode("Session", data, checkpointwire.ReadRootSession, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Session) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *PartitionOffset) Encode() ([]byte, error) {
 	return canonical.Encode("PartitionOffset", checkpointwire.NewRootPartitionOffset, v.ToWire)
 }

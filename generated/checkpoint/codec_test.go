@@ -19,6 +19,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*checkpoint.Offsets).Equal,
 		})
 	})
+	t.Run("Sessions", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Sessions]{
+			Clone:  (*checkpoint.Sessions).Clone,
+			Decode: checkpoint.DecodeSessions,
+			Draw:   checkpointtest.Sessions(),
+			Encode: (*checkpoint.Sessions).Encode,
+			Equal:  (*checkpoint.Sessions).Equal,
+		})
+	})
+	t.Run("Session", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Session]{
+			Clone:  (*checkpoint.Session).Clone,
+			Decode: checkpoint.DecodeSession,
+			Draw:   checkpointtest.Session(),
+			Encode: (*checkpoint.Session).Encode,
+			Equal:  (*checkpoint.Session).Equal,
+		})
+	})
 	t.Run("PartitionOffset", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.PartitionOffset]{
 			Clone:  (*checkpoint.PartitionOffset).Clone,
@@ -99,6 +117,15 @@ func FuzzDecodeOffsets(f *testing.F) {
 		Draw:   checkpointtest.Offsets(),
 		Encode: (*checkpoint.Offsets).Encode,
 		Equal:  (*checkpoint.Offsets).Equal,
+	})
+}
+func FuzzDecodeSessions(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*checkpoint.Sessions]{
+		Clone:  (*checkpoint.Sessions).Clone,
+		Decode: checkpoint.DecodeSessions,
+		Draw:   checkpointtest.Sessions(),
+		Encode: (*checkpoint.Sessions).Encode,
+		Equal:  (*checkpoint.Sessions).Equal,
 	})
 }
 func FuzzDecodeHeader(f *testing.F) {

@@ -24,6 +24,29 @@ func (a *Offsets) Equal(b *Offsets) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Sessions) Equal(b *Sessions) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.List, b.List, func(x, y Session) bool {
+		return x.Equal(&y)
+	})
+}
+
+// Equal compares all fields deeply.
+func (a *Session) Equal(b *Session) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Ingestor == b.Ingestor &&
+		a.Address == b.Address &&
+		a.ID == b.ID &&
+		a.Template == b.Template &&
+		slices.Equal(a.Filters, b.Filters) &&
+		a.Retained == b.Retained
+}
+
+// Equal compares all fields deeply.
 func (a *PartitionOffset) Equal(b *PartitionOffset) bool {
 	if a == nil || b == nil {
 		return a == b

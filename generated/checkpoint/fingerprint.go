@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "755de39c161ec72b559bd7e4ed46327eb3fe4f04e020a5a573b43a61fcd94e88"
+const Fingerprint = "2515fcfae6e3b771397b3a3b90cafbf0cafc0dac262c79d4577db21b2ef0bc8f"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

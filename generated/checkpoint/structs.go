@@ -19,6 +19,29 @@ type Offsets struct {
 	Partitions []PartitionOffset
 }
 
+// Sessions: What the sources of a domain on one node have left at brokers, which cannot be asked
+// for it.
+type Sessions struct {
+	// List: The oldest first.
+	List []Session
+}
+
+// Session: One session that a broker keeps.
+type Session struct {
+	// Ingestor: The ingestor that used it last.
+	Ingestor string
+	// Address: Host and port of the broker.
+	Address string
+	// ID: Its name at the broker.
+	ID string
+	// Template: The setting that the name was made from; empty for a name that the source made up.
+	Template string
+	// Filters: Every subscription that it may have.
+	Filters []string
+	// Retained: Its subscription has asked for retained messages.
+	Retained bool
+}
+
 // PartitionOffset: The position in one partition.
 type PartitionOffset struct {
 	// Partition: Its number.

@@ -28,6 +28,36 @@ func (v *Offsets) FromWire(w checkpointwire.Offsets, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Sessions) ToWire(w checkpointwire.Sessions, e *canonical.Encoder) {
+	canonical.PutStructs(e, "list", v.List, w.NewList, (*Session).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Sessions) FromWire(w checkpointwire.Sessions, d *canonical.Decoder) {
+	v.List = canonical.Structs(d, "list", w.List, (*Session).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Session) ToWire(w checkpointwire.Session, e *canonical.Encoder) {
+	e.Text("ingestor", v.Ingestor, w.SetIngestor)
+	e.Text("address", v.Address, w.SetAddress)
+	e.Text("id", v.ID, w.SetId)
+	e.Text("template", v.Template, w.SetTemplate)
+	canonical.PutTexts(e, "filters", v.Filters, w.NewFilters)
+	w.SetRetained(v.Retained)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Session) FromWire(w checkpointwire.Session, d *canonical.Decoder) {
+	v.Ingestor = d.Text("ingestor", w.Ingestor)
+	v.Address = d.Text("address", w.Address)
+	v.ID = d.Text("id", w.Id)
+	v.Template = d.Text("template", w.Template)
+	v.Filters = canonical.Texts(d, "filters", w.Filters)
+	v.Retained = w.Retained()
+}
+
+// ToWire fills the wire form of the record.
 func (v *PartitionOffset) ToWire(w checkpointwire.PartitionOffset, e *canonical.Encoder) {
 	w.SetPartition(v.Partition)
 	w.SetNext(v.Next)

@@ -101,8 +101,8 @@ type Sink struct {
 	Values bool
 	// Headers tells whether write_header may be invoked.
 	Headers bool
-	// Keyed tells whether write_key, write_timestamp and write_tombstone may be invoked.
-	Keyed bool
+	// Writes names the functions beside write_header that may be invoked.
+	Writes []string
 	// Batched tells that WITH MAX BATCH is stored.
 	Batched bool
 }
@@ -210,12 +210,18 @@ var (
 		Entities: []statement.Entity{statement.EntityNatsSubject},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
+		Metadata: []revision.Field{
+			{Name: "subject", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+		},
 	}
 	mQTTSource = Source{
 		Name: "MQTT", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityMqttTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK SEQUENTIAL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
+		Metadata: []revision.Field{
+			{Name: "topic", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+		},
 	}
 	zeroMQSource = Source{
 		Name: "ZEROMQ", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
@@ -251,7 +257,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	kafkaSink = Sink{
-		Name: "KAFKA", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false, Keyed: true,
+		Name: "KAFKA", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_key", "write_key_base64", "write_timestamp", "write_tombstone"},
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	pulsarSink = Sink{
@@ -267,7 +273,7 @@ var (
 		Modes: []string{"NO_ACK"},
 	}
 	mQTTSink = Sink{
-		Name: "MQTT", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "MQTT", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false, Writes: []string{"write_topic", "write_retain"},
 		Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"},
 	}
 	natsSink = Sink{
@@ -767,6 +773,8 @@ var Files = map[Setting]bool{
 	{model.ClientTypeMqtt, "tls_ca_file"}:                               true,
 	{model.ClientTypeMqtt, "tls_cert_file"}:                             true,
 	{model.ClientTypeMqtt, "tls_key_file"}:                              true,
+	{model.ClientTypeNats, "credentials_file"}:                          true,
+	{model.ClientTypeNats, "nkey_file"}:                                 true,
 	{model.ClientTypeNats, "tls_ca_file"}:                               true,
 	{model.ClientTypeNats, "tls_cert_file"}:                             true,
 	{model.ClientTypeNats, "tls_key_file"}:                              true,
@@ -802,6 +810,8 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeKafka, "schema.registry.bearer.auth.token"}:    true,
 	{model.ClientTypeHTTP, "authorization"}:                         true,
 	{model.ClientTypeSentry, "dsn"}:                                 true,
+	{model.ClientTypeNats, "credentials"}:                           true,
+	{model.ClientTypeNats, "nkey"}:                                  true,
 	{model.ClientTypeSqs, "access_key_id"}:                          true,
 	{model.ClientTypeSqs, "secret_access_key"}:                      true,
 	{model.ClientTypeS3, "access_key_id"}:                           true,

@@ -420,6 +420,64 @@ func (f *HoldOverflow) WithCause(cause error) *HoldOverflow {
 	return f
 }
 
+// SourceGap reports: a source has learnt that its system had records for it which it will never
+// get. It goes on behind them.
+//
+// Code source_gap, class External.
+type SourceGap struct {
+	// Reason: what is missing, and why.
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *SourceGap) Message() string {
+	return f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *SourceGap) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives source_gap.
+func (f *SourceGap) Code() Code {
+	return CodeSourceGap
+}
+
+// Class gives External.
+func (f *SourceGap) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *SourceGap) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *SourceGap) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *SourceGap) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *SourceGap) Is(target error) bool {
+	return target == CodeSourceGap || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *SourceGap) WithCause(cause error) *SourceGap {
+	f.cause = cause
+	return f
+}
+
 // NoOffset reports: nobody says where a Kafka partition is to be read from.
 //
 // Code no_offset, class External.

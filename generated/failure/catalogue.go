@@ -102,6 +102,7 @@ const (
 	CodeSinkNotStarted            Code = "sink_not_started"
 	CodeSlowConsumer              Code = "slow_consumer"
 	CodeHoldOverflow              Code = "hold_overflow"
+	CodeSourceGap                 Code = "source_gap"
 	CodeNoOffset                  Code = "no_offset"
 	CodeBrokerRefusal             Code = "broker_refusal"
 	CodeBrokerProtocol            Code = "broker_protocol"
@@ -1387,6 +1388,17 @@ func All() []Description {
 			Name:    "HoldOverflow",
 			New: func() Failure {
 				return &HoldOverflow{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeSourceGap,
+			Meaning: "A source has learnt that its system had records for it which it will never get. It goes on behind them.",
+			Message: "{Reason}",
+			Name:    "SourceGap",
+			New: func() Failure {
+				return &SourceGap{}
 			},
 		},
 		{

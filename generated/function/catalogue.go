@@ -198,6 +198,10 @@ const (
 	// WriteKeyBase64: sets the key of the emitted Kafka record to bytes that are given in standard
 	// Base64; null is no key.
 	WriteKeyBase64
+	// WriteTopic: sets the topic of the emitted MQTT message; null is the TOPIC of the emitter.
+	WriteTopic
+	// WriteRetain: lets the broker retain the emitted MQTT message when the argument is true.
+	WriteRetain
 )
 
 // The clauses in which expressions stand.
@@ -1860,6 +1864,38 @@ var functions = []Function{
 		Supported:  true,
 		Volatility: Volatile,
 	},
+	{
+		Contexts: ContextInvoke,
+		Group:    "record_attributes",
+		ID:       WriteTopic,
+		Name:     "write_topic",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{None: true},
+				Text:       "(STRING) -> none",
+			},
+		},
+		Supported:  true,
+		Volatility: Volatile,
+	},
+	{
+		Contexts: ContextInvoke,
+		Group:    "record_attributes",
+		ID:       WriteRetain,
+		Name:     "write_retain",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindBool}},
+				Result:     Result{None: true},
+				Text:       "(BOOL) -> none",
+			},
+		},
+		Supported:  true,
+		Volatility: Volatile,
+	},
 }
 
 // scalarNames finds scalar functions by all their names.
@@ -1945,8 +1981,10 @@ var scalarNames = map[string]ID{
 	"write_header":     WriteHeader,
 	"write_key":        WriteKey,
 	"write_key_base64": WriteKeyBase64,
+	"write_retain":     WriteRetain,
 	"write_timestamp":  WriteTimestamp,
 	"write_tombstone":  WriteTombstone,
+	"write_topic":      WriteTopic,
 }
 
 // aggregateNames finds aggregates by all their names.

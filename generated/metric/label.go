@@ -67,12 +67,13 @@ const (
 	HoldingClients  = "clients"
 )
 
-// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, or another cluster node did not confirm that it took them.
+// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, or their system deleted them before the ingestor had read them.
 const (
 	LossStopped   = "stopped"
 	LossEvicted   = "evicted"
 	LossDropped   = "dropped"
 	LossForwarded = "forwarded"
+	LossMissed    = "missed"
 )
 
 // The values of the label listener: the listener that a client came to.
@@ -580,7 +581,8 @@ func (f HoldGauge) With(labels HoldLabels) prometheus.Gauge {
 // LossLabels: lost rows by reason.
 type LossLabels struct {
 	// Loss: why rows were given up: their node ended before they had left it, their branch did, their
-	// ingestor had no room for them, or another cluster node did not confirm that it took them.
+	// ingestor had no room for them, another cluster node did not confirm that it took them, or their
+	// system deleted them before the ingestor had read them.
 	Loss string
 }
 

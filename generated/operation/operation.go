@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "8e69d38bd90af9bed84386941840f6e6ce2dc0521a7f725201f8b0cff7da6044"
+const Fingerprint = "e1e3eda904987078608b08da0f793a913215b1592ebd653fa5b5c06a454df88b"
 
 // Contract is the fingerprint of the last release, which this build speaks too. A peer with another one is refused.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

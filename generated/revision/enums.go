@@ -4,7 +4,7 @@ package revision
 
 import "fmt"
 
-// RecordAttribute: What a record of a keyed log has beside its payload and headers.
+// RecordAttribute: What an emitted record has beside its payload and headers.
 type RecordAttribute uint8
 
 // Values of RecordAttribute.
@@ -21,10 +21,14 @@ const (
 	RecordAttributeMethod
 	// A STRING; of a request.
 	RecordAttributePath
+	// A STRING; of a message.
+	RecordAttributeTopic
+	// A BOOL; of a message.
+	RecordAttributeRetain
 )
 
 // recordAttributeTotal is the number of values of RecordAttribute.
-const recordAttributeTotal = 6
+const recordAttributeTotal = 8
 
 var recordAttributeNames = [recordAttributeTotal]string{
 	"KEY",
@@ -33,6 +37,8 @@ var recordAttributeNames = [recordAttributeTotal]string{
 	"KEY_BASE64",
 	"METHOD",
 	"PATH",
+	"TOPIC",
+	"RETAIN",
 }
 var recordAttributeTexts = [recordAttributeTotal]string{
 	"KEY",
@@ -41,6 +47,8 @@ var recordAttributeTexts = [recordAttributeTotal]string{
 	"KEY_BASE64",
 	"METHOD",
 	"PATH",
+	"TOPIC",
+	"RETAIN",
 }
 
 // Valid tells whether v is a declared value.

@@ -234,7 +234,7 @@ type Construction struct {
 	Attributes []AttributeWrite
 }
 
-// AttributeWrite: One write_key, write_timestamp or write_tombstone of an INVOKE list.
+// AttributeWrite: One call of an INVOKE list that writes no header.
 type AttributeWrite struct {
 	// Attribute: What is written.
 	Attribute RecordAttribute

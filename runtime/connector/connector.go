@@ -22,6 +22,8 @@ type Payloads struct {
 	// Positions tells where each of Records lies at its source; nil when the source has no such
 	// positions.
 	Positions []Position
+	// Topics holds the topic or subject of each of Records, where the source has those and no positions.
+	Topics []string
 	// Headers holds the headers of each of Records, or one list that all records share; nil unless
 	// the source was opened with Headers.
 	Headers [][]Header
@@ -111,6 +113,10 @@ type SourceConfig struct {
 	Origin *revision.SourceOrigin
 	// Offsets keeps the positions that belong to the domain.
 	Offsets OffsetStore
+	// Sessions are those of all sources of the domain on this node; nil where nothing is remembered.
+	Sessions *Sessions
+	// Notices takes gaps and warnings; it may be nil.
+	Notices *Notices
 	// Backlog passes from each source of the ingestor to the next; nil where there is only one.
 	Backlog *Backlog
 	// Progress is told what the source still has to read; it may be nil.
@@ -144,7 +150,7 @@ type Message struct {
 	Row *Row
 }
 
-// Attributes are what a record of a keyed log or a request has beside its payload and headers.
+// Attributes are what an emitted record has beside its payload and headers.
 type Attributes struct {
 	Key                  string
 	Timestamp            int64 // nanoseconds since the Unix epoch
@@ -155,6 +161,9 @@ type Attributes struct {
 	Tombstone bool
 	// Method and Path are those of a request.
 	Method, Path string
+	// Topic takes the place of the sink's own, and Retain lets the broker keep the message for later subscribers.
+	Topic            string
+	HasTopic, Retain bool
 }
 
 // Sink publishes records to one destination.
@@ -187,6 +196,8 @@ type SinkConfig struct {
 	Delivery        revision.Delivery
 	Client          *revision.Client // made by Instantiate
 	Holding         Holding
+	// Notices takes warnings; it may be nil.
+	Notices *Notices
 	// Columns are the names and types of VALUES, for a sink that takes rows.
 	Columns []revision.Field
 }

@@ -17,6 +17,8 @@
 //
 //   - Settings reads CONFIG, Backoff spaces retries, and package clienttls builds TLS configurations.
 //   - Status reports the connection of a source.
+//   - Notices takes the gaps that a source learns of, and warnings about a connection that works.
+//   - Sessions remembers what a source has left at its system, so that a change can end it.
 //   - GroupBounds, AdmitSuspended and AdmitAcknowledged serve a source whose system keeps the records.
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.

@@ -20,6 +20,8 @@ type Inspection struct {
 	// Readiness is the state of the connection; nil for steps without one, and before the first
 	// connection attempt ended.
 	Readiness *node.Readiness
+	// Notices are what the connector of the step has told.
+	Notices []connector.Notice
 	// Pressed tells that memory pressure pauses the ingestor.
 	Pressed bool
 	// Assignment tells which consumer of a source takes which partitions; nil for other steps.
@@ -46,7 +48,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	inspection.Running = s.Revision.Mode == revision.BuildModeRunning
 	inspection.Queued, inspection.Pending = found.task.Queued(), found.task.Pending()
 	inspection.Late, inspection.Watermark = found.task.Late(), found.task.Watermark()
-	inspection.Readiness = found.readiness()
+	inspection.Readiness, inspection.Notices = found.readiness(), found.task.Notices()
 	inspection.MessageErrors, inspection.GeneralErrors = found.task.Errors()
 	if found.ingestor != nil {
 		inspection.Pressed, inspection.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()

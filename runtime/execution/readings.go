@@ -7,6 +7,7 @@ import (
 	"nervix/generated/checkpoint"
 	"nervix/generated/message"
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/report"
 	"nervix/runtime/summary"
@@ -80,6 +81,9 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 	return list
 }
 
+// recentGap is how long a gap stays among the troubles.
+const recentGap = time.Hour
+
 // Troubles returns what holds a domain up on this node, and the rows that steps have left on its disk.
 func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	d := h.Domain(domain)
@@ -93,6 +97,13 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	for identity, found := range s.byID {
 		if r := found.readiness(); r != nil && r.Err != nil {
 			add(report.Name(identity), "tries again: "+r.Err.Error())
+		}
+		for _, notice := range found.task.Notices() {
+			if age := time.Since(notice.Time); notice.Kind == connector.NoticeGap && age < recentGap {
+				add(report.Name(identity), "had a gap "+age.Round(time.Second).String()+" ago: "+notice.Text)
+			} else if notice.Kind == connector.NoticeWarning {
+				add(report.Name(identity), "warns: "+notice.Text)
+			}
 		}
 	}
 	if lasted := h.pauses.Draining(domain); lasted >= longWait {

@@ -370,6 +370,16 @@ func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
 			for row := range all {
 				all[row].Path = paths.Value(row)
 			}
+		case revision.RecordAttributeTopic:
+			topics := column.(*array.String)
+			for row := range all {
+				all[row].Topic, all[row].HasTopic = topics.Value(row), topics.IsValid(row)
+			}
+		case revision.RecordAttributeRetain:
+			marks := column.(*array.Boolean)
+			for row := range all {
+				all[row].Retain = marks.IsValid(row) && marks.Value(row)
+			}
 		case revision.RecordAttributeTombstone:
 			marks := column.(*array.Boolean)
 			for row := range all {

@@ -59,7 +59,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 		}
 	}
 	work.origin = newOrigin(work, work.buffer.Width)
-	sink, fault, err := openSink(ctx, env, planned.Identity.Name, plan)
+	sink, fault, err := openSink(ctx, env, task, plan)
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)
 	}

@@ -49,6 +49,9 @@ func (s *unopenedSink) Close(ctx context.Context) error {
 	return s.opened.Close(ctx)
 }
 
+// Undelivered implements connector.LossySink.
+func (s *unopenedSink) Undelivered() uint64 { return undeliveredOf(s.shown.Load()) }
+
 // Trouble implements connector.TroubledSink.
 func (s *unopenedSink) Trouble() error { return troubleOf(s.shown.Load()) }
 
@@ -97,7 +100,7 @@ func (s *framedSink) Undelivered() uint64 { return undeliveredOf(s.Sink) }
 // Trouble implements connector.TroubledSink.
 func (s *framedSink) Trouble() error { return troubleOf(s.Sink) }
 
-func undeliveredOf(sink connector.Sink) uint64 {
+func undeliveredOf(sink any) uint64 {
 	if lossy, is := sink.(connector.LossySink); is {
 		return lossy.Undelivered()
 	}

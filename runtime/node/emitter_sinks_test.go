@@ -46,3 +46,14 @@ func TestFramingSparesTombstonesAndCondemnsOnlyUnfitRecords(t *testing.T) {
 	require.True(t, connector.IsRecordError(outcomes[0]))
 	require.Equal(t, []error{nil, nil, nil}, outcomes[1:])
 }
+
+type lossySink struct{ payloadSink }
+
+func (s *lossySink) Undelivered() uint64 { return uint64(len(s.payloads)) }
+
+func TestASinkThatOpensLateTellsWhatItHasNotDelivered(t *testing.T) {
+	late := &unopenedSink{open: func(context.Context) (connector.Sink, error) { return &lossySink{}, nil }}
+	require.Zero(t, undeliveredOf(late))
+	late.Publish(t.Context(), make([]connector.Message, 2), make([]error, 2))
+	require.EqualValues(t, 2, undeliveredOf(late))
+}

@@ -59,6 +59,8 @@ type Environment struct {
 	Offsets map[revision.Identity]connector.OffsetStore
 	// Backlogs are those of the ingestors whose systems deliver nothing twice.
 	Backlogs map[revision.Identity]*connector.Backlog
+	// Sessions remembers what sources have left at their systems; it may be nil.
+	Sessions *connector.Sessions
 }
 
 func (e *Environment) flow(node revision.Identity, relay string, sent bool) *summary.Flow {

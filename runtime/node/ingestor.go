@@ -51,6 +51,8 @@ type ingestor struct {
 	source  connector.Source
 	// positions tells that programs read METADATA.
 	positions bool
+	// topic is that of records which come without one.
+	topic string
 	// headers tells that programs read the headers of records.
 	headers bool
 	// checksTime tells that a row can be refused for its event time.

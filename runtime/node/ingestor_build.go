@@ -49,10 +49,11 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 		builder.fault(err)
 	}
 	work.positions, work.headers = builder.readsMetadata, builder.readsHeaders
+	work.topic = revision.VisitSource[string](plan.Source, sourcePlace{env.Revision})
 	if builder.err != nil {
 		return nil, builder.err
 	}
-	source, err := openSource(ctx, env, planned.Identity, plan, work.headers, task.progress)
+	source, err := openSource(ctx, env, task, plan, work.headers)
 	if err != nil {
 		return nil, openingFailure(planned.Identity, err)
 	}

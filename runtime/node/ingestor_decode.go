@@ -25,6 +25,9 @@ func (n *ingestor) decode(group *decoded, a *arrivals) {
 		a.next = records
 	}
 	rows := group.decoder.Rows() - before
+	for n.positions && len(group.positions) < group.decoder.Rows() { // lines have none of their own
+		group.positions = append(group.positions, n.position(&connector.Payloads{}, 0))
+	}
 	if n.headers && rows > 0 && len(a.Headers) <= 1 {
 		group.addHeaders(shared(a.Headers), rows)
 	}
@@ -67,7 +70,7 @@ func (n *ingestor) decodeRecords(group *decoded, a *arrivals, end int) {
 			continue
 		}
 		if n.positions || n.plan.TimestampColumn != nil && a.Positions != nil {
-			group.positions = append(group.positions, a.Positions[i])
+			group.positions = append(group.positions, n.position(&a.Payloads, i))
 		}
 		if group.verdict != nil || n.checksTime && n.refusals != nil {
 			group.originals = append(group.originals, n.original(a, i))

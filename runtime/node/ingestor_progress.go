@@ -43,6 +43,9 @@ func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	if !progress.Wanted() {
 		return
 	}
+	if len(positions) > 0 && positions[0].Partition == noPartition {
+		positions = nil
+	}
 	if marked {
 		r.marks = make([]int64, r.frame.Rows)
 	}

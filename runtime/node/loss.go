@@ -6,9 +6,12 @@ import (
 	"fmt"
 	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/metric"
+	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/connector"
 	"nervix/runtime/report"
 )
 
@@ -63,6 +66,25 @@ func (t *Task) tellLoss(rows int, how string, err error) {
 	}
 	t.report(report.Warning, report.Event{
 		Kind: report.RowLoss, Code: report.CodeOf(err), Message: fmt.Sprintf("%d row(s) that no source delivers again %s", rows, how), Rows: rows,
+	})
+}
+
+// Notices returns what the connector of the step has told; nothing for a step without one.
+func (t *Task) Notices() []connector.Notice { return t.notices.List() }
+
+// newNotices reports the gaps and warnings of a connector, from any goroutine.
+func newNotices(env *Environment, step revision.Identity) *connector.Notices {
+	reporter, metrics, domain := env.Reporter, env.Metrics, env.Revision.Domain
+	return connector.NewNotices(func(notice connector.Notice) {
+		event := report.Event{Time: notice.Time, Severity: report.Warning, Kind: report.Caution, Domain: domain, Node: step, Message: notice.Text}
+		if notice.Kind == connector.NoticeGap {
+			gap := &failure.SourceGap{Reason: notice.Text}
+			event.Severity, event.Kind, event.Code, event.Rows = report.Failure, report.Gap, report.CodeOf(gap), int(notice.Records)
+		}
+		if event.Rows > 0 {
+			report.CountLost(metrics, metric.LossMissed, event.Rows)
+		}
+		reporter.Report(event)
 	})
 }
 

@@ -4,11 +4,14 @@ import (
 	"context"
 	"testing"
 
+	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/relay"
+	"nervix/runtime/report"
 )
 
 // Rows that a source awaits come again when their node ends, whichever consumers the relay has; those
@@ -42,4 +45,20 @@ func TestRowsOfAnEndingNode(t *testing.T) {
 			}
 		})
 	}
+}
+
+type events []report.Event
+
+func (e *events) Report(event report.Event) { *e = append(*e, event) }
+
+func TestAGapIsReportedAndCounted(t *testing.T) {
+	env, _ := benchEnvironment(t)
+	var told events
+	env.Reporter = &told
+	notices := newNotices(env, revision.Identity{Kind: revision.NodeKindIngestor, Name: "i"})
+	notices.Gap(6, "six are gone")
+	notices.Gap(0, "some are gone")
+	require.EqualValues(t, 6, testutil.ToFloat64(env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossMissed})))
+	require.Len(t, told, 2)
+	require.Equal(t, []any{report.Failure, "source_gap", "some are gone"}, []any{told[1].Severity, told[1].Code, told[1].Message})
 }

@@ -13,7 +13,6 @@ import (
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
-	"nervix/runtime/watermark"
 )
 
 // instantiate returns a client of the revision as it is used on this node; nil for none.
@@ -39,21 +38,24 @@ func openingFailure(node revision.Identity, cause error) error {
 }
 
 // openSource opens the source of an ingestor, or one that keeps trying.
-func openSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool, progress *watermark.Source) (connector.Source, error) {
+func openSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, headers bool) (connector.Source, error) {
+	task.notices = newNotices(env, task.identity)
 	open := func(ctx context.Context) (connector.Source, error) {
-		return makeSource(ctx, env, identity, plan, headers, progress)
+		return makeSource(ctx, env, task, plan, headers)
 	}
 	opened, err := open(ctx)
 	if curable(err) {
-		return &unopenedSource{ingestor: identity.Name, open: open, fault: err, ready: make(chan struct{})}, nil
+		return &unopenedSource{ingestor: task.identity.Name, open: open, fault: err, ready: make(chan struct{})}, nil
 	}
 	return opened, err
 }
 
-func makeSource(ctx context.Context, env *Environment, identity revision.Identity, plan *revision.Ingestor, headers bool, progress *watermark.Source) (connector.Source, error) {
+func makeSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, headers bool) (connector.Source, error) {
+	identity := task.identity
 	config := connector.SourceConfig{
-		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: progress,
+		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: task.progress,
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
+		Sessions: env.Sessions, Notices: task.notices,
 	}
 	use := driver.UseSource(plan.Source)
 	var err error
@@ -123,20 +125,21 @@ func (s *unopenedSource) Assignment() *connector.Assignment {
 }
 
 // openSink opens the sink of an emitter, or one that tries with every delivery; then fault tells why.
-func openSink(ctx context.Context, env *Environment, name string, plan *revision.Emitter) (opened connector.Sink, fault, err error) {
-	open := func(ctx context.Context) (connector.Sink, error) { return makeSink(ctx, env, name, plan) }
+func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (opened connector.Sink, fault, err error) {
+	task.notices = newNotices(env, task.identity)
+	open := func(ctx context.Context) (connector.Sink, error) { return makeSink(ctx, env, task, plan) }
 	opened, err = open(ctx)
 	if curable(err) {
-		waiting := &unopenedSink{emitter: name, open: open}
+		waiting := &unopenedSink{emitter: task.identity.Name, open: open}
 		return waiting, waiting.because(err), nil
 	}
 	return opened, nil, err
 }
 
-func makeSink(ctx context.Context, env *Environment, name string, plan *revision.Emitter) (connector.Sink, error) {
+func makeSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (connector.Sink, error) {
 	config := connector.SinkConfig{
-		Domain: env.Revision.Domain, Emitter: name, Sink: plan.Sink, Delivery: plan.Delivery,
-		Holding: env.holding(revision.Identity{Kind: revision.NodeKindEmitter, Name: name}),
+		Domain: env.Revision.Domain, Emitter: task.identity.Name, Sink: plan.Sink, Delivery: plan.Delivery,
+		Holding: env.holding(task.identity), Notices: task.notices,
 	}
 	use := driver.UseSink(plan.Sink)
 	if use.Rows {

@@ -2,6 +2,7 @@ package node
 
 import (
 	"encoding/base64"
+	"strings"
 	"time"
 	"unicode/utf8"
 
@@ -14,7 +15,22 @@ import (
 	"nervix/runtime/connector"
 )
 
-// positionColumns returns the METADATA source of records of a partitioned log.
+// noPartition marks a position that is only a topic.
+const noPartition = -1
+
+// position returns what is known of the place of a record. One from a file, or from the backlog of another system,
+// has the topic that the ingestor names.
+func (n *ingestor) position(payloads *connector.Payloads, record int) connector.Position {
+	switch {
+	case payloads.Positions != nil:
+		return payloads.Positions[record]
+	case payloads.Topics != nil:
+		return connector.Position{Topic: payloads.Topics[record], Partition: noPartition}
+	}
+	return connector.Position{Topic: n.topic, Partition: noPartition}
+}
+
+// positionColumns returns the METADATA source of records.
 func positionColumns(fields []revision.Field, positions []connector.Position) []arrow.Array {
 	columns := make([]arrow.Array, len(fields))
 	for i, field := range fields {
@@ -31,7 +47,8 @@ func positionColumns(fields []revision.Field, positions []connector.Position) []
 
 // metadataFields append one value each. A key that is no text is null, and so is a time beyond DATETIME.
 var metadataFields = map[string]func(array.Builder, *connector.Position){
-	"topic":     func(b array.Builder, p *connector.Position) { b.(*array.StringBuilder).Append(p.Topic) },
+	"topic":     appendTopic,
+	"subject":   appendTopic,
 	"partition": func(b array.Builder, p *connector.Position) { b.(*array.Int32Builder).UnsafeAppend(p.Partition) },
 	"offset":    func(b array.Builder, p *connector.Position) { b.(*array.Int64Builder).UnsafeAppend(p.Offset) },
 	"tombstone": func(b array.Builder, p *connector.Position) { b.(*array.BooleanBuilder).UnsafeAppend(p.Tombstone) },
@@ -57,4 +74,13 @@ var metadataFields = map[string]func(array.Builder, *connector.Position){
 			b.AppendNull()
 		}
 	},
+}
+
+// appendTopic mends a subject that is no text: NATS allows any bytes.
+func appendTopic(b array.Builder, p *connector.Position) {
+	topic := p.Topic
+	if !utf8.ValidString(topic) {
+		topic = strings.ToValidUTF8(topic, "\ufffd")
+	}
+	b.(*array.StringBuilder).Append(topic)
 }

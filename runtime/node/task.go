@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
+	"nervix/runtime/connector"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -26,6 +27,7 @@ type Task struct {
 	env      *Environment
 	identity revision.Identity
 	work     operation
+	notices  *connector.Notices // nil without a source or sink
 	// source, timed and stateful are the other roles of the operation; nil where it has none.
 	source   source
 	timed    timed

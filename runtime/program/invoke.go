@@ -26,6 +26,8 @@ var attributeTypes = map[revision.RecordAttribute]datatype.Type{
 	revision.RecordAttributeTombstone: {Kind: datatype.KindBool},
 	revision.RecordAttributeMethod:    {Kind: datatype.KindString},
 	revision.RecordAttributePath:      {Kind: datatype.KindString},
+	revision.RecordAttributeTopic:     {Kind: datatype.KindString},
+	revision.RecordAttributeRetain:    {Kind: datatype.KindBool},
 }
 
 // compileInvocations restores the order of the INVOKE list: a row fails with its first error.

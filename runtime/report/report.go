@@ -36,6 +36,12 @@ const RowLoss Kind = "row loss"
 // Drop tells of records that a source received and had no room for.
 const Drop Kind = "message loss"
 
+// Gap tells of records that a source will never get from its system.
+const Gap Kind = "gap"
+
+// Caution tells of a connection that works, but not as it was declared.
+const Caution Kind = "warning"
+
 // StateLoss tells of saved state that is dropped because it fits nothing any more.
 const StateLoss Kind = "state loss"
 

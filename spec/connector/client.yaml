@@ -4,7 +4,7 @@
 # largest value in `most`. One that names a local file or directory has `file`.
 # {{ secret name }} may stand in a `credential` and in the login of a `url`; connectors never print those.
 groups:
-  - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}]}
+  - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
   - {name: authority, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}]}
   - {name: timeout, settings: [{name: timeout_ms, most: 2147483647, doc: Longest call in milliseconds.}]}
 clients:
@@ -12,7 +12,7 @@ clients:
     open: true
     settings:
       - {name: bootstrap.servers, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
-      - {name: auto.offset.reset, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds."}
+      - {name: auto.offset.reset, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
       - {name: ssl.ca.location, file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
       - {name: ssl.ca.pem, credential: true, doc: Certificates of trusted authorities as text.}
@@ -50,7 +50,7 @@ clients:
       - {name: partition.assignment.strategy, doc: "cooperative-sticky, range or roundrobin; several with commas between."}
       - {name: acks, doc: "Replicas that confirm a record: all, 1 or 0. Without it, all."}
       - {name: enable.idempotence, doc: "On unless it is false, or acks is not all."}
-      - {name: compression.type, doc: "none, gzip, snappy, lz4 or zstd."}
+      - {name: compression.type, default: none, doc: "none, gzip, snappy, lz4 or zstd."}
       - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
       - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
       - {name: schema.registry.url, url: true, doc: "Addresses of a Confluent schema registry, with commas between."}
@@ -74,10 +74,19 @@ clients:
     settings:
       - {name: addr, url: true, required: true, doc: "Address, mqtt:// or mqtts://, with user:password@ for a login; TLS files make TLS obligatory too."}
       - {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}. An emitter appends its own name."}
+      - {name: emitter_client_id, doc: "Exact identity of an emitter. Such a client serves one emitter."}
+      - {name: read_retained, default: "false", doc: "true gives a new subscription the retained messages that its topics already have."}
       - {name: protocol_version, doc: "5 or 3.1.1. Without it, 5, and 3.1.1 where the broker refuses that."}
       - {name: keep_alive_seconds, most: 65535, default: "30", doc: "Silence after which either side gives a connection up; at least 1."}
       - {name: max_packet_bytes, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
-  - {type: NATS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}]}
+  - type: NATS
+    groups: [tls]
+    settings:
+      - {name: addr, url: true, required: true, doc: "Addresses, nats:// or tls://, with commas between; TLS files make TLS obligatory too."}
+      - {name: credentials_file, file: true, doc: "File with the JWT and the seed of a user, as nsc writes it."}
+      - {name: credentials, credential: true, doc: The content of such a file.}
+      - {name: nkey_file, file: true, doc: File with the seed of a user's NKey.}
+      - {name: nkey, credential: true, doc: Such a seed as text.}
   - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
   - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}
   - {type: S3, settings: [{name: endpoint, url: true, doc: URL of the service.}, {name: region, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of a session.}, {name: path_style_access, doc: Buckets in the path.}, {name: allow_anonymous, doc: Send no credentials.}]}

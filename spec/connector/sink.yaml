@@ -1,5 +1,6 @@
 # What emitters may declare per sink. One entry per variant of model.Sink.
 # codec is REQUIRED, OPTIONAL or FORBIDDEN; construction is FULL, or VALUES for columns with WHERE.
+# writes lists the functions beside write_header that INVOKE may call.
 # runs: the server has a driver, and revision.Sink has a variant of the same name.
 sinks:
   - variant: KafkaSink
@@ -12,7 +13,7 @@ sinks:
     codec: REQUIRED
     construction: FULL
     headers: true
-    keyed: true
+    writes: [write_key, write_key_base64, write_timestamp, write_tombstone]
   - variant: PulsarSink
     name: PULSAR
     doc: A Pulsar topic.
@@ -49,6 +50,7 @@ sinks:
     mode: {field: Mode, offered: [QOS 0, QOS 1 ACK, QOS 2 ACK]}
     codec: REQUIRED
     construction: FULL
+    writes: [write_topic, write_retain]
   - variant: NatsSink
     name: NATS
     runs: true

@@ -104,6 +104,7 @@ sources:
     mode: {offered: [NO_ACK SEQUENTIAL]}
     quiesce: [OVERFLOW, DROP]
     headers: true
+    metadata: [{name: subject, type: STRING}]
     codec: true
     placed: true
   - variant: MQTTSource
@@ -118,6 +119,7 @@ sources:
     mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL, NO_ACK SEQUENTIAL, NO_ACK PARALLEL]}
     quiesce: [SUSPEND, OVERFLOW, DROP]
     durable: "m.Persistent && m.QoS == 1"
+    metadata: [{name: topic, type: STRING}]
     codec: true
     placed: true
   - variant: ZeroMQSource

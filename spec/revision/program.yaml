@@ -5,8 +5,8 @@ doc: |
   is derived from one committed schedule and holds no Model and no NSPL text (Execution Plans).
 enums:
   - name: RecordAttribute
-    doc: What a record of a keyed log has beside its payload and headers.
-    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}, {name: KEY_BASE64, doc: A STRING in Base64.}, {name: METHOD, doc: A STRING; of a request.}, {name: PATH, doc: A STRING; of a request.}]
+    doc: What an emitted record has beside its payload and headers.
+    values: [{name: KEY, doc: A STRING.}, {name: TIMESTAMP, doc: A DATETIME.}, {name: TOMBSTONE, doc: A BOOL; true drops the payload.}, {name: KEY_BASE64, doc: A STRING in Base64.}, {name: METHOD, doc: A STRING; of a request.}, {name: PATH, doc: A STRING; of a request.}, {name: TOPIC, doc: A STRING; of a message.}, {name: RETAIN, doc: A BOOL; of a message.}]
   - name: ColumnSource
     doc: Where a program reads a column from.
     values:
@@ -119,7 +119,7 @@ structs:
       - {name: Headers, type: "[]HeaderWrite", doc: Header writes in order; emitters only.}
       - {name: Attributes, type: "[]AttributeWrite", doc: In the order of the INVOKE list; emitters only.}
   - name: AttributeWrite
-    doc: One write_key, write_timestamp or write_tombstone of an INVOKE list.
+    doc: One call of an INVOKE list that writes no header.
     fields:
       - {name: Attribute, type: RecordAttribute, doc: What is written.}
       - {name: Position, type: u32, doc: Index in the INVOKE list; header writes have the remaining ones.}

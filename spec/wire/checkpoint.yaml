@@ -15,6 +15,19 @@ structs:
       - {name: Epoch, type: u64, doc: Number of assignments of partitions to consumers.}
       - {name: Consumers, type: u64, doc: Consumers of the last assignment.}
       - {name: Partitions, type: "[]PartitionOffset", doc: "Every partition of the log, ascending."}
+  - name: Sessions
+    doc: What the sources of a domain on one node have left at brokers, which cannot be asked for it.
+    fields:
+      - {name: List, type: "[]Session", doc: The oldest first.}
+  - name: Session
+    doc: One session that a broker keeps.
+    fields:
+      - {name: Ingestor, type: string, doc: The ingestor that used it last.}
+      - {name: Address, type: string, doc: Host and port of the broker.}
+      - {name: ID, type: string, doc: Its name at the broker.}
+      - {name: Template, type: string, doc: The setting that the name was made from; empty for a name that the source made up.}
+      - {name: Filters, type: "[]string", doc: Every subscription that it may have.}
+      - {name: Retained, type: bool, doc: Its subscription has asked for retained messages.}
   - name: PartitionOffset
     doc: The position in one partition.
     fields:

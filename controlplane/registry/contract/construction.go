@@ -25,8 +25,8 @@ type site struct {
 	external bool
 	// writes tells whether headers can be written.
 	writes bool
-	// keyed tells whether keys, timestamps and tombstones can be written.
-	keyed bool
+	// attributes names the other functions that can be invoked.
+	attributes []string
 	// filled outputs get every field that no assignment sets from the node itself.
 	filled bool
 }
@@ -206,7 +206,7 @@ func (r *resolver) invoke(path string, invocations []model.Invocation, s *site, 
 	if len(invocations) == 0 {
 		return
 	}
-	if !s.writes {
+	if !s.writes && len(s.attributes) == 0 {
 		r.report.Add(at(path, ".invoke", 0), &failure.UnsupportedInvokeContext{Sink: s.node})
 		return
 	}
@@ -217,7 +217,9 @@ func (r *resolver) invoke(path string, invocations []model.Invocation, s *site, 
 		switch {
 		case !known || called.Contexts != function.ContextInvoke:
 			r.report.Add(path, &failure.UnsupportedInvocation{Function: call.Function})
-		case !called.Headers && !s.keyed:
+		case called.Headers && !s.writes:
+			r.report.Add(path, &failure.UnsupportedInvokeContext{Sink: "headers " + s.node})
+		case !called.Headers && !slices.Contains(s.attributes, called.Name):
 			r.report.Add(path, &failure.UnsupportedFunctionContext{Function: call.Function, Context: "an emitter " + s.node})
 		case !called.Headers && len(call.Arguments) == 1:
 			r.attribute(path, i, called.ID, call, env, built)
@@ -240,6 +242,8 @@ var attributes = map[function.ID]struct {
 	function.WriteKeyBase64: {revision.RecordAttributeKeyBase64, datatype.KindString},
 	function.WriteTimestamp: {revision.RecordAttributeTimestamp, datatype.KindDatetime},
 	function.WriteTombstone: {revision.RecordAttributeTombstone, datatype.KindBool},
+	function.WriteTopic:     {revision.RecordAttributeTopic, datatype.KindString},
+	function.WriteRetain:    {revision.RecordAttributeRetain, datatype.KindBool},
 }
 
 func (r *resolver) attribute(path string, position int, id function.ID, call model.Invocation, env *typing.Environment, built *Construction) {

@@ -42,7 +42,7 @@ func (r *resolver) VisitEmitter(m *model.Emitter) Contract {
 	if payload != nil {
 		resolved.Construction = r.construct("construction", &m.Construction, &site{
 			frame: *around, node: node, output: payload, set: clause.EmitterSet, where: clause.EmitterWhere,
-			external: true, writes: use.Headers, keyed: use.Keyed,
+			external: true, writes: use.Headers, attributes: use.Writes,
 		})
 		around.finished = payload
 	} else {

@@ -29,6 +29,43 @@ func DrawOffsets(t *rapid.T, depth int) *checkpoint.Offsets {
 	}
 }
 
+// Sessions draws values of any shape.
+func Sessions() *rapid.Generator[*checkpoint.Sessions] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.Sessions {
+		return DrawSessions(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSessions draws a value that nests freely for depth levels.
+func DrawSessions(t *rapid.T, depth int) *checkpoint.Sessions {
+	return &checkpoint.Sessions{
+		List: canonicaltest.List(t, "List", 0, max(0, min(3, depth)), func() checkpoint.Session {
+			return *DrawSession(t, depth-1)
+		}),
+	}
+}
+
+// Session draws values of any shape.
+func Session() *rapid.Generator[*checkpoint.Session] {
+	return rapid.Custom(func(t *rapid.T) *checkpoint.Session {
+		return DrawSession(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSession draws a value that nests freely for depth levels.
+func DrawSession(t *rapid.T, depth int) *checkpoint.Session {
+	return &checkpoint.Session{
+		Ingestor: canonicaltest.Text().Draw(t, "Ingestor"),
+		Address:  canonicaltest.Text().Draw(t, "Address"),
+		ID:       canonicaltest.Text().Draw(t, "ID"),
+		Template: canonicaltest.Text().Draw(t, "Template"),
+		Filters: canonicaltest.List(t, "Filters", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Filters")
+		}),
+		Retained: rapid.Bool().Draw(t, "Retained"),
+	}
+}
+
 // PartitionOffset draws values of any shape.
 func PartitionOffset() *rapid.Generator[*checkpoint.PartitionOffset] {
 	return rapid.Custom(func(t *rapid.T) *checkpoint.PartitionOffset {

@@ -24,6 +24,28 @@ struct Offsets {
   # Every partition of the log, ascending.
 }
 
+struct Sessions {
+  # What the sources of a domain on one node have left at brokers, which cannot be asked for it.
+  list @0 :List(Session);
+  # The oldest first.
+}
+
+struct Session {
+  # One session that a broker keeps.
+  ingestor @0 :Text;
+  # The ingestor that used it last.
+  address @1 :Text;
+  # Host and port of the broker.
+  id @2 :Text;
+  # Its name at the broker.
+  template @3 :Text;
+  # The setting that the name was made from; empty for a name that the source made up.
+  filters @4 :List(Text);
+  # Every subscription that it may have.
+  retained @5 :Bool;
+  # Its subscription has asked for retained messages.
+}
+
 struct PartitionOffset {
   # The position in one partition.
   partition @0 :Int32;

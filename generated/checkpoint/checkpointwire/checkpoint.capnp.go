@@ -136,6 +136,235 @@ func NewOffsets_List(s *capnp.Segment, sz int32) (Offsets_List, error) {
 	return capnp.StructList[Offsets](l), err
 }
 
+type Sessions capnp.Struct
+
+// Sessions_TypeID is the unique identifier for the type Sessions.
+const Sessions_TypeID = 0xc9dda7425200c530
+
+func NewSessions(s *capnp.Segment) (Sessions, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Sessions(st), err
+}
+
+func NewRootSessions(s *capnp.Segment) (Sessions, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Sessions(st), err
+}
+
+func ReadRootSessions(msg *capnp.Message) (Sessions, error) {
+	root, err := msg.Root()
+	return Sessions(root.Struct()), err
+}
+
+func (s Sessions) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Sessions) DecodeFromPtr(p capnp.Ptr) Sessions {
+	return Sessions(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Sessions) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Sessions) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Sessions) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Sessions) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Sessions) List() (Session_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Session_List(p.List()), err
+}
+
+func (s Sessions) HasList() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sessions) SetList(v Session_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewList sets the list field to a newly
+// allocated Session_List, preferring placement in s's segment.
+func (s Sessions) NewList(n int32) (Session_List, error) {
+	l, err := NewSession_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Session_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// Sessions_List is a list of Sessions.
+type Sessions_List = capnp.StructList[Sessions]
+
+// NewSessions creates a new list of Sessions.
+func NewSessions_List(s *capnp.Segment, sz int32) (Sessions_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[Sessions](l), err
+}
+
+type Session capnp.Struct
+
+// Session_TypeID is the unique identifier for the type Session.
+const Session_TypeID = 0xb5d024460933169d
+
+func NewSession(s *capnp.Segment) (Session, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return Session(st), err
+}
+
+func NewRootSession(s *capnp.Segment) (Session, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return Session(st), err
+}
+
+func ReadRootSession(msg *capnp.Message) (Session, error) {
+	root, err := msg.Root()
+	return Session(root.Struct()), err
+}
+
+func (s Session) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Session) DecodeFromPtr(p capnp.Ptr) Session {
+	return Session(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Session) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Session) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Session) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Session) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Session) Ingestor() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Session) HasIngestor() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Session) IngestorBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Session) SetIngestor(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Session) Address() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Session) HasAddress() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Session) AddressBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Session) SetAddress(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Session) Id() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Session) HasId() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Session) IdBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Session) SetId(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s Session) Template() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Session) HasTemplate() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Session) TemplateBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Session) SetTemplate(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s Session) Filters() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Session) HasFilters() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Session) SetFilters(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewFilters sets the filters field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Session) NewFilters(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+func (s Session) Retained() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Session) SetRetained(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// Session_List is a list of Session.
+type Session_List = capnp.StructList[Session]
+
+// NewSession creates a new list of Session.
+func NewSession_List(s *capnp.Segment, sz int32) (Session_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	return capnp.StructList[Session](l), err
+}
+
 type PartitionOffset capnp.Struct
 
 // PartitionOffset_TypeID is the unique identifier for the type PartitionOffset.

@@ -476,7 +476,7 @@ func AttributeWrite() *rapid.Generator[*revision.AttributeWrite] {
 // DrawAttributeWrite draws a value that nests freely for depth levels.
 func DrawAttributeWrite(t *rapid.T, depth int) *revision.AttributeWrite {
 	return &revision.AttributeWrite{
-		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 5).Draw(t, "Attribute")),
+		Attribute: revision.RecordAttribute(rapid.Uint8Range(0, 7).Draw(t, "Attribute")),
 		Position:  rapid.Uint32().Draw(t, "Position"),
 		Value:     *DrawBlock(t, depth-1),
 		Fields: canonicaltest.List(t, "Fields", 0, 3, func() string {

@@ -10,7 +10,7 @@ $Go.import("nervix/generated/revision/revisionwire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
 enum RecordAttribute {
-  # What a record of a keyed log has beside its payload and headers.
+  # What an emitted record has beside its payload and headers.
   key @0;
   # A STRING.
   timestamp @1;
@@ -23,6 +23,10 @@ enum RecordAttribute {
   # A STRING; of a request.
   path @5;
   # A STRING; of a request.
+  topic @6;
+  # A STRING; of a message.
+  retain @7;
+  # A BOOL; of a message.
 }
 
 enum ColumnSource {
@@ -510,7 +514,7 @@ struct Construction {
 }
 
 struct AttributeWrite {
-  # One write_key, write_timestamp or write_tombstone of an INVOKE list.
+  # One call of an INVOKE list that writes no header.
   attribute @0 :RecordAttribute;
   # What is written.
   position @1 :UInt32;

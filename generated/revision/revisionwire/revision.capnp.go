@@ -22,6 +22,8 @@ const (
 	RecordAttribute_keyBase64 RecordAttribute = 3
 	RecordAttribute_method    RecordAttribute = 4
 	RecordAttribute_path      RecordAttribute = 5
+	RecordAttribute_topic     RecordAttribute = 6
+	RecordAttribute_retain    RecordAttribute = 7
 )
 
 // String returns the enum's constant name.
@@ -39,6 +41,10 @@ func (c RecordAttribute) String() string {
 		return "method"
 	case RecordAttribute_path:
 		return "path"
+	case RecordAttribute_topic:
+		return "topic"
+	case RecordAttribute_retain:
+		return "retain"
 
 	default:
 		return ""
@@ -61,6 +67,10 @@ func RecordAttributeFromString(c string) RecordAttribute {
 		return RecordAttribute_method
 	case "path":
 		return RecordAttribute_path
+	case "topic":
+		return RecordAttribute_topic
+	case "retain":
+		return RecordAttribute_retain
 
 	default:
 		return 0

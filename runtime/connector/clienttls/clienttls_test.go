@@ -197,3 +197,22 @@ func TestStandardNames(t *testing.T) {
 	require.NotNil(t, config.RootCAs)
 	require.False(t, Given(settings("addr", "h", "tls_ca_file", " "), Standard))
 }
+
+func TestTheAuthorityCanBeCheckedWithoutTheName(t *testing.T) {
+	made, directory := certificatetest.Mounted(t)
+	_, other := certificatetest.Mounted(t)
+	server, err := made.Server(false, "broker.example")
+	require.NoError(t, err)
+	greeted := func(authority, checks string) error {
+		config, err := Config(settings("tls_ca_file", authority, Standard.ChecksName, checks), Standard)
+		if err != nil {
+			return err
+		}
+		return greet(t, server, config, "localhost")
+	}
+	require.NoError(t, greeted(directory+"/ca.crt", "False"))
+	require.ErrorContains(t, greeted(directory+"/ca.crt", "true"), "not localhost")
+	require.ErrorContains(t, greeted(other+"/ca.crt", "false"), "unknown authority")
+	require.ErrorContains(t, greeted("", "false"), "needs tls_ca_file")
+	require.ErrorContains(t, greeted(directory+"/ca.crt", "no"), "must be true or false")
+}

@@ -18,15 +18,18 @@ type Names struct {
 	CertificateFile, Certificate string // own certificate and those that lead to its authority
 	KeyFile, Key                 string // of the own certificate
 	Password                     string // of an encrypted key
+	ChecksName                   string // false takes a certificate of those authorities for any host
 }
 
 // Standard are the names that most systems share.
-var Standard = Names{AuthoritiesFile: "tls_ca_file", CertificateFile: "tls_cert_file", KeyFile: "tls_key_file"}
+var Standard = Names{
+	AuthoritiesFile: "tls_ca_file", CertificateFile: "tls_cert_file", KeyFile: "tls_key_file", ChecksName: "tls_hostname_verification_enabled",
+}
 
 // Given reports whether a client has any of the settings but a password.
 func Given(settings connector.Settings, names Names) bool {
 	for _, name := range []string{
-		names.AuthoritiesFile, names.Authorities, names.CertificateFile, names.Certificate, names.KeyFile, names.Key,
+		names.AuthoritiesFile, names.Authorities, names.CertificateFile, names.Certificate, names.KeyFile, names.Key, names.ChecksName,
 	} {
 		if part(settings, name) != "" {
 			return true
@@ -64,6 +67,15 @@ func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 	if own != nil {
 		config.Certificates = []tls.Certificate{*own}
 	}
+	switch checks := strings.ToLower(part(settings, names.ChecksName)); {
+	case checks == "" || checks == "true":
+	case checks != "false":
+		return nil, settings.Invalid(names.ChecksName, "must be true or false")
+	case from == "":
+		return nil, settings.Invalid(names.ChecksName, "needs "+names.AuthoritiesFile+": the authorities of the system sign a certificate for anybody")
+	default:
+		WithoutHostName(config)
+	}
 	return config, nil
 }
 
@@ -72,7 +84,7 @@ func trusted(settings connector.Settings, names Names) (authorities []byte, from
 	directory := part(settings, names.AuthoritiesFile)
 	entries, err := os.ReadDir(directory)
 	if err != nil || part(settings, names.Authorities) != "" {
-		return text(settings, names.AuthoritiesFile, names.Authorities)
+		return Text(settings, names.AuthoritiesFile, names.Authorities)
 	}
 	for _, entry := range entries {
 		// Such directories also hold other directories, dangling links and keys that only their owner may read.
@@ -88,11 +100,11 @@ func trusted(settings connector.Settings, names Names) (authorities []byte, from
 
 // certificate returns the own certificate; nil when there is none.
 func certificate(settings connector.Settings, names Names) (*tls.Certificate, error) {
-	chain, chainFrom, err := text(settings, names.CertificateFile, names.Certificate)
+	chain, chainFrom, err := Text(settings, names.CertificateFile, names.Certificate)
 	if err != nil {
 		return nil, err
 	}
-	key, keyFrom, err := text(settings, names.KeyFile, names.Key)
+	key, keyFrom, err := Text(settings, names.KeyFile, names.Key)
 	switch {
 	case err != nil:
 		return nil, err

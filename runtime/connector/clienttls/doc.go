@@ -4,5 +4,5 @@
 // Everything is read once: a connection that is made later needs no file. It dials nothing and
 // decides for no system when TLS is used. Failures name settings, and no path, text or password.
 //
-// Main types: Names. Main functions: Config, Given, WithoutHostName, WithoutVerification.
+// Main types: Names. Main functions: Config, Given, Text, WithoutHostName, WithoutVerification.
 package clienttls

@@ -20,9 +20,9 @@ const maximumFile = 1 << 20
 // maximumDirectory bounds the bytes of a directory of authorities.
 const maximumDirectory = 16 << 20
 
-// text returns a part of a configuration from its file or as it is written, with the setting that it
+// Text returns a part of a configuration from its file or as it is written, with the setting that it
 // comes from; both are empty when neither is given.
-func text(settings connector.Settings, fileName, textName string) (content []byte, from string, err error) {
+func Text(settings connector.Settings, fileName, textName string) (content []byte, from string, err error) {
 	file, written := part(settings, fileName), part(settings, textName)
 	switch {
 	case file != "" && written != "":

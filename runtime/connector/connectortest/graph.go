@@ -24,6 +24,7 @@ type Graph struct {
 
 	mu       sync.Mutex
 	records  []string
+	topics   []string
 	headers  [][]connector.Header
 	groups   []int
 	seen     map[string]int
@@ -75,7 +76,7 @@ func (g *Graph) Admit(ctx context.Context, payloads connector.Payloads) (connect
 			g.headers = append(g.headers, slices.Clone(payloads.Headers[min(i, len(payloads.Headers)-1)]))
 		}
 	}
-	g.groups = append(g.groups, len(records))
+	g.groups, g.topics = append(g.groups, len(records)), append(g.topics, payloads.Topics...)
 	if !g.Acknowledged {
 		return nil, nil
 	}
@@ -106,6 +107,13 @@ func (g *Graph) Headers() [][]connector.Header {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	return slices.Clone(g.headers)
+}
+
+// Topics returns those of the admitted records; none when the source passes none.
+func (g *Graph) Topics() []string {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	return slices.Clone(g.topics)
 }
 
 // Refusals returns the number of groups that met a hold.

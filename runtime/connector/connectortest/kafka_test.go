@@ -21,7 +21,7 @@ func (fixtures) KafkaSource() SourceFixture {
 	return func(t *testing.T, _ string) SourcePeer {
 		b := newKafkaBroker(t)
 		return SourcePeer{
-			Server: b, Send: b.send,
+			Server: b, Send: b.send, Forget: b.forget,
 			Open: func(config connector.SourceConfig, instances uint64) (connector.Source, error) {
 				config.Client, config.Source = b.client(), &revision.KafkaSource{Topic: "t", ConsumerGroup: new("g"), Instances: instances}
 				return kafka.System().OpenSource(t.Context(), config)
@@ -90,6 +90,17 @@ func (b *kafkaBroker) send(list []connector.Message) error {
 		}
 	}
 	return producer.ProduceSync(b.t.Context(), records...).FirstErr()
+}
+
+func (b *kafkaBroker) forget() bool {
+	client, err := kgo.NewClient(kgo.SeedBrokers(b.address.String()))
+	require.NoError(b.t, err)
+	defer client.Close()
+	ends, err := kadm.NewClient(client).ListEndOffsets(b.t.Context(), "t")
+	require.NoError(b.t, err)
+	_, err = kadm.NewClient(client).DeleteRecords(b.t.Context(), ends.Offsets())
+	require.NoError(b.t, err)
+	return true
 }
 
 func (b *kafkaBroker) received() (list []connector.Message) {

@@ -23,11 +23,13 @@ func mqttClient(b *mqtttest.Broker, sequential bool) *revision.Client {
 func (fixtures) MQTTSource() SourceFixture {
 	return func(t *testing.T, mode string) SourcePeer {
 		b := mqtttest.New(t, "max_inflight_messages 2000")
+		filters := []string{"in/+", "in/#", "+/one", "in/one", "+/+", "in/+"}
 		return SourcePeer{
-			Server: b,
+			Server: b, Redefine: func() { filters = filters[1:] },
+			Forget: func() bool { b.Forget(); return false },
 			Send:   func(list []connector.Message) error { return b.Send("in/one", payloadsOf(list)...) },
 			Open: func(config connector.SourceConfig, instances uint64) (connector.Source, error) {
-				plan := &revision.MQTTSource{Topic: "in/+", Instances: instances}
+				plan := &revision.MQTTSource{Topic: filters[0], Instances: instances}
 				if strings.HasPrefix(mode, "ACK") || config.Quiesce.Mode == revision.QuiesceModeSuspend {
 					plan.Persistent, plan.QoS = true, 1
 				}

@@ -19,10 +19,11 @@ import (
 func (fixtures) NatsSource() SourceFixture {
 	return func(t *testing.T, _ string) SourcePeer {
 		b := newNatsBroker(t)
+		subject := "in"
 		return SourcePeer{
-			Server: b, Send: b.send,
+			Server: b, Send: b.send, Redefine: func() { subject = map[string]string{"in": "*", "*": "in"}[subject] },
 			Open: func(config connector.SourceConfig, instances uint64) (connector.Source, error) {
-				config.Client, config.Source = b.client(), &revision.NatsSource{Subject: "in", QueueGroup: "g", Instances: instances}
+				config.Client, config.Source = b.client(), &revision.NatsSource{Subject: subject, QueueGroup: "g", Instances: instances}
 				return nats.System().OpenSource(t.Context(), config)
 			},
 		}

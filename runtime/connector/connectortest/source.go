@@ -28,6 +28,12 @@ type SourcePeer struct {
 	Send func(messages []connector.Message) error
 	// Server is nil when the source is itself the listener. Senders then decide the size of groups.
 	Server Server
+	// Forget makes the system delete the records that it keeps for a source that is away. counted tells that the source
+	// can learn their number. It is nil for a system that keeps none.
+	Forget func() (counted bool)
+	// Redefine gives the later sources another definition that covers the same messages, such as another filter. It is
+	// nil where there is none.
+	Redefine func()
 }
 
 var sourceModes = map[string]revision.AckMode{
@@ -49,6 +55,7 @@ func conformSource(t *testing.T, declared *driver.Source, fixture SourceFixture)
 			subject := func(t *testing.T) *sourceTest {
 				return &sourceTest{t: t, peer: fixture(t, mode), graph: &Graph{}, instances: 1, config: connector.SourceConfig{
 					Domain: "d", Ingestor: "i", Delivery: delivery(sourceModes[mode]), Quiesce: quiesceForms[declared.Quiesce[0]].plan,
+					Sessions: &connector.Sessions{},
 				}}
 			}
 			run(t, subject, (*sourceTest).round, sourceCases(t, declared, sourceModes[mode]))
@@ -63,11 +70,16 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		"starts while its system is away":         (*sourceTest).awayAtStart,
 		"survives a restart of its system":        (*sourceTest).restarted,
 	}
+	if declared.Name != driver.Endpoint && declared.Name != driver.HTTP { // a sender repeats, and a poll has no stream
+		cases["reports a gap"] = (*sourceTest).gap
+		cases["a change strands and doubles nothing"] = func(s *sourceTest) { s.changes(1, 1, 1) }
+	}
 	if declared.Headers {
 		cases["passes headers"] = (*sourceTest).headers
 	}
 	if declared.Instanced {
 		cases["instances share the records"] = (*sourceTest).shared
+		cases["a change of instances strands and doubles nothing"] = func(s *sourceTest) { s.changes(3, 3, 2, 1, 2) }
 	}
 	if declared.Backlog {
 		cases["passes its backlog on"] = (*sourceTest).backlog
@@ -97,12 +109,14 @@ type sourceTest struct {
 	config    connector.SourceConfig
 	instances uint64
 	graph     *Graph
+	heard     Heard
 }
 
 // start runs a source until stop is called or the test ends.
 func (s *sourceTest) start() (stop func()) {
 	graph, holdings := s.graph, &Holdings{}
 	graph.Acknowledged, s.config.Holding = s.config.Delivery.Mode != revision.AckModeNoAck, holdings.Watch
+	s.config.Notices = s.heard.Notices()
 	source, err := s.peer.Open(s.config, s.instances)
 	require.NoError(s.t, err)
 	ctx, cancel := context.WithCancel(s.t.Context())
@@ -155,6 +169,7 @@ func (s *sourceTest) round() {
 	s.expect(record)
 	stop()
 	require.Empty(s.t, s.graph.Headers(), "no program reads headers")
+	require.Empty(s.t, s.heard.Gaps())
 }
 
 func (s *sourceTest) saturation() {

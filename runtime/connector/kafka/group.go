@@ -3,6 +3,8 @@ package kafka
 import (
 	"context"
 	"errors"
+	"log/slog"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -108,32 +110,68 @@ func (s *source) ends(ctx context.Context, client *kgo.Client) (map[int32]int64,
 	return s.listed(kadm.NewClient(client).ListCommittedOffsets(limit, s.plan.Topic))
 }
 
-// locate decides where partitions without a committed offset begin. An end is committed before anything is read:
-// after a restart it would lie behind the records that were not settled.
+// locate decides where partitions begin that have no committed offset, or one that was deleted. That is committed
+// before anything is read: after a restart an end would lie behind the records that were not settled, and a gap
+// would count twice.
 func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]kgo.Offset) (map[string]map[int32]kgo.Offset, error) {
 	<-g.made
-	s := g.source
+	s, offsets := g.source, assigned[g.source.plan.Topic]
+	starts, resumes := g.bounds(ctx, offsets)
 	var before []*kgo.Record
-	for partition, offset := range assigned[s.plan.Topic] {
-		at := offset.EpochOffset().Offset
+	var unknown []int32
+	deleted := map[int32]int64{}
+	for partition, offset := range offsets {
+		committed := offset.EpochOffset().Offset
+		at := committed
 		switch {
-		case at >= 0:
-		case s.reset == resetNone:
+		case at < 0 && s.reset == resetNone:
 			return nil, &failure.NoOffset{Topic: s.plan.Topic}
-		case s.reset == resetEnd:
-			at = g.ends[partition]
-			assigned[s.plan.Topic][partition] = kgo.NewOffset().At(at)
+		case at < 0:
+			if unknown = append(unknown, partition); s.reset == resetEnd {
+				at = g.ends[partition]
+			}
+		case at < starts[partition]:
+			at, deleted[partition] = max(starts[partition], resumes[partition]), committed
+		}
+		if at != committed {
+			offsets[partition] = kgo.NewOffset().At(at)
 			before = append(before, &kgo.Record{Topic: s.plan.Topic, Partition: partition, Offset: at - 1, LeaderEpoch: -1})
 		}
-		s.partitions.begin(partition, max(at, 0))
+		s.partitions.begin(partition, at)
 	}
 	if len(before) > 0 {
 		if err := g.client.CommitRecords(ctx, before...); err != nil {
 			return nil, err
 		}
 	}
+	for partition, committed := range deleted {
+		s.partitions.gaps.deleted(partition, committed, offsets[partition].EpochOffset().Offset)
+	}
+	if len(unknown) > 0 {
+		// A broker also forgets the offsets of a group that has long been empty, and nothing tells that from a new one.
+		slices.Sort(unknown)
+		slog.Info("a Kafka group has no offsets, and begins where auto.offset.reset says", slog.String("ingestor", s.ingestor),
+			slog.String("group", *s.plan.ConsumerGroup), slog.String("topic", s.plan.Topic), slog.Any("partitions", unknown),
+			slog.Bool("at_end", s.reset == resetEnd))
+	}
 	g.recovered()
 	return assigned, nil
+}
+
+// bounds returns the starts of the partitions, and their ends if a deleted offset is to skip there. Without an answer
+// the client library finds a deleted offset, and the first record behind it shows the gap.
+func (g *groupMember) bounds(ctx context.Context, assigned map[int32]kgo.Offset) (starts, ends map[int32]int64) {
+	s := g.source
+	if len(assigned) == 0 || s.reset == resetNone {
+		return nil, nil
+	}
+	limit, cancel := context.WithTimeout(ctx, probeTimeout)
+	defer cancel()
+	starts, _ = s.listed(kadm.NewClient(g.client).ListStartOffsets(limit, s.plan.Topic))
+	if s.skips {
+		ends = g.ends // what was written since the start of the source is never skipped
+	}
+	return starts, ends
 }
 
 // revoked lets the records on their way be committed first, so that the next owner does not repeat them.

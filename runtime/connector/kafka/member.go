@@ -3,6 +3,7 @@ package kafka
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -125,7 +126,9 @@ func (m *member) poll(ctx context.Context, records int) error {
 		return ctx.Err()
 	}
 	fetches.EachError(func(topic string, _ int32, err error) {
-		if ctx.Err() == nil {
+		if loss, is := errors.AsType[*kgo.ErrDataLoss](err); is {
+			m.source.partitions.diverged(loss)
+		} else if ctx.Err() == nil {
 			m.fail(missing(err, topic), retryDelay(1))
 		}
 	})
@@ -135,7 +138,7 @@ func (m *member) poll(ctx context.Context, records int) error {
 	for _, fetch := range fetches {
 		for _, topic := range fetch.Topics {
 			for i := range topic.Partitions {
-				size += m.take(topic.TopicID, topic.Partitions[i].Records)
+				size += m.take(topic.TopicID, topic.Partitions[i].LogStartOffset, topic.Partitions[i].Records)
 			}
 		}
 	}
@@ -144,12 +147,12 @@ func (m *member) poll(ctx context.Context, records int) error {
 }
 
 // take adds records of one partition to the group and returns their size. m.mu is held.
-func (m *member) take(topic [16]byte, records []*kgo.Record) (size int64) {
+func (m *member) take(topic [16]byte, start int64, records []*kgo.Record) (size int64) {
 	if len(records) == 0 || m.tenures[records[0].Partition] == 0 {
 		return 0
 	}
 	tenure, skips := m.tenures[records[0].Partition], m.source.plan.Tombstones == revision.TombstonesSkip
-	log, settled := m.source.partitions.fetched(topic, records)
+	log, settled := m.source.partitions.fetched(topic, start, records)
 	for _, record := range records {
 		done := record.Offset < settled || record.Attrs.IsControl() || record.Value == nil && skips
 		m.group = append(m.group, taken{record, tenure, log, done})

@@ -145,18 +145,35 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		}
 	}
 	next := &checkpoint.Offsets{Topic: o.plan.Topic, TopicID: topic.ID[:], Origin: o.version(), Consumers: uint64(len(o.consumers))}
+	same, busy := o.sameLog(topic.ID), o.busy()
 	for _, partition := range partitions {
 		at, known := remembered[partition]
 		if !known {
 			at = initial[partition]
 		}
-		if o.reset == resetNone && o.sameLog(topic.ID) && !slices.Contains(o.busy(), partition) && (at < starts[partition] || at > ends[partition]) {
+		if o.reset == resetNone && same && !slices.Contains(busy, partition) && (at < starts[partition] || at > ends[partition]) {
 			return &failure.NoOffset{Topic: o.plan.Topic}
 		}
 		at = min(max(at, starts[partition]), ends[partition])
 		next.Partitions = append(next.Partitions, checkpoint.PartitionOffset{Partition: partition, Next: at})
 	}
-	return o.ledger.adopt(ctx, next, o.busy())
+	if err := o.ledger.adopt(ctx, next, busy); err != nil || len(remembered) == 0 {
+		return err
+	}
+	if !same {
+		o.partitions.replace(topic.ID)
+		return nil
+	}
+	for _, p := range next.Partitions {
+		switch at, known := remembered[p.Partition]; {
+		case !known || slices.Contains(busy, p.Partition):
+		case at < p.Next:
+			o.partitions.gaps.deleted(p.Partition, at, p.Next)
+		case at > p.Next:
+			o.partitions.gaps.cut(p.Partition, at, p.Next)
+		}
+	}
+	return nil
 }
 
 // version is the start version that the offsets belong to.

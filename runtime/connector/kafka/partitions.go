@@ -24,12 +24,14 @@ const surveyInterval = 100 * time.Millisecond
 // partitions knows how far the members of a source have come in each partition. It outlives their tenures.
 type partitions struct {
 	progress *watermark.Source
+	gaps     gaps
 	// reader names who reads what. It is hashed into stored positions, and must not change.
 	reader       string
 	acknowledged bool
 
-	mu   sync.Mutex
-	list map[int32]*partition
+	mu        sync.Mutex
+	list      map[int32]*partition
+	successor [16]byte // the ID of the last topic that was reported to have replaced another
 	// elsewhere holds the first committed offset that was seen, since the last rebalance, of partitions without an owner here.
 	elsewhere map[int32]int64
 }
@@ -40,6 +42,8 @@ type partition struct {
 	log   *ack.Log // nil before the first record
 	// next is the offset that the owner fetches next, and settled that of the first record that is not done.
 	next, settled int64
+	// continues tells that a record at next is due. Without it the reader begins wherever the log does.
+	continues bool
 	// lapped ends the lap that lasts until the offset lap is settled; nil without one.
 	lap    int64
 	lapped func()
@@ -47,7 +51,7 @@ type partition struct {
 
 func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
 	p := &partitions{progress: config.Progress, reader: plan.Topic, acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}}
-	p.elsewhere = map[int32]int64{}
+	p.elsewhere, p.gaps = map[int32]int64{}, gaps{config.Notices, plan.Topic}
 	if plan.ConsumerGroup != nil {
 		p.reader += " group " + *plan.ConsumerGroup
 	} else if config.Origin != nil {
@@ -91,11 +95,12 @@ func (p *partitions) release(from *member, numbers []int32) {
 }
 
 // begin notes the committed offset from which a tenure reads. What was settled beyond it stays so, unless the
-// offset was set back: then only its commit was lost, and is repeated without the records.
+// offset was set back: then only its commit was lost, and is repeated without the records. It is negative without one.
 func (p *partitions) begin(number int32, committed int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	at := p.at(number)
+	at.continues, committed = committed >= 0, max(committed, 0)
 	if at.log == nil || !p.acknowledged || committed < at.log.Committed.Load() {
 		at.settled, at.lapped = committed, nil
 	}
@@ -104,12 +109,46 @@ func (p *partitions) begin(number int32, committed int64) {
 	}
 }
 
+// replace reports that another topic has the name now.
+func (p *partitions) replace(topic [16]byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.replaced(topic)
+}
+
+// replaced is replace with p.mu held. Each partition finds the new topic by itself, and only the first tells.
+func (p *partitions) replaced(topic [16]byte) {
+	if p.successor != topic {
+		p.successor = topic
+		p.gaps.replaced()
+	}
+}
+
+// diverged notes that the broker has lost records which were read already.
+func (p *partitions) diverged(loss *kgo.ErrDataLoss) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.at(loss.Partition).continues = false
+	p.gaps.cut(loss.Partition, loss.ConsumedTo, loss.ResetTo)
+}
+
 // fetched returns the log of consecutive records of one partition, and the offset before which they are settled.
-func (p *partitions) fetched(topic [16]byte, records []*kgo.Record) (log *ack.Log, settled int64) {
+// start is the first offset of the partition.
+func (p *partitions) fetched(topic [16]byte, start int64, records []*kgo.Record) (log *ack.Log, settled int64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	first := records[0]
 	at := p.at(first.Partition)
+	switch {
+	case !at.continues:
+	case at.log != nil && at.topic != topic:
+		p.replaced(topic)
+	case first.Offset < at.next:
+		p.gaps.cut(first.Partition, at.next, first.Offset)
+	case first.Offset > at.next && start > at.next: // compaction leaves holes too, but moves no start
+		p.gaps.deleted(first.Partition, at.next, first.Offset)
+	}
+	at.continues = true
 	// Offsets go back when the topic was made anew or its log was cut.
 	if at.log == nil || at.topic != topic || first.Offset < at.next {
 		at.topic, at.settled, at.lapped = topic, first.Offset, nil

@@ -252,6 +252,8 @@ func (p *producer) explain(err error) error {
 		return &connector.RecordError{Cause: (&failure.MessageTooLarge{}).WithCause(err)}
 	case invalid(err):
 		return &connector.RecordError{Cause: (&failure.SinkRejected{Emitter: p.config.Emitter, Reason: "the broker calls it invalid"}).WithCause(err)}
+	case errors.Is(err, kerr.UnsupportedForMessageFormat) || errors.Is(err, kerr.UnsupportedCompressionType):
+		err = connector.SettingsOf(p.config.Client).Unusable("compression.type", "may name a compression that the broker does not take", err)
 	}
 	return (&failure.SinkUnavailable{Emitter: p.config.Emitter}).WithCause(missing(err, p.topic))
 }

@@ -109,6 +109,10 @@ func encryption(settings connector.Settings, values map[string]string) (kgo.Opt,
 
 // mechanism maps the properties of SASL. Names and passwords are taken as they are, blanks included.
 func mechanism(settings connector.Settings, values map[string]string) (sasl.Mechanism, error) {
+	chosen := strings.ToUpper(values["sasl.mechanism"])
+	if !slices.Contains([]string{"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"}, chosen) {
+		return nil, settings.Invalid("sasl.mechanism", "must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")
+	}
 	if err := known(settings, "sasl."); err != nil {
 		return nil, err
 	}
@@ -118,13 +122,11 @@ func mechanism(settings connector.Settings, values map[string]string) (sasl.Mech
 		}
 	}
 	user, password := settings.Get("sasl.username"), settings.Get("sasl.password")
-	switch strings.ToUpper(values["sasl.mechanism"]) {
+	switch chosen {
 	case "PLAIN":
 		return plain.Auth{User: user, Pass: password}.AsMechanism(), nil
 	case "SCRAM-SHA-256":
 		return scram.Auth{User: user, Pass: password}.AsSha256Mechanism(), nil
-	case "SCRAM-SHA-512":
-		return scram.Auth{User: user, Pass: password}.AsSha512Mechanism(), nil
 	}
-	return nil, settings.Invalid("sasl.mechanism", "must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")
+	return scram.Auth{User: user, Pass: password}.AsSha512Mechanism(), nil
 }

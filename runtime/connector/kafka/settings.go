@@ -55,7 +55,7 @@ var framing = []string{
 }
 
 // producerDefaults are the defaults of librdkafka's producer that the client library does not share.
-var producerDefaults = map[string]string{"partitioner": "consistent_random", "allow.auto.create.topics": "true"}
+var producerDefaults = map[string]string{"partitioner": "consistent_random", "compression.type": "none", "allow.auto.create.topics": "true"}
 
 // shortest is the least that the client library takes for most timeouts.
 const shortest = 100 * time.Millisecond
@@ -185,12 +185,13 @@ var resets = map[string]reset{
 func offsetReset(value string) ([]kgo.Opt, bool) {
 	offsets := map[reset]kgo.Offset{resetEnd: kgo.NewOffset().AtEnd(), resetStart: kgo.NewOffset().AtStart(), resetNone: kgo.NoResetOffset()}
 	chosen, known := resets[strings.ToLower(value)]
-	return opts(kgo.ConsumeResetOffset(offsets[chosen])), known
+	return opts(kgo.ConsumeStartOffset(offsets[chosen]), kgo.ConsumeResetOffset(offsets[chosen])), known
 }
 
 // resetOf reads auto.offset.reset; the end is its default.
-func resetOf(client *revision.Client) reset {
-	return resets[strings.ToLower(strings.TrimSpace(connector.SettingsOf(client).Get("auto.offset.reset")))]
+func resetOf(client *revision.Client) (chosen reset, given bool) {
+	chosen, given = resets[strings.ToLower(strings.TrimSpace(connector.SettingsOf(client).Get("auto.offset.reset")))]
+	return chosen, given
 }
 
 func isolation(value string) ([]kgo.Opt, bool) {

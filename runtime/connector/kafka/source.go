@@ -26,12 +26,15 @@ const (
 
 type source struct {
 	*connector.Status
-	options    []kgo.Opt
-	plan       *revision.KafkaSource
-	delivery   revision.Delivery
-	headers    bool // those of records are read
-	holding    connector.Holding
-	reset      reset
+	options  []kgo.Opt
+	plan     *revision.KafkaSource
+	delivery revision.Delivery
+	headers  bool // those of records are read
+	holding  connector.Holding
+	reset    reset
+	// skips tells that a group whose offset was deleted goes on at the end, because the client says so.
+	skips      bool
+	ingestor   string
 	partitions *partitions
 
 	// These belong to sources whose domain owns the offsets.
@@ -55,8 +58,10 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	s := &source{
 		Status:  connector.NewStatus(config.Ingestor),
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
-		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, reset: resetOf(config.Client),
+		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor,
 	}
+	s.reset, s.skips = resetOf(config.Client)
+	s.skips = s.skips && s.reset == resetEnd
 	s.partitions = newPartitions(config, plan)
 	checked := s.ownedOptions(&watch{}, nil)
 	if plan.ConsumerGroup != nil {
@@ -71,7 +76,8 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 // clientOptions are those of every client of the source; settings of the client come last.
 func (s *source) clientOptions(watch *watch) []kgo.Opt {
 	options := []kgo.Opt{
-		kgo.ConsumeResetOffset(kgo.NewOffset().AtEnd()), kgo.FetchMaxBytes(fetchBytes),
+		// Where an offset is out of range, the default of the client library skips nothing that the topic still holds.
+		kgo.ConsumeStartOffset(kgo.NewOffset().AtEnd()), kgo.ConsumeResetOffset(kgo.RewindOffset(time.Minute)), kgo.FetchMaxBytes(fetchBytes),
 		kgo.Balancers(kgo.CooperativeStickyBalancer()),
 		// The marker behind a transaction is committed too. The partition would seem to have records left otherwise.
 		kgo.FetchIsolationLevel(kgo.ReadCommitted()), kgo.KeepControlRecords(),

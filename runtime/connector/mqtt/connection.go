@@ -45,6 +45,7 @@ type connection struct {
 	window    int
 	maxPacket int
 	maxQoS    byte
+	told      map[byte]uint64 // all its properties that are numbers
 
 	// life ends with the first failure, which is its cause. The socket closes then.
 	life   context.Context
@@ -131,7 +132,8 @@ func (c *connection) greet(request []byte) (code byte, err error) {
 	if code = byte(p.number(1)); code != 0 {
 		return code, nil
 	}
-	limits, err := numericProperties(p.properties(c.version))
+	limits := map[byte]uint64{}
+	c.told, err = limits, eachNumber(p.properties(c.version), func(id byte, value uint64) { limits[id] = value })
 	if p.short {
 		return 0, breach("CONNACK is cut off")
 	}
@@ -148,6 +150,12 @@ func (c *connection) greet(request []byte) (code byte, err error) {
 		c.maxQoS = byte(most)
 	}
 	return 0, err
+}
+
+// lacks reports whether the broker has said that it does not offer something. One of MQTT 3.1.1 cannot say so.
+func (c *connection) lacks(property byte) bool {
+	offered, told := c.told[property]
+	return told && offered == 0
 }
 
 // Read implements io.Reader for the buffer. Pings make a living broker send something within the keep alive.
@@ -228,6 +236,18 @@ func (c *connection) leave() {
 	c.left.Store(true)
 	c.writing.Unlock()
 	<-c.life.Done()
+}
+
+// part leaves a connection that has no reader.
+func (c *connection) part() {
+	var reader sync.WaitGroup
+	reader.Go(func() {
+		_, _ = io.Copy(io.Discard, c.in) // either end will do
+		_ = c.cut(errClosed)
+	})
+	c.leave()
+	reader.Wait()
+	_ = c.close(nil) // the end was wanted
 }
 
 // close cuts the connection, waits for its goroutine and returns its first failure.

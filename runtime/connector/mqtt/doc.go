@@ -6,5 +6,6 @@
 //
 // The package speaks the protocol itself. It needs few packets, and one read or write carries many of them.
 // Client ids come from the graph and never from the node, so a session follows its ingestor through a cluster.
+// A broker cannot list sessions or subscriptions, so the node remembers them, and a change ends those of the definition before.
 // README.md lists what the code assumes of a broker.
 package mqtt

@@ -42,8 +42,20 @@ func durable(topic string, instances uint64) *revision.MQTTSource {
 
 // listen runs a source without an ACK mode until stop is called or the test ends.
 func listen(t *testing.T, c *revision.Client, plan *revision.MQTTSource) (graph *connectortest.Graph, stop func()) {
+	return new(node).listen(t, c, plan)
+}
+
+// node keeps what outlives the sources of an ingestor.
+type node struct {
+	connectortest.Heard
+	sessions connector.Sessions
+	notices  *connector.Notices // of the last source
+}
+
+func (n *node) listen(t *testing.T, c *revision.Client, plan *revision.MQTTSource) (graph *connectortest.Graph, stop func()) {
+	n.notices = n.Notices()
 	source, err := openSource(t.Context(), connector.SourceConfig{
-		Domain: "d", Ingestor: "i", Client: c, Source: plan,
+		Domain: "d", Ingestor: "i", Client: c, Source: plan, Sessions: &n.sessions, Notices: n.notices,
 		Delivery: revision.Delivery{Mode: revision.AckModeNoAck}, Quiesce: revision.Quiesce{Mode: revision.QuiesceModeSuspend},
 	})
 	require.NoError(t, err)

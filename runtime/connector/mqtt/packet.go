@@ -35,13 +35,24 @@ const (
 	disconnect  = 0xe0
 )
 
+// The flags of PUBLISH beside its QoS.
+const (
+	retainFlag    = 0x01
+	duplicateFlag = 0x08
+)
+
 // The properties of MQTT 5 that the package uses.
 const (
-	sessionExpiry     = 0x11
-	serverKeepAlive   = 0x13
-	receiveMaximum    = 0x21
-	maximumQoS        = 0x24
-	maximumPacketSize = 0x27
+	subscriptionID           = 0x0b
+	sessionExpiry            = 0x11
+	serverKeepAlive          = 0x13
+	receiveMaximum           = 0x21
+	maximumQoS               = 0x24
+	retainAvailable          = 0x25
+	maximumPacketSize        = 0x27
+	wildcardsAvailable       = 0x28
+	subscriptionIDsAvailable = 0x29
+	sharingAvailable         = 0x2a
 )
 
 const (
@@ -62,7 +73,7 @@ func appendText(to []byte, text string) []byte {
 	return append(binary.BigEndian.AppendUint16(to, uint16(len(text))), text...)
 }
 
-// appendReceipt appends a PUBACK or a PUBREL that tells of success.
+// appendReceipt appends a PUBACK, PUBREC, PUBREL or PUBCOMP that tells of success.
 func appendReceipt(to []byte, first byte, id uint16) []byte {
 	return append(to, first, 2, byte(id>>8), byte(id))
 }
@@ -87,9 +98,13 @@ func (v version) publishSize(topic string, qos byte, payload []byte) (body, whol
 	return body, 1 + (bits.Len(uint(body))+6)/7 + body
 }
 
-func (v version) appendPublish(to []byte, topic string, qos byte, id uint16, payload []byte) []byte {
+func (v version) appendPublish(to []byte, topic string, qos byte, retain bool, id uint16, payload []byte) []byte {
 	body, _ := v.publishSize(topic, qos, payload)
-	to = appendText(binary.AppendUvarint(append(to, publish|qos<<1), uint64(body)), topic)
+	first := publish | qos<<1
+	if retain {
+		first |= retainFlag
+	}
+	to = appendText(binary.AppendUvarint(append(to, first), uint64(body)), topic)
 	if qos > 0 {
 		to = binary.BigEndian.AppendUint16(to, id)
 	}
@@ -161,37 +176,43 @@ func (p *packet) properties(v version) []byte {
 	if v != version5 {
 		return nil
 	}
-	size, width := binary.Uvarint(p.body)
-	if width <= 0 {
-		p.body, p.short = nil, true
-		return nil
-	}
-	p.body = p.body[width:]
-	return p.bytes(size)
+	return p.bytes(p.varint())
 }
 
-// numericProperties returns the properties of a CONNACK that are numbers, by their identifiers.
-func numericProperties(properties []byte) (map[byte]uint64, error) {
-	numbers, p := map[byte]uint64{}, packet{body: properties}
+func (p *packet) varint() uint64 {
+	value, width := binary.Uvarint(p.body)
+	if width <= 0 {
+		p.body, p.short = nil, true
+		return 0
+	}
+	p.body = p.body[width:]
+	return value
+}
+
+// eachNumber passes on the properties of a CONNACK or a PUBLISH that are numbers.
+func eachNumber(properties []byte, take func(id byte, value uint64)) error {
+	p := packet{body: properties}
 	for len(p.body) > 0 {
 		switch id := byte(p.number(1)); id {
-		case maximumQoS, 0x25, 0x28, 0x29, 0x2a:
-			numbers[id] = p.number(1)
-		case serverKeepAlive, receiveMaximum, 0x22:
-			numbers[id] = p.number(2)
-		case sessionExpiry, maximumPacketSize:
-			numbers[id] = p.number(4)
-		case 0x12, 0x15, 0x16, 0x1a, 0x1c, 0x1f:
+		case 0x01, maximumQoS, retainAvailable, wildcardsAvailable, subscriptionIDsAvailable, sharingAvailable:
+			take(id, p.number(1))
+		case serverKeepAlive, receiveMaximum, 0x22, 0x23:
+			take(id, p.number(2))
+		case 0x02, sessionExpiry, maximumPacketSize:
+			take(id, p.number(4))
+		case subscriptionID:
+			take(id, p.varint())
+		case 0x03, 0x08, 0x09, 0x12, 0x15, 0x16, 0x1a, 0x1c, 0x1f:
 			p.text()
 		case 0x26: // a user property has a name and a value
 			p.text()
 			p.text()
 		default:
-			return nil, breach("CONNACK has an unknown property")
+			return breach("a packet has an unknown property")
 		}
 	}
 	if p.short {
-		return nil, breach("a property of CONNACK is cut off")
+		return breach("a property is cut off")
 	}
-	return numbers, nil
+	return nil
 }

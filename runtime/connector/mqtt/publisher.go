@@ -1,6 +1,7 @@
 package mqtt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -30,9 +31,13 @@ type flight struct {
 // publisher is the connection of a sink. After a failure of publish it is of no further use.
 type publisher struct {
 	*connection
-	topic  string
-	qos    byte
-	window connector.Window
+	topic   string
+	qos     byte
+	window  connector.Window
+	notices *connector.Notices
+	// refused is why the broker has not taken a message of the last publish, for a cause that can pass.
+	refused error
+	lowered bool // it has answered QoS 2 as QoS 1
 
 	reader  sync.WaitGroup
 	answers chan answer // has room for one of each flight
@@ -44,9 +49,9 @@ type publisher struct {
 	out     []byte // packets that are not written yet
 }
 
-func newPublisher(c *connection, plan *revision.MQTTSink, window connector.Window) *publisher {
+func newPublisher(c *connection, plan *revision.MQTTSink, window connector.Window, notices *connector.Notices) *publisher {
 	p := &publisher{
-		connection: c, topic: plan.Topic, qos: plan.QoS, window: window,
+		connection: c, topic: plan.Topic, qos: plan.QoS, window: window, notices: notices,
 		answers: make(chan answer, window.Size), ponged: make(chan struct{}, 1), flights: make([]flight, window.Size+1),
 	}
 	for id := window.Size; id > 0; id-- {
@@ -78,7 +83,8 @@ func (p *publisher) read() error {
 	}
 }
 
-// publish sets the outcomes of the records that get settled, and returns why the others did not.
+// publish sets the outcomes of the open records that get settled, and returns a failure of the connection. After a
+// refusal it sends no more, but awaits what is in flight: the broker may have taken that, and would get it twice.
 func (p *publisher) publish(messages []connector.Message, outcomes []error) error {
 	defer func() {
 		if cap(p.out) > 4*bufferBytes {
@@ -88,13 +94,13 @@ func (p *publisher) publish(messages []connector.Message, outcomes []error) erro
 	// The timer also ends a write to a broker that does not read.
 	late := time.AfterFunc(p.window.Timeout, func() { _ = p.cut(&failure.Unconfirmed{Waited: p.window.Timeout}) })
 	defer late.Stop()
-	if p.qos == 0 {
+	if p.refused = nil; p.qos == 0 {
 		return p.publishPlain(messages, outcomes, late)
 	}
 	for sent := 0; sent < len(messages) || len(p.free) < p.window.Size; {
 		for ; sent < len(messages) && len(p.free) > 0 && len(p.out) < bufferBytes; sent++ {
-			if p.fits(messages[sent].Payload, &outcomes[sent]) {
-				p.launch(sent, messages[sent].Payload)
+			if p.takes(&messages[sent], &outcomes[sent]) {
+				p.launch(sent, &messages[sent])
 			}
 		}
 		if err := p.flush(); err != nil {
@@ -109,13 +115,19 @@ func (p *publisher) publish(messages []connector.Message, outcomes []error) erro
 	return nil
 }
 
-// fits reports whether the broker takes a payload of this size, and sets the outcome if not.
-func (p *publisher) fits(payload []byte, outcome *error) bool {
-	if _, size := p.version.publishSize(p.topic, p.qos, payload); size > p.maxPacket {
+// takes reports whether an open message is to be sent now, and sets the outcome of one that never can be.
+func (p *publisher) takes(message *connector.Message, outcome *error) bool {
+	topic, retain := target(p.topic, message)
+	switch _, size := p.version.publishSize(topic, p.qos, message.Payload); {
+	case p.refused != nil || !errors.Is(*outcome, errOpen):
+	case size > p.maxPacket:
 		*outcome = &connector.RecordError{Cause: &failure.MessageTooLarge{}}
-		return false
+	case retain && p.lacks(retainAvailable):
+		p.refused = refusal("the publication", retainUnsupported)
+	default:
+		return true
 	}
-	return true
+	return false
 }
 
 func (p *publisher) flush() error {
@@ -126,9 +138,11 @@ func (p *publisher) flush() error {
 
 // publishPlain sends messages of QoS 0. A broker answers in order, so it has read them when it answers a ping.
 func (p *publisher) publishPlain(messages []connector.Message, outcomes []error, late *time.Timer) error {
+	sent := 0
 	for i := range messages {
-		if p.fits(messages[i].Payload, &outcomes[i]) {
-			p.out = p.version.appendPublish(p.out, p.topic, 0, 0, messages[i].Payload)
+		if p.takes(&messages[i], &outcomes[i]) {
+			p.append(&messages[i], 0)
+			sent = i + 1
 		}
 		if len(p.out) >= bufferBytes {
 			if err := p.flush(); err != nil {
@@ -145,7 +159,7 @@ func (p *publisher) publishPlain(messages []connector.Message, outcomes []error,
 			err = context.Cause(p.life)
 		}
 	}
-	for i := range outcomes {
+	for i := range outcomes[:sent] {
 		if err == nil && errors.Is(outcomes[i], errOpen) {
 			outcomes[i] = nil
 		}
@@ -153,13 +167,18 @@ func (p *publisher) publishPlain(messages []connector.Message, outcomes []error,
 	return err
 }
 
-func (p *publisher) launch(record int, payload []byte) {
+func (p *publisher) launch(record int, message *connector.Message) {
 	id := p.free[len(p.free)-1]
 	p.free, p.flights[id] = p.free[:len(p.free)-1], flight{record, puback}
 	if p.qos == 2 {
 		p.flights[id].awaits = pubrec
 	}
-	p.out = p.version.appendPublish(p.out, p.topic, p.qos, id, payload)
+	p.append(message, id)
+}
+
+func (p *publisher) append(message *connector.Message, id uint16) {
+	topic, retain := target(p.topic, message)
+	p.out = p.version.appendPublish(p.out, topic, p.qos, retain, id, message.Payload)
 }
 
 // collect applies the answers that have arrived. With wait there is at least one.
@@ -183,13 +202,19 @@ func (p *publisher) collect(outcomes []error, wait bool) error {
 }
 
 func (p *publisher) apply(a answer, outcomes []error) error {
+	if int(a.id) < len(p.flights) && a.first == puback && p.flights[a.id].awaits == pubrec {
+		if p.flights[a.id].awaits = puback; !p.lowered {
+			p.lowered = true
+			p.notices.Warn("QoS", "the broker lowers QoS 2 to QoS 1, so its subscribers may get a message twice")
+		}
+	}
 	if int(a.id) >= len(p.flights) || a.first == 0 || p.flights[a.id].awaits != a.first {
 		return breach("an answer belongs to no message")
 	}
 	f, result := &p.flights[a.id], outcome(a.code)
 	switch {
 	case result != nil && !connector.IsRecordError(result):
-		return result
+		p.refused, f.awaits, p.free = cmp.Or(p.refused, result), 0, append(p.free, a.id)
 	case result == nil && a.first == pubrec:
 		f.awaits, p.out = pubcomp, appendReceipt(p.out, pubrel, a.id)
 	default:

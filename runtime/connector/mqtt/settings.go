@@ -24,38 +24,59 @@ const Name = driver.MQTT
 // defaultKeepAlive is in seconds.
 const defaultKeepAlive = 30
 
+// parameters are those of an address that stand for a setting, in the spellings of common client libraries.
+var parameters = map[string]string{
+	"client_id": "client_id", "clientid": "client_id", "emitter_client_id": "emitter_client_id", "read_retained": "read_retained",
+	"keep_alive_seconds": "keep_alive_seconds", "keep_alive_secs": "keep_alive_seconds", "keep_alive": "keep_alive_seconds",
+	"keepalive": "keep_alive_seconds", "protocol_version": "protocol_version", "protocolversion": "protocol_version",
+	"max_packet_bytes": "max_packet_bytes",
+}
+
 // System offers sources and sinks for MQTT.
 func System() connector.System { return connector.System{OpenSource: openSource, OpenSink: openSink} }
 
 // dialer holds the checked settings of one client.
 type dialer struct {
-	address   string
-	tls       *tls.Config // nil without TLS
-	login     *url.Userinfo
-	clientID  string // as written; it may be empty
-	versions  []version
-	keepAlive time.Duration
-	maxPacket int
+	address string
+	tls     *tls.Config // nil without TLS
+	login   *url.Userinfo
+	// clientID and emitterID are as written; they may be empty.
+	clientID, emitterID string
+	readsRetained       bool
+	versions            []version
+	keepAlive           time.Duration
+	maxPacket           int
 }
 
-func newDialer(client *revision.Client) (*dialer, error) {
+func newDialer(client *revision.Client, notices *connector.Notices) (*dialer, error) {
 	if client == nil {
 		return nil, &failure.Internal{Detail: "an MQTT connector has no client"}
 	}
 	settings := connector.SettingsOf(client)
-	d := &dialer{clientID: strings.TrimSpace(settings.Get("client_id"))}
-	if err := d.locate(settings); err != nil {
+	d := &dialer{}
+	query, err := d.locate(settings)
+	if err != nil {
 		return nil, err
 	}
-	if reason := textFault(d.clientID); reason != "" {
-		return nil, settings.Invalid("client_id", reason)
+	settings = settings.WithQuery(query, parameters, notices)
+	for key, id := range map[string]*string{"client_id": &d.clientID, "emitter_client_id": &d.emitterID} {
+		if *id = strings.TrimSpace(settings.Get(key)); textFault(*id) != "" {
+			return nil, settings.Invalid(key, textFault(*id))
+		}
+	}
+	switch strings.ToLower(strings.TrimSpace(settings.Get("read_retained"))) {
+	case "", "false":
+	case "true":
+		d.readsRetained = true
+	default:
+		return nil, settings.Invalid("read_retained", "must be true or false")
 	}
 	switch strings.TrimSpace(settings.Get("protocol_version")) {
 	case "":
 		d.versions = []version{version5, version311}
 	case "5", "5.0":
 		d.versions = []version{version5}
-	case "3.1.1":
+	case "3.1.1", "4": // the level in CONNECT, as some libraries name it
 		d.versions = []version{version311}
 	default:
 		return nil, settings.Invalid("protocol_version", "must be 5 or 3.1.1")
@@ -70,20 +91,24 @@ func newDialer(client *revision.Client) (*dialer, error) {
 }
 
 // locate reads the address, the login and TLS. What url.Parse says of a wrong address would show its password.
-func (d *dialer) locate(settings connector.Settings) error {
+func (d *dialer) locate(settings connector.Settings) (query url.Values, err error) {
 	address, err := settings.Require("addr")
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if !strings.Contains(address, "://") {
 		address = "mqtt://" + address
 	}
 	parsed, err := url.Parse(address)
+	sound := err == nil
+	if sound {
+		query, sound = connector.QueryOf(parsed)
+	}
 	switch {
-	case err != nil || parsed.Hostname() == "" || len(parsed.Path) > 1 || strings.ContainsAny(address, "?#") || len(address) > largestText:
-		return settings.Invalid("addr", "is no address such as mqtt://user:password@host:1883")
+	case !sound || parsed.Hostname() == "" || len(parsed.Path) > 1 || len(address) > largestText:
+		return nil, settings.Invalid("addr", "is no address such as mqtt://user:password@host:1883")
 	case parsed.Scheme != "mqtt" && parsed.Scheme != "mqtts":
-		return settings.Invalid("addr", "must begin with mqtt:// or mqtts://")
+		return nil, settings.Invalid("addr", "must begin with mqtt:// or mqtts://")
 	}
 	port := "1883"
 	if parsed.Scheme == "mqtts" || clienttls.Given(settings, clienttls.Standard) {
@@ -91,7 +116,7 @@ func (d *dialer) locate(settings connector.Settings) error {
 		d.tls, err = clienttls.Config(settings, clienttls.Standard)
 	}
 	d.address, d.login = net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), port)), parsed.User
-	return err
+	return query, err
 }
 
 func count(settings connector.Settings, key string, fallback, most int) (int, error) {

@@ -23,7 +23,7 @@ const (
 type sink struct {
 	dialer   *dialer
 	plan     *revision.MQTTSink
-	unfit    error // why MQTT does not allow the topic
+	notices  *connector.Notices
 	emitter  string
 	clientID string
 	window   connector.Window
@@ -37,15 +37,17 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if !ok {
 		return nil, &failure.Internal{Detail: "an MQTT sink has another plan"}
 	}
-	d, err := newDialer(config.Client)
+	d, err := newDialer(config.Client, config.Notices)
 	if err != nil {
 		return nil, err
 	}
 	s := &sink{
-		dialer: d, plan: plan, unfit: checkTopic(plan.Topic), emitter: config.Emitter,
+		dialer: d, plan: plan, notices: config.Notices, emitter: config.Emitter,
 		clientID: identity(config.Domain, config.Emitter, "emitter"), window: connector.NewWindow(config.Delivery, flushTimeout),
 	}
-	if d.clientID != "" {
+	if d.emitterID != "" {
+		s.clientID = d.emitterID
+	} else if d.clientID != "" {
 		// A broker ends a connection when another has the same id, and one client may serve several nodes.
 		s.clientID = numbered(d.clientID, 0) + "-" + config.Emitter
 	}
@@ -56,19 +58,18 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.unfit != nil {
-		connector.Fill(outcomes, &connector.RecordError{Cause: s.unfit})
+	if !s.open(messages, outcomes) {
 		return
 	}
-	connector.Fill(outcomes, errOpen)
 	err := s.connect(ctx)
 	if err == nil {
 		p := s.publisher
 		defer context.AfterFunc(ctx, func() { _ = p.cut(context.Cause(ctx)) })()
-		if err = p.publish(messages, outcomes); err == nil {
+		if err = p.publish(messages, outcomes); err != nil {
+			err = s.disconnect(err)
+		} else if err = p.refused; err == nil {
 			return
 		}
-		err = s.disconnect(err)
 	}
 	err = (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err)
 	for i := range outcomes {
@@ -76,6 +77,30 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 			outcomes[i] = err
 		}
 	}
+}
+
+// open fails the records whose topics MQTT does not allow. It marks the others as open, and reports whether there are any.
+func (s *sink) open(messages []connector.Message, outcomes []error) (some bool) {
+	var fault error
+	last := ""
+	for i := range messages {
+		if topic, _ := target(s.plan.Topic, &messages[i]); i == 0 || topic != last {
+			last, fault = topic, checkTopic(topic)
+		}
+		if outcomes[i], some = errOpen, some || fault == nil; fault != nil {
+			outcomes[i] = &connector.RecordError{Cause: fault}
+		}
+	}
+	return some
+}
+
+// target returns the topic of a message, and whether the broker is to retain it.
+func target(topic string, message *connector.Message) (_ string, retain bool) {
+	a := message.Attributes
+	if a != nil && a.HasTopic {
+		topic = a.Topic
+	}
+	return topic, a != nil && a.Retain
 }
 
 // connect makes sure of a connection. Its session is clean: the emitter sends an unconfirmed record as a new
@@ -98,7 +123,7 @@ func (s *sink) connect(ctx context.Context) error {
 	if s.plan.QoS == 2 && c.version == version311 {
 		window.Size = min(window.Size, exactlyOnceWindow)
 	}
-	s.publisher = newPublisher(c, s.plan, window)
+	s.publisher = newPublisher(c, s.plan, window, s.notices)
 	return nil
 }
 

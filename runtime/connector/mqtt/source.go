@@ -2,31 +2,37 @@ package mqtt
 
 import (
 	"context"
-	"encoding/binary"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
+	"time"
 
+	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/pushed"
 )
 
-const (
-	// formerCounts is the largest INSTANCES whose subscription a resumed session is rid of.
-	formerCounts = 64
-	// filtersPerPacket is few, because some brokers limit it.
-	filtersPerPacket = 8
-)
+// formerCounts is the largest INSTANCES whose subscription a resumed session is rid of, unless the node remembers it.
+const formerCounts = 64
+
+// sharing is the subject of the warnings about shared subscriptions.
+const sharing = "sharing"
 
 // subscriber is what the instances of a source share.
 type subscriber struct {
 	*dialer
-	plan     revision.MQTTSource
-	clientID string // with the template of the instance
-	group    string
+	plan             revision.MQTTSource
+	domain, ingestor string
+	group            string
+	notices          *connector.Notices
+	sessions         *connector.Sessions
+	// ids has the client id of each instance, which alone uses it; it is empty while the broker must be asked.
+	ids []string
+	// leaving are the sessions of earlier definitions, one for each leaver.
+	leaving []checkpoint.Session
 }
 
 func openSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
@@ -34,24 +40,25 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if !ok {
 		return nil, &failure.Internal{Detail: "an MQTT source has another plan"}
 	}
-	d, err := newDialer(config.Client)
+	d, err := newDialer(config.Client, config.Notices)
 	if err != nil {
 		return nil, err
 	}
 	if err := checkFilter(plan.Topic); err != nil {
 		return nil, err
 	}
-	s := &subscriber{dialer: d, plan: *plan, clientID: d.clientID, group: identity(config.Domain, config.Ingestor, "group "+d.clientID)}
-	s.plan.Client, s.plan.Instances = 0, max(plan.Instances, 1) // the index of the client is no part of the subscription
-	if s.clientID == "" {
-		// Another filter gets another session, because a session keeps its subscriptions.
-		s.clientID = identity(config.Domain, config.Ingestor, "filter "+plan.Topic) + "-" + connector.InstanceTemplate
-	}
-	if plan.Instances > 1 && !strings.Contains(s.clientID, connector.InstanceTemplate) {
+	if plan.Instances > 1 && d.clientID != "" && !strings.Contains(d.clientID, connector.InstanceTemplate) {
 		return nil, connector.SettingsOf(config.Client).Invalid("client_id", "must contain {{instance}} for INSTANCES above 1")
 	}
+	s := &subscriber{
+		dialer: d, plan: *plan, domain: config.Domain, ingestor: config.Ingestor, notices: config.Notices, sessions: config.Sessions,
+		group: identity(config.Domain, config.Ingestor, "group "+d.clientID),
+	}
+	s.plan.Client, s.plan.Instances = 0, max(plan.Instances, 1) // the index of the client is no part of the subscription
+	s.planSessions()
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: int(s.plan.Instances), Lossy: plan.QoS == 0, Key: s.plan, Receive: s.receive,
+		Instances: len(s.ids), Leavers: len(s.leaving), Keeps: plan.Persistent && plan.QoS > 0, Lossy: plan.QoS == 0,
+		Key: s.plan, Receive: s.receive,
 	}), nil
 }
 
@@ -64,167 +71,100 @@ func (s *subscriber) filter(instances uint64) string {
 	return sharePrefix + s.group + "-" + strconv.FormatUint(instances, 10) + "/" + s.plan.Topic
 }
 
-// requests returns the SUBSCRIBE of a connection. For a resumed session it also ends the subscriptions that other
-// values of INSTANCES have made, which would bring messages twice.
-func (s *subscriber) requests(c *connection) (packets []byte, count int) {
-	const noRetained = 0x20
-	current, options := s.filter(s.plan.Instances), s.plan.QoS
-	if c.version == version5 {
-		options |= noRetained
-	}
-	id := uint16(1)
-	head := func() []byte { return c.version.appendProperties(binary.BigEndian.AppendUint16(nil, id), nil) }
-	packets = appendPacket(nil, subscribe, append(appendText(head(), current), options))
-	if !c.resumed || !strings.Contains(s.clientID, connector.InstanceTemplate) {
-		return packets, 1
-	}
-	var former []string
-	for n := range uint64(formerCounts) {
-		if filter := s.filter(n + 1); filter != current {
-			former = append(former, filter)
+// offered returns the filter of an instance at the broker of a connection; empty for one that has to idle. A broker
+// without shared subscriptions takes their filters for ordinary ones, which no message fits.
+func (s *subscriber) offered(c *connection, instance int) (string, error) {
+	filter := s.filter(s.plan.Instances)
+	switch {
+	case c.lacks(wildcardsAvailable) && strings.ContainsAny(filter, "+#"):
+		return "", refusal("the subscription", wildcardsUnsupported)
+	case !strings.HasPrefix(filter, sharePrefix):
+	case c.version == version311:
+		s.notices.Warn(sharing, "a broker of MQTT 3.1.1 cannot tell whether it has shared subscriptions, and no message has "+
+			"shown it yet; without them nothing arrives")
+	case !c.lacks(sharingAvailable):
+		s.notices.Warn(sharing, "")
+	case filter == s.plan.Topic:
+		return "", refusal("the subscription", sharingUnsupported)
+	default:
+		s.notices.Warn(sharing, "the broker has no shared subscriptions, so one instance reads all messages")
+		if filter = s.plan.Topic; instance > 0 {
+			filter = ""
 		}
 	}
-	for filters := range slices.Chunk(former, filtersPerPacket) {
-		id++
-		body := head()
-		for _, filter := range filters {
-			body = appendText(body, filter)
-		}
-		packets = appendPacket(packets, unsubscribe, body)
-	}
-	return packets, int(id)
+	return filter, nil
 }
 
 // receive implements pushed.Subscription.
 func (s *subscriber) receive(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) error {
-	c, err := s.dial(ctx, session{clientID: numbered(s.clientID, instance), persistent: s.plan.Persistent})
+	if instance >= len(s.ids) {
+		return s.retire(ctx, s.leaving[instance-len(s.ids)], inbox, subscribed)
+	}
+	c, err := s.resume(ctx, instance)
 	if err != nil {
 		return err
 	}
-	left := make(chan struct{})
-	unwatch := context.AfterFunc(ctx, func() {
-		defer close(left)
-		c.leave()
+	r := s.newReceiver(c, inbox)
+	if r.filter, err = s.offered(c, instance); err != nil {
+		return c.close(err)
+	}
+	s.showExpiry(c)
+	before := s.recall(c, s.ids[instance])
+	now := checkpoint.Session{ID: before.ID, Retained: s.readsRetained}
+	if r.filter != "" {
+		now.Filters = []string{r.filter}
+	}
+	// A subscription is remembered before it is made, and forgotten after it has ended.
+	during := checkpoint.Session{ID: before.ID, Filters: slices.Concat(before.Filters, now.Filters)}
+	slices.Sort(during.Filters)
+	during.Filters = slices.Compact(during.Filters)
+	during.Retained = before.Retained && slices.Equal(before.Filters, now.Filters)
+	if err := s.remember(during); err != nil {
+		return c.close(err)
+	}
+	r.reads = s.readsRetained && instance == 0
+	r.fresh = r.reads && !during.Retained
+	former := s.former(c, during.Filters)
+	if r.filter != "" {
+		r.subscribe(r.filter)
+	}
+	if plain := unshared(r.filter); r.fresh && plain != r.filter {
+		r.subscribe(plain) // only some brokers give retained messages to a shared subscription
+		former, r.retained = append(former, plain), map[string]bool{}
+	}
+	r.unsubscribe(former)
+	return r.run(ctx, func() error {
+		err := s.remember(now)
+		if err == nil {
+			subscribed()
+		}
+		return err
 	})
-	waiting, stop := context.WithCancel(ctx) // a wait for room in the inbox also ends with the connection
-	defer stop()
-	defer context.AfterFunc(c.life, stop)()
-	r := &receiver{connection: c, plan: &s.plan, inbox: inbox}
-	// Only the session of a client id that the user chose can hold the filter of an earlier ingestor. A filter with
-	// $ may mean more to a broker than its levels say.
-	r.sifts = c.resumed && s.dialer.clientID != "" && !strings.HasPrefix(s.plan.Topic, "$")
-	requests, count := s.requests(c)
-	if err = c.write(requests); err == nil {
-		err = r.read(waiting, count, subscribed)
-	}
-	if err = c.close(err); !unwatch() {
-		<-left
-	}
-	return err
 }
 
-// receiver reads the messages of one connection, and acknowledges them in order.
-type receiver struct {
-	*connection
-	plan  *revision.MQTTSource
-	inbox *pushed.Inbox
-	sifts bool // messages of other topics may arrive
-
-	mu       sync.Mutex
-	receipts []byte // the PUBACKs that are due, in order
-	received uint64 // messages of QoS 1
-	queued   uint64 // the number of the last one that went to the inbox
-	answered uint64
-}
-
-// receiptBytes is the length of a PUBACK.
-const receiptBytes = 4
-
-// read runs until the connection fails. It calls subscribed when the open requests are answered.
-func (r *receiver) read(ctx context.Context, open int, subscribed func()) error {
-	for {
-		p, err := r.next()
-		switch {
-		case err != nil:
-		case p.first&0xf0 == publish:
-			err = r.message(ctx, &p)
-		case p.first == suback || p.first == unsuback:
-			if p.first == suback {
-				err = r.granted(&p)
-			}
-			if open--; err == nil && open == 0 {
-				subscribed()
-			}
-		case p.first != pingresp:
-			err = breach("a subscriber got a packet that is not for it")
-		}
-		if err != nil {
-			return err
+// former returns the subscriptions that a session may have from earlier definitions. They would bring messages twice.
+func (s *subscriber) former(c *connection, remembered []string) []string {
+	if !c.resumed {
+		return nil
+	}
+	former := slices.Clone(remembered)
+	if s.clientID == "" || strings.Contains(s.clientID, connector.InstanceTemplate) {
+		for n := range uint64(formerCounts) {
+			former = append(former, s.filter(n+1))
 		}
 	}
+	return former
 }
 
-func (r *receiver) granted(p *packet) error {
-	p.number(2)
-	p.properties(r.version)
-	switch code := byte(p.number(1)); {
-	case p.short:
-		return breach("SUBACK is cut off")
-	case code >= firstFailure:
-		return refusal("the subscription", code)
-	case code < r.plan.QoS:
-		return &failure.BrokerRefusal{Request: "the subscription", Reason: "it grants only QoS 0"}
+func (s *subscriber) showExpiry(c *connection) {
+	const subject = "session expiry"
+	switch seconds, told := c.told[sessionExpiry]; {
+	case !s.plan.Persistent:
+	case c.version == version311:
+		s.notices.Show(subject, "unknown")
+	case !told || seconds == math.MaxUint32:
+		s.notices.Show(subject, "never")
+	default:
+		s.notices.Show(subject, (time.Duration(seconds) * time.Second).String())
 	}
-	return nil
-}
-
-func (r *receiver) message(ctx context.Context, p *packet) error {
-	qos, retained := p.first>>1&3, p.first&1 != 0
-	topic, id := p.text(), uint16(0)
-	if qos > 0 {
-		id = uint16(p.number(2))
-	}
-	if p.properties(r.version); p.short || qos > 1 {
-		return breach("a PUBLISH is cut off, or has a QoS that nobody asked for")
-	}
-	// A retained message is an old one, which MQTT 3.1.1 sends again with every subscription.
-	wanted := !retained && (!r.sifts || matches(r.plan.Topic, topic))
-	message := pushed.Message{Payload: p.body}
-	if qos > 0 {
-		var due bool
-		message.From, message.Kept = r, r.plan.Persistent
-		if message.Number, due = r.owe(id, wanted); due {
-			r.Acknowledge(message.Number)
-		}
-	}
-	if wanted {
-		r.inbox.Put(ctx, message)
-	}
-	return nil
-}
-
-// owe notes a message of QoS 1 and returns its number. One that is not wanted is due once all before it are answered.
-func (r *receiver) owe(id uint16, wanted bool) (number uint64, due bool) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.receipts = appendReceipt(r.receipts, puback, id)
-	if r.received++; wanted {
-		r.queued = r.received
-	}
-	return r.received, r.queued <= r.answered
-}
-
-// Acknowledge implements pushed.Acknowledger.
-func (r *receiver) Acknowledge(number uint64) {
-	r.writing.Lock()
-	defer r.writing.Unlock()
-	r.mu.Lock()
-	if number >= r.queued {
-		number = r.received // what follows is not wanted
-	}
-	count := (max(number, r.answered) - r.answered) * receiptBytes
-	due := r.receipts[:count]
-	r.receipts, r.answered = r.receipts[count:], max(number, r.answered)
-	r.mu.Unlock()
-	_ = r.writeLocked(due) // the reader tells of a lost connection
 }

@@ -2,6 +2,8 @@ package mqtt
 
 import (
 	"bytes"
+	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -12,23 +14,49 @@ import (
 // sharePrefix begins the filter of a shared subscription. The name of a group and a slash follow it.
 const sharePrefix = "$share/"
 
+const (
+	// mostSlashes is Mosquitto's limit.
+	mostSlashes = 200
+	// shownBytes bounds a topic in a failure.
+	shownBytes = 200
+	// coveredLevels bounds the topics whose filters are listed: each level doubles them.
+	coveredLevels = 6
+)
+
 // textFault returns why MQTT cannot carry a text, as a predicate; empty when it can.
 func textFault(text string) string {
 	switch {
 	case len(text) > largestText:
 		return "is longer than 65535 bytes"
-	case !utf8.ValidString(text) || strings.ContainsFunc(text, unicode.IsControl):
+	case !utf8.ValidString(text) || strings.ContainsFunc(text, forbidden):
 		return "holds a character that MQTT does not allow"
 	}
 	return ""
 }
 
-// checkTopic judges the topic of a sink.
+// forbidden reports whether a broker may close the connection for a character.
+func forbidden(r rune) bool {
+	return unicode.IsControl(r) || r >= 0xfdd0 && unicode.Is(unicode.Noncharacter_Code_Point, r)
+}
+
+// checkTopic judges the topic of a message. A broker would close the connection, which blames no record.
 func checkTopic(topic string) error {
-	if strings.ContainsAny(topic, "+#") {
-		return &failure.InvalidTopic{Topic: topic, Reason: "holds + or #, which only the filter of an ingestor may"}
+	reason := textFault(topic)
+	switch {
+	case topic == "":
+		reason = "is empty"
+	case strings.ContainsAny(topic, "+#"):
+		reason = "holds + or #, which only the filter of an ingestor may"
+	case strings.Count(topic, "/") > mostSlashes:
+		reason = "has more than 200 slashes"
+	case reason == "":
+		return nil
 	}
-	return checkFilter(topic)
+	if len(topic) > shownBytes {
+		topic = topic[:shownBytes] + "…"
+	}
+	quoted := strconv.Quote(topic) // a row may have made it
+	return &failure.InvalidTopic{Topic: quoted[1 : len(quoted)-1], Reason: reason}
 }
 
 // checkFilter judges the topic filter of a source.
@@ -64,4 +92,30 @@ func matches(filter string, topic []byte) bool {
 		}
 		filter, topic = filterRest, topicRest
 	}
+}
+
+// unshared returns a filter without its group.
+func unshared(filter string) string {
+	if rest, shared := strings.CutPrefix(filter, sharePrefix); shared {
+		_, filter, _ = strings.Cut(rest, "/")
+	}
+	return filter
+}
+
+// covering returns every filter that a topic fits. For a long topic it has only those that end early with #.
+func covering(topic string) (filters []string) {
+	heads := []string{""}
+	for n, level := range strings.Split(topic, "/") {
+		var longer []string
+		for _, head := range heads {
+			filters, longer = append(filters, head+"#"), append(longer, head+level+"/", head+"+/")
+		}
+		if heads = longer; n == coveredLevels {
+			return filters
+		}
+	}
+	for _, head := range heads {
+		filters = append(filters, head+"#", strings.TrimSuffix(head, "/"))
+	}
+	return slices.DeleteFunc(filters, func(filter string) bool { return filter == "" })
 }

@@ -5,13 +5,17 @@ import (
 	"bytes"
 	"io"
 	"net"
+	"slices"
+	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/failure"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/store/content"
 )
 
@@ -32,7 +36,7 @@ func answering(t *testing.T, answer func(version) string) *dialer {
 		_ = listener.Close()
 		serving.Wait()
 	})
-	d, err := newDialer(client("addr", listener.Addr().String()))
+	d, err := newDialer(client("addr", listener.Addr().String()), nil)
 	require.NoError(t, err)
 	return d
 }
@@ -63,7 +67,7 @@ func TestPublishSizeIsThatOfThePacket(t *testing.T) {
 		for _, around := range []int{10, 127, 16383, 2097151} {
 			for length := around - 10; length <= around; length++ {
 				payload := bytes.Repeat([]byte{'x'}, length)
-				written := v.appendPublish(nil, "t", 1, 7, payload)
+				written := v.appendPublish(nil, "t", 1, false, 7, payload)
 				_, size := v.publishSize("t", 1, payload)
 				require.Len(t, written, size)
 			}
@@ -97,7 +101,7 @@ func TestTopicsThatMQTTForbids(t *testing.T) {
 
 func TestSettings(t *testing.T) {
 	for address, want := range map[string]string{"h": "h:1883", " MQTTS://h/ ": "h:8883", "mqtt://u:p@[::1]:7": "[::1]:7"} {
-		d, err := newDialer(client("ADDR", address))
+		d, err := newDialer(client("ADDR", address), nil)
 		require.NoError(t, err)
 		require.Equal(t, want, d.address)
 	}
@@ -106,12 +110,14 @@ func TestSettings(t *testing.T) {
 		{"addr", "mqtt://u:sesame%@h"},
 		{"addr", "mqtt://u:1/sesame@h"},
 		{"addr", "mqtt://u:1#sesame@h"},
+		{"addr", "mqtt://u:1?sesame@h"},
+		{"read_retained", "sesame"},
 		{"protocol_version", "3"},
 		{"keep_alive_seconds", "0"},
 		{"max_packet_bytes", "1MB"},
 		{"client_id", "a\nb"},
 	} {
-		_, err := newDialer(client("addr", "h", wrong[0], wrong[1]))
+		_, err := newDialer(client("addr", "h", wrong[0], wrong[1]), nil)
 		require.ErrorIs(t, err, failure.CodeConnectorSetting)
 		require.ErrorContains(t, err, "setting '"+wrong[0]+"'")
 		require.NotContains(t, err.Error(), "sesame")
@@ -126,4 +132,39 @@ func TestTheInstanceOutlastsOtherTemplates(t *testing.T) {
 	require.Equal(t, "n-2", numbered(c.Settings[1].Value, 2))
 	_, err = connector.Instantiate(client("addr", "h-{{instance}}"), content.Files{})
 	require.ErrorIs(t, err, failure.CodeClientTemplate)
+}
+
+func TestParametersOfAnAddressActAsSettings(t *testing.T) {
+	notices := new(connectortest.Heard).Notices()
+	d, err := newDialer(client("addr", "mqtt://h:1?keep_alive=7&clientId=query&clean=sesame&tls_ca_file=/x", "client_id", "config"), notices)
+	require.NoError(t, err)
+	require.Equal(t, []any{"h:1", 7 * time.Second, "config", true}, []any{d.address, d.keepAlive, d.clientID, d.tls == nil})
+	require.Equal(t, "the address of client 'c' has parameters without effect: 'clean', 'tls_ca_file'", connectortest.Standing(notices, "address"))
+}
+
+func FuzzCoveringFiltersFitTheirTopic(f *testing.F) {
+	for _, topic := range []string{"a", "a/b/c", "/", "a//", "1/2/3/4/5/6/7/8"} {
+		f.Add(topic)
+	}
+	f.Fuzz(func(t *testing.T, topic string) {
+		if checkTopic(topic) != nil {
+			return
+		}
+		filters := covering(topic)
+		require.Contains(t, filters, "#")
+		require.Equal(t, strings.Count(topic, "/") < coveredLevels, slices.Contains(filters, topic))
+		for _, filter := range filters {
+			require.True(t, matches(filter, []byte(topic)), filter)
+		}
+	})
+}
+
+func FuzzPropertiesAreReadOrRefused(f *testing.F) {
+	f.Add([]byte("\x0b\x81\x01\x26\x00\x01a\x00\x00\x11\x00\x00\x00\x08"))
+	f.Add([]byte("\x0b\x81"))
+	f.Fuzz(func(t *testing.T, properties []byte) {
+		if err := eachNumber(properties, func(byte, uint64) {}); err != nil {
+			require.ErrorIs(t, err, failure.CodeBrokerProtocol)
+		}
+	})
 }

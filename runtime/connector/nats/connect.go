@@ -45,7 +45,7 @@ type dialer struct {
 }
 
 // newDialer checks the settings of a client; name shows on the server.
-func newDialer(client *revision.Client, name string, retry revision.Retry) (*dialer, error) {
+func newDialer(client *revision.Client, name string, retry revision.Retry, notices *connector.Notices) (*dialer, error) {
 	if client == nil {
 		return nil, &failure.Internal{Detail: "a NATS connector has no client"}
 	}
@@ -54,7 +54,7 @@ func newDialer(client *revision.Client, name string, retry revision.Retry) (*dia
 	if err != nil {
 		return nil, err
 	}
-	if err := checkAddresses(settings, address); err != nil {
+	if err := checkAddresses(settings, address, notices); err != nil {
 		return nil, err
 	}
 	d := &dialer{address: address, retry: retry}
@@ -62,6 +62,11 @@ func newDialer(client *revision.Client, name string, retry revision.Retry) (*dia
 		nats.Name(name), nats.Timeout(dialTimeout), nats.MaxReconnects(-1), nats.CustomReconnectDelay(d.delay),
 		nats.IgnoreAuthErrorAbort(), // a login that is refused now may be accepted after a rotation
 	}
+	login, err := keyLogin(settings)
+	if err != nil {
+		return nil, err
+	}
+	d.options = append(d.options, login...)
 	// The scheme tls demands TLS too, then with the authorities of the system.
 	if clienttls.Given(settings, clienttls.Standard) {
 		config, err := clienttls.Config(settings, clienttls.Standard)
@@ -75,7 +80,7 @@ func newDialer(client *revision.Client, name string, retry revision.Retry) (*dia
 
 // checkAddresses judges a list of servers. What the client library says of a wrong one would show its
 // password.
-func checkAddresses(settings connector.Settings, list string) error {
+func checkAddresses(settings connector.Settings, list string, notices *connector.Notices) error {
 	if strings.Trim(list, ", ") == "" {
 		return settings.Invalid("addr", "names no server")
 	}
@@ -93,6 +98,9 @@ func checkAddresses(settings connector.Settings, list string) error {
 			return settings.Invalid("addr", "is no list of addresses such as nats://host:4222")
 		case parsed.Scheme != "nats" && parsed.Scheme != "tls":
 			return settings.Invalid("addr", "must begin with nats:// or tls://")
+		}
+		if query, sound := connector.QueryOf(parsed); sound {
+			settings.WithQuery(query, nil, notices)
 		}
 	}
 	return nil

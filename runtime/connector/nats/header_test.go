@@ -21,7 +21,7 @@ func TestHeaders(t *testing.T) {
 	i := &instance{source: &source{headers: true}, arrived: 7}
 	payloads := i.payloads(messages)
 	require.Equal(t, connector.Payloads{
-		Records: [][]byte{[]byte("1"), []byte("2")}, Arrived: 7,
+		Records: [][]byte{[]byte("1"), []byte("2")}, Topics: []string{"in", ""}, Arrived: 7,
 		Headers: [][]connector.Header{{{Name: "Route", Value: "b"}, {Name: "Route", Value: "a"}, {Name: "route", Value: "lower"}}, {}},
 	}, payloads)
 	i = &instance{source: &source{}}

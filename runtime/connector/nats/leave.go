@@ -76,11 +76,12 @@ func (s *source) pending(subscription *nats.Subscription) (messages []*nats.Msg)
 	return messages
 }
 
-// bequest returns messages in memory of their own, with the headers that a successor may read.
+// bequest returns messages in memory of their own, with the subjects and headers that a successor may read.
 func bequest(messages []*nats.Msg) connector.Payloads {
 	group := connector.Payloads{Arrived: time.Now().UnixNano()}
 	for _, message := range messages {
 		group.Records, group.Headers = append(group.Records, message.Data), append(group.Headers, headers(message))
+		group.Topics = append(group.Topics, message.Subject)
 	}
 	return group
 }

@@ -33,6 +33,7 @@ func (s *source) link(ctx context.Context) (*link, error) {
 			l.uncount()
 			l.uncount, l.inherited = nil, true
 			s.overruns = before.overruns
+			s.notices.Inherit(before.notices)
 			l.owner.Store(s)
 			return l, nil
 		}
@@ -48,12 +49,23 @@ func (s *source) link(ctx context.Context) (*link, error) {
 // connect keeps trying in the background when the first attempt fails; only settings that can
 // never work are an error.
 func (l *link) connect(ctx context.Context, d *dialer) (err error) {
-	connected := func(*nats.Conn) { l.owner.Load().Report(nil, 0) }
+	// The handlers run one after the other. away is the end of the last connection that stood.
+	var away time.Time
+	connected := func(*nats.Conn) {
+		s := l.owner.Load()
+		if !away.IsZero() {
+			s.notices.Absence(away)
+		}
+		away = time.Time{}
+		s.Report(nil, 0)
+	}
 	l.connection, err = d.dial(ctx,
 		nats.RetryOnFailedConnect(true), nats.CustomReconnectDelay(l.pause),
 		nats.ConnectHandler(connected), nats.ReconnectHandler(connected),
 		nats.DisconnectErrHandler(func(conn *nats.Conn, err error) {
-			l.lost.Store(conn)
+			if l.lost.Store(conn); away.IsZero() {
+				away = time.Now()
+			}
 			if s := l.owner.Load(); err != nil && s.stopping.Err() == nil {
 				s.Report(err, d.delay(1))
 			}

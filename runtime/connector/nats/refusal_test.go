@@ -1,14 +1,17 @@
 package nats
 
 import (
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go"
+	"github.com/nats-io/nats.go/jetstream"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
@@ -62,4 +65,44 @@ func TestForbiddenSubjectIsNoSuccess(t *testing.T) {
 
 func TestSourceIsBackSoonAfterALongAbsence(t *testing.T) {
 	require.Equal(t, time.Second, open(t, "127.0.0.1:1", revision.Quiesce{}, 1).(*source).dialer.delay(100))
+}
+
+func TestJetStreamFailsOnlyWhatItCanNeverStore(t *testing.T) {
+	s, err := server.NewServer(&server.Options{Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: t.TempDir(), NoSigs: true, NoLog: true})
+	require.NoError(t, err)
+	s.Start()
+	require.True(t, s.ReadyForConnections(patience))
+	t.Cleanup(func() { stop(s) })
+	js, err := jetstream.New(connect(t, s))
+	require.NoError(t, err)
+	config := jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, AllowMsgTTL: true, MaxBytes: 5000, Discard: jetstream.DiscardNew}
+	_, err = js.CreateStream(t.Context(), config)
+	require.NoError(t, err)
+	sink := openSinkTo(t, s.ClientURL(), revision.Delivery{Mode: revision.AckModeParallel, Window: 8, AckTimeout: int64(patience)})
+
+	list := messages("a", "b", "c", strings.Repeat("x", 5000-len("out")-29), "d")
+	list[1].Headers = []connector.Header{{Name: "note", Value: strings.Repeat("x", 70_000)}}
+	list[2].Headers = []connector.Header{{Name: "Nats-TTL", Value: "soon"}}
+	outcomes := send(sink, list)
+	require.Equal(t, []error{nil, nil}, []error{outcomes[0], outcomes[4]})
+	for i, code := range []failure.Code{failure.CodeMessageTooLarge, failure.CodeMessageDeclined, failure.CodeMessageTooLarge} {
+		require.ErrorIs(t, outcomes[1+i], code)
+		require.True(t, connector.IsRecordError(outcomes[1+i]))
+	}
+
+	waits := func(payload string) {
+		outcome := send(sink, messages(payload))[0]
+		require.ErrorIs(t, outcome, failure.CodeSinkUnavailable)
+		require.False(t, connector.IsRecordError(outcome))
+	}
+	fitting := strings.Repeat("x", 5000-len("out")-30)
+	waits(fitting)
+	stream, err := js.Stream(t.Context(), "S")
+	require.NoError(t, err)
+	require.NoError(t, stream.Purge(t.Context()))
+	require.Equal(t, []error{nil}, send(sink, messages(fitting)))
+	config.Sealed = true
+	_, err = js.UpdateStream(t.Context(), config)
+	require.NoError(t, err)
+	waits("a")
 }

@@ -19,9 +19,6 @@ import (
 // flushTimeout bounds a flush where the delivery declares no timeout.
 const flushTimeout = 10 * time.Second
 
-// messageTooLarge is JetStream's code for a message above the limit of its stream.
-const messageTooLarge jetstream.ErrorCode = 10054
-
 type sink struct {
 	dialer   *dialer
 	subject  string
@@ -39,7 +36,7 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if !ok {
 		return nil, &failure.Internal{Detail: "a NATS sink has another plan"}
 	}
-	dialer, err := newDialer(config.Client, config.Domain+"."+config.Emitter, config.Delivery.Retry)
+	dialer, err := newDialer(config.Client, config.Domain+"."+config.Emitter, config.Delivery.Retry, config.Notices)
 	if err != nil {
 		return nil, err
 	}
@@ -147,11 +144,12 @@ func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Messag
 		}
 		return err
 	}
-	s.window.Futures(outcomes, send, func(record int) error { return s.await(ctx, futures[record]) })
+	stream := sync.OnceValue(func() *jetstream.StreamConfig { return s.stream(ctx) })
+	s.window.Futures(outcomes, send, func(record int) error { return s.await(ctx, futures[record], stream) })
 }
 
 // await returns the outcome of one message.
-func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture) error {
+func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture, stream func() *jetstream.StreamConfig) error {
 	select {
 	case <-future.Ok():
 		return nil
@@ -162,8 +160,8 @@ func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture) error {
 		case errors.Is(err, jetstream.ErrAsyncPublishTimeout):
 			return s.unavailable(cmp.Or[error](s.forbidden(), &failure.Unconfirmed{Waited: s.window.Timeout}))
 		}
-		if err = classify(err); connector.IsRecordError(err) {
-			return err
+		if fault := messageFault(err, future.Msg(), stream); fault != nil {
+			return &connector.RecordError{Cause: fault}
 		}
 		return s.unavailable(err)
 	case <-ctx.Done():
@@ -171,10 +169,9 @@ func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture) error {
 	}
 }
 
-// classify marks errors that belong to one record.
+// classify marks the errors of the client library that belong to one record.
 func classify(err error) error {
-	var api *jetstream.APIError
-	if errors.Is(err, nats.ErrMaxPayload) || errors.As(err, &api) && api.ErrorCode == messageTooLarge {
+	if errors.Is(err, nats.ErrMaxPayload) {
 		return &connector.RecordError{Cause: (&failure.MessageTooLarge{}).WithCause(err)}
 	}
 	return err

@@ -40,6 +40,7 @@ type source struct {
 	quiesce  revision.Quiesce
 	headers  bool // those of messages are read
 	holding  connector.Holding
+	notices  *connector.Notices
 	backlog  *connector.Backlog
 	overruns *overruns // passes to a successor with the link
 
@@ -55,14 +56,14 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if !ok {
 		return nil, &failure.Internal{Detail: "a NATS source has another plan"}
 	}
-	dialer, err := newDialer(config.Client, config.Domain+"."+config.Ingestor, reconnect)
+	dialer, err := newDialer(config.Client, config.Domain+"."+config.Ingestor, reconnect, config.Notices)
 	if err != nil {
 		return nil, err
 	}
 	return &source{
 		dialer: dialer, client: config.Client, plan: plan, ingestor: config.Ingestor, quiesce: config.Quiesce,
 		headers: config.Headers, Status: connector.NewStatus(config.Ingestor),
-		settled: map[*nats.Subscription]int{}, holding: config.Holding, backlog: cmp.Or(config.Backlog, &connector.Backlog{}),
+		settled: map[*nats.Subscription]int{}, holding: config.Holding, notices: config.Notices, backlog: cmp.Or(config.Backlog, &connector.Backlog{}),
 		overruns: &overruns{counted: map[*nats.Subscription]int{}},
 	}, nil
 }
@@ -153,9 +154,10 @@ type instance struct {
 	arrived      int64
 	impaired     bool // a loss was reported and not cleared yet
 
-	// records and headers are those of the messages that are offered.
-	records [][]byte
-	headers [][]connector.Header
+	// records, subjects and headers are those of the messages that are offered.
+	records  [][]byte
+	subjects []string
+	headers  [][]connector.Header
 }
 
 func (i *instance) run(ctx context.Context) error {
@@ -245,14 +247,14 @@ func (i *instance) Dropped(total uint64) {
 
 // payloads returns messages as they are admitted, in memory that is used again.
 func (i *instance) payloads(messages []*nats.Msg) connector.Payloads {
-	i.records, i.headers = i.records[:0], i.headers[:0]
+	i.records, i.subjects, i.headers = i.records[:0], i.subjects[:0], i.headers[:0]
 	for _, message := range messages {
-		i.records = append(i.records, message.Data)
+		i.records, i.subjects = append(i.records, message.Data), append(i.subjects, message.Subject)
 		if i.source.headers {
 			i.headers = append(i.headers, headers(message))
 		}
 	}
-	return connector.Payloads{Records: i.records, Headers: i.headers, Arrived: i.arrived}
+	return connector.Payloads{Records: i.records, Topics: i.subjects, Headers: i.headers, Arrived: i.arrived}
 }
 
 // headers returns the headers of a message; the values of one name are in order.

@@ -148,7 +148,7 @@ func TestAddressesAreChecked(t *testing.T) {
 		"":                         failure.CodeConnectorSettingMissing,
 		"h, tls://h:1,nats://u@h,": "",
 	} {
-		_, err := newDialer(client(address), "n", connector.DefaultRetry)
+		_, err := newDialer(client(address), "n", connector.DefaultRetry, nil)
 		if code == "" {
 			require.NoError(t, err, address)
 			continue

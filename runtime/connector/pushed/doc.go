@@ -2,7 +2,7 @@
 //
 // The connector of such a system gives one function, which connects, subscribes and receives. This package
 // does the rest: it reconnects, bounds what waits, forms groups, applies ON QUIESCE, repeats failed records,
-// acknowledges in order and reports the state. It knows no protocol.
+// acknowledges in order and reports the state and the gaps. It knows no protocol.
 //
 // Every message is admitted, counted as dropped, left to a system that delivers it again, or passed to the
 // next source of the ingestor. The connections pass to that source too when the subscription stays the same.

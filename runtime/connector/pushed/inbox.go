@@ -22,6 +22,8 @@ const (
 // Message is one message of the system.
 type Message struct {
 	Payload []byte
+	// Topic is nil in a system without topics.
+	Topic []byte
 	// From is nil unless the system waits for an acknowledgement. Number counts such messages of a connection.
 	From   Acknowledger
 	Number uint64
@@ -76,7 +78,9 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 		}
 		b.mu.Lock()
 	}
-	message.Payload = b.copy(message.Payload)
+	if message.Payload = b.copy(message.Payload); message.Topic != nil {
+		message.Topic = b.copy(message.Topic)
+	}
 	b.queue = append(b.queue, message)
 	b.bytes += weight(message)
 	if b.wanted > 0 && len(b.queue) >= b.wanted {
@@ -100,7 +104,7 @@ func (b *Inbox) copy(payload []byte) []byte {
 	return slices.Clip(b.slab[len(b.slab)-len(payload):])
 }
 
-func weight(message Message) int64 { return int64(len(message.Payload)) + overhead }
+func weight(message Message) int64 { return int64(len(message.Payload)+len(message.Topic)) + overhead }
 
 func wake(sleeper chan struct{}) {
 	select {

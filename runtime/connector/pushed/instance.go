@@ -27,7 +27,7 @@ type instance struct {
 	overrun  uint64  // messages that the inbox had dropped at the last report
 	impaired bool    // a fault was noted and not cleared yet
 	taken    []Message
-	records  [][]byte
+	offered  connector.Payloads // its memory is used again
 }
 
 func newInstance(s *source, l *link, n int, admission connector.Admission) *instance {
@@ -36,7 +36,7 @@ func newInstance(s *source, l *link, n int, admission connector.Admission) *inst
 		i.impaired = f.err != nil
 		l.note(len(l.inboxes)+n, f)
 	}
-	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, len(l.inboxes), s.config.Backlog)
+	i.queue = connector.NewHoldback[Message](i, s.config.Quiesce, s.subscription.Instances, s.config.Backlog)
 	i.group, i.wait = connector.GroupBounds(s.config.Delivery)
 	return i
 }
@@ -102,7 +102,7 @@ func (i *instance) Offer(ctx context.Context, messages []Message) (err error) {
 	} else if _, err = i.admission.Admit(ctx, i.payloads(messages)); err == nil {
 		acknowledge(newest(messages))
 	}
-	clear(i.records)
+	clear(i.offered.Records)
 	if err != nil {
 		return err
 	}
@@ -157,8 +157,8 @@ func (i *instance) admitSuspended(ctx context.Context, group connector.Payloads)
 }
 
 func (i *instance) payloads(messages []Message) connector.Payloads {
-	i.records = payloads(i.records[:0], messages)
-	return connector.Payloads{Records: i.records, Arrived: i.arrived}
+	i.offered = payloads(i.offered, messages, i.arrived)
+	return i.offered
 }
 
 // newest returns the receipt of the last message that needs an acknowledgement. Connections before its own are lost.

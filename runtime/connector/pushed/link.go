@@ -6,6 +6,8 @@ import (
 	"errors"
 	"math"
 	"slices"
+	"strconv"
+	"strings"
 	"sync"
 	"time"
 
@@ -33,6 +35,9 @@ type link struct {
 	stop      context.CancelFunc
 	receivers sync.WaitGroup
 	tried     sync.WaitGroup // done when each instance has made its first attempt
+	notices   *connector.Notices
+	// attempted is closed when the first attempt of instance 0 has ended, and stands when it has subscribed.
+	attempted, stands chan struct{}
 
 	mu      sync.Mutex // held during a report, so that reports keep their order
 	owner   *source    // the latest source
@@ -42,8 +47,8 @@ type link struct {
 
 // newLink starts to receive, until Close.
 func newLink(ctx context.Context, owner *source) *link {
-	count := owner.subscription.Instances
-	l := &link{owner: owner, faults: make([]fault, 2*count)}
+	count := owner.subscription.Instances + owner.subscription.Leavers
+	l := &link{owner: owner, faults: make([]fault, 2*count), notices: owner.config.Notices, attempted: make(chan struct{}), stands: make(chan struct{})}
 	ctx, l.stop = context.WithCancel(context.WithoutCancel(ctx))
 	for n := range count {
 		var overrun func(uint64)
@@ -57,7 +62,11 @@ func newLink(ctx context.Context, owner *source) *link {
 	l.uncount = owner.config.Holding.Watch(l.holds)
 	l.tried.Add(count)
 	for n := range count {
-		l.receivers.Go(func() { l.receive(ctx, owner.subscription, n) })
+		run := l.receive
+		if n >= owner.subscription.Instances {
+			run = l.leave
+		}
+		l.receivers.Go(func() { run(ctx, owner.subscription, n) })
 	}
 	return l
 }
@@ -67,6 +76,7 @@ func (l *link) adopt(owner *source) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.uncount()
+	owner.config.Notices.Inherit(l.notices)
 	l.owner, l.uncount = owner, owner.config.Holding.Watch(l.holds)
 	clear(l.faults[len(l.inboxes):])
 	l.report(fault{})
@@ -82,23 +92,36 @@ func (l *link) holds() (total int64) {
 
 // receive keeps one instance connected.
 func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
-	tried := sync.OnceFunc(l.tried.Done)
+	tried, stands := sync.OnceFunc(l.tried.Done), func() {}
+	if n == 0 {
+		stands = sync.OnceFunc(func() { close(l.stands) })
+		tried = sync.OnceFunc(func() {
+			close(l.attempted)
+			l.tried.Done()
+		})
+	}
 	defer tried()
 	if subscription.Startup > 0 {
 		defer time.AfterFunc(subscription.Startup, tried).Stop()
 	}
+	var away time.Time // the end of the last subscription
 	for backoff := connector.NewBackoff(cmp.Or(subscription.Retry, reconnect)); ; {
 		var since time.Time
 		err := subscription.Receive(ctx, n, l.inboxes[n], func() {
-			since = time.Now()
+			if since = time.Now(); !away.IsZero() && !subscription.Keeps {
+				l.notices.Absence(away)
+			}
 			l.note(n, fault{})
+			stands()
 			tried()
 		})
 		if ctx.Err() != nil {
 			return
 		}
-		if !since.IsZero() && time.Since(since) >= steady {
-			backoff.Reset()
+		if !since.IsZero() {
+			if away = time.Now(); away.Sub(since) >= steady {
+				backoff.Reset()
+			}
 		}
 		delay := backoff.Next()
 		if postponed, is := errors.AsType[*connector.Postponed](err); is {
@@ -107,6 +130,35 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 		l.note(n, fault{err, delay})
 		tried()
 		if !clock.Sleep(ctx, delay) {
+			return
+		}
+	}
+}
+
+// leave runs one of the leavers until it is done. The source delivers without it, so its failure is only a warning.
+func (l *link) leave(ctx context.Context, subscription Subscription, n int) {
+	tried := sync.OnceFunc(l.tried.Done)
+	defer tried()
+	<-l.attempted
+	select {
+	case <-l.stands:
+	default:
+		tried() // the start of the source does not wait for a system that is away
+	}
+	select {
+	case <-l.stands:
+	case <-ctx.Done():
+		return
+	}
+	subject := "leaver " + strconv.Itoa(n)
+	defer l.notices.Warn(subject, "")
+	for backoff := connector.NewBackoff(connector.DefaultRetry); ; {
+		err := subscription.Receive(ctx, n, l.inboxes[n], tried)
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		l.notices.Warn(subject, "what an earlier definition has left at the other side cannot be ended yet: "+err.Error())
+		if tried(); !clock.Sleep(ctx, backoff.Next()) {
 			return
 		}
 	}
@@ -142,15 +194,27 @@ func (l *link) Close() {
 	for _, inbox := range l.inboxes {
 		rest := slices.DeleteFunc(inbox.take(nil, math.MaxInt), func(m Message) bool { return m.Kept })
 		for group := range slices.Chunk(rest, connector.GroupRecords) {
-			config.Backlog.Keep(connector.Payloads{Records: payloads(nil, group), Arrived: time.Now().UnixNano()}, room)
+			config.Backlog.Keep(payloads(connector.Payloads{}, group, time.Now().UnixNano()), room)
 		}
 	}
 }
 
-// payloads appends those of the messages to a list.
-func payloads(list [][]byte, messages []Message) [][]byte {
+// payloads returns messages as they are admitted, in the memory of an earlier group. All topics share one string.
+func payloads(earlier connector.Payloads, messages []Message, arrived int64) connector.Payloads {
+	group, size := connector.Payloads{Records: earlier.Records[:0], Arrived: arrived}, 0
 	for i := range messages {
-		list = append(list, messages[i].Payload)
+		group.Records, size = append(group.Records, messages[i].Payload), size+len(messages[i].Topic)
 	}
-	return list
+	if size == 0 {
+		return group
+	}
+	var topics strings.Builder
+	topics.Grow(size)
+	group.Topics = earlier.Topics[:0]
+	for i := range messages {
+		start := topics.Len()
+		topics.Write(messages[i].Topic)
+		group.Topics = append(group.Topics, topics.String()[start:])
+	}
+	return group
 }

@@ -16,6 +16,12 @@ import (
 type Subscription struct {
 	// Instances is the number of connections, at least 1.
 	Instances int
+	// Leavers is the number of further connections, which read what an earlier definition has left at the system and
+	// end it. They begin when instance 0 has subscribed, so that no message falls between the two. Their Receive returns
+	// nil when nothing is left.
+	Leavers int
+	// Keeps tells that the system keeps messages for a subscriber that is away. Otherwise each absence is a gap.
+	Keeps bool
 	// Lossy tells that the system would drop messages uncounted if a subscriber made it wait.
 	Lossy bool
 	// Retry spaces the attempts; the zero value keeps the delays short. A *connector.Postponed lengthens one.

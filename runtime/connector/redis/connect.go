@@ -29,6 +29,9 @@ const silence = 15 * time.Second
 // database is the path of an address. Channels belong to no database, so it is allowed and not used.
 var database = regexp.MustCompile(`^/?\d*$`)
 
+// protecting are the parameters of an address that it would be unsafe to go on without.
+var protecting = regexp.MustCompile(`(?i)^(user|pass|ssl|tls)`)
+
 // System offers sources and sinks for Redis.
 func System() connector.System {
 	return connector.System{
@@ -50,7 +53,7 @@ type dialer struct {
 }
 
 // newDialer checks the settings of a client. What url.Parse says of a wrong address would show its password.
-func newDialer(client *revision.Client, silence time.Duration) (*dialer, error) {
+func newDialer(client *revision.Client, silence time.Duration, notices *connector.Notices) (*dialer, error) {
 	if client == nil {
 		return nil, &failure.Internal{Detail: "a Redis connector has no client"}
 	}
@@ -63,19 +66,32 @@ func newDialer(client *revision.Client, silence time.Duration) (*dialer, error) 
 		address = "redis://" + address
 	}
 	parsed, err := url.Parse(address)
+	var query url.Values
+	sound := err == nil
+	if sound {
+		query, sound = connector.QueryOf(parsed)
+	}
 	switch {
-	case err != nil || parsed.Hostname() == "" || !database.MatchString(parsed.Path) || strings.ContainsAny(address, "?#"):
+	case !sound || parsed.Hostname() == "" || !database.MatchString(parsed.Path):
 		return nil, settings.Invalid("addr", "is no address such as redis://user:password@host:6379")
 	case parsed.Scheme != "redis" && parsed.Scheme != "rediss":
 		return nil, settings.Invalid("addr", "must begin with redis:// or rediss://")
 	}
-	d := &dialer{address: net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), "6379")), silence: silence}
-	// One word alone is the password of the default user, as for redis-cli.
-	password, _ := parsed.User.Password()
-	for _, word := range []string{parsed.User.Username(), password} {
-		if word != "" {
-			d.login = append(d.login, word)
+	for name := range query {
+		if protecting.MatchString(name) {
+			return nil, settings.Invalid("addr", "has a parameter for a login or for TLS; write rediss://user:password@host instead")
 		}
+	}
+	settings = settings.WithQuery(query, nil, notices)
+	d := &dialer{address: net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), "6379")), silence: silence}
+	// As for redis-cli, one word alone is the password of the default user, and a colon makes the first word a user.
+	user := parsed.User.Username()
+	password, colon := parsed.User.Password()
+	switch {
+	case user != "" && colon:
+		d.login = []any{user, password}
+	case user+password != "":
+		d.login = []any{user + password}
 	}
 	if parsed.Scheme == "rediss" || clienttls.Given(settings, clienttls.Standard) {
 		d.tls, err = clienttls.Config(settings, clienttls.Standard)

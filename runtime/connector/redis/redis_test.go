@@ -162,20 +162,51 @@ func TestAConnectionThatWasClosedWhileIdleFailsNothing(t *testing.T) {
 		opened.Publish(t.Context(), make([]connector.Message, 1), outcomes)
 		require.NoError(t, outcomes[0])
 		require.Positive(t, s.Do("CLIENT", "KILL", "USER", "default"))
-		opened.(*sink).used = time.Time{}
+		opened.(*sink).checked = time.Time{}
 	}
 }
 
 func TestAddresses(t *testing.T) {
-	for address, want := range map[string]string{"h": "h:6379", " REDISS://h/0 ": "h:6379", "redis://u:p@[::1]:7": "[::1]:7"} {
-		d, err := newDialer(client(address), silence)
+	for address, want := range map[string]string{"h": "h:6379", "h/0?protocol=3": "h:6379", " REDISS://h/0 ": "h:6379", "redis://u:p@[::1]:7": "[::1]:7"} {
+		d, err := newDialer(client(address), silence, nil)
 		require.NoError(t, err)
 		require.Equal(t, want, d.address)
 		require.Equal(t, strings.Contains(address, "REDISS"), d.tls != nil)
 	}
-	for _, address := range []string{"http://u:sesame@h", "redis://u:sesame%@h", "redis://u:1/sesame@h", "redis://h?password=sesame"} {
-		_, err := newDialer(client(address), silence)
+	for _, address := range []string{"http://u:sesame@h", "redis://u:sesame%@h", "redis://u:1/sesame@h", "redis://h?password=sesame", "redis://h?ssl=true"} {
+		_, err := newDialer(client(address), silence, nil)
 		require.ErrorIs(t, err, failure.CodeConnectorSetting)
 		require.NotContains(t, err.Error(), "sesame")
 	}
+}
+
+func TestAColonMakesTheFirstWordAUser(t *testing.T) {
+	t.Parallel()
+	s := redistest.New(t, "--requirepass", "sesame", "--user", "alice", "on", "nopass", "+@all", "&*")
+	graph, publish := both(t, "redis://alice:@"+s.Address, "c", patience)
+	require.NoError(t, publish("a")[0])
+	expect(t, graph, "a")
+}
+
+func TestAnEmitterLeavesAReplicaAndWarns(t *testing.T) {
+	t.Parallel()
+	former, next, notices := redistest.New(t), redistest.New(t), new(connectortest.Heard).Notices()
+	next.Record("c")
+	opened, err := openSink(connector.SinkConfig{Client: client(former.URL()), Sink: &revision.RedisSink{Channel: "c"}, Notices: notices}, patience)
+	require.NoError(t, err)
+	defer opened.Close(t.Context())
+	publish := func(payload string) (warning string) {
+		outcomes := make([]error, 1)
+		opened.(*sink).checked = time.Time{}
+		opened.Publish(t.Context(), []connector.Message{{Payload: []byte(payload)}}, outcomes)
+		require.NoError(t, outcomes[0])
+		return connectortest.Standing(notices, "role")
+	}
+	require.Empty(t, publish("a"))
+	host, port, _ := strings.Cut(next.Address, ":")
+	former.Do("REPLICAOF", host, port)
+	require.Contains(t, publish("b"), "the server is a replica")
+	opened.(*sink).dialer.address = next.Address // the name has moved
+	require.Empty(t, publish("c"))
+	require.Equal(t, []string{"c"}, next.Recorded())
 }

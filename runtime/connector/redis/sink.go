@@ -3,6 +3,7 @@ package redis
 import (
 	"cmp"
 	"context"
+	"strings"
 	"sync"
 	"time"
 
@@ -16,8 +17,8 @@ import (
 const (
 	// pipelined is how many commands wait for their answers.
 	pipelined = 1024
-	// idle is the pause after which a connection is tried before its use, because a server may close idle ones.
-	idle = time.Second
+	// checkAge is the time after which a connection is tried before its use. A server may close idle ones, or become a replica.
+	checkAge = time.Second
 	// slack is the room that the query buffer of the server needs beside a payload.
 	slack = 64 << 10
 	// Every server takes a payload of alwaysFits. One that does not tell its limits takes usuallyFits.
@@ -29,11 +30,13 @@ type sink struct {
 	dialer  *dialer
 	channel string
 	emitter string
+	notices *connector.Notices
 
-	mu      sync.Mutex  // Publish and Close exclude each other
-	conn    *connection // nil without one
-	used    time.Time
-	largest int // payload that the server of conn takes; 0 until it was asked
+	mu        sync.Mutex  // Publish and Close exclude each other
+	conn      *connection // nil without one
+	checked   time.Time
+	secretive bool // the server of conn does not tell its role
+	largest   int  // payload that the server of conn takes; 0 until it was asked
 }
 
 func openSink(config connector.SinkConfig, silence time.Duration) (connector.Sink, error) {
@@ -41,11 +44,11 @@ func openSink(config connector.SinkConfig, silence time.Duration) (connector.Sin
 	if !ok {
 		return nil, &failure.Internal{Detail: "a Redis sink has another plan"}
 	}
-	d, err := newDialer(config.Client, silence)
+	d, err := newDialer(config.Client, silence, config.Notices)
 	if err != nil {
 		return nil, err
 	}
-	return &sink{dialer: d, channel: plan.Channel, emitter: config.Emitter}, nil
+	return &sink{dialer: d, channel: plan.Channel, emitter: config.Emitter, notices: config.Notices}, nil
 }
 
 // Publish sends the messages; a closed sink connects again.
@@ -61,24 +64,52 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 		err = s.pipeline(messages[:count], outcomes[:count])
 		messages, outcomes = messages[count:], outcomes[count:]
 	}
-	if s.used = time.Now(); err != nil {
+	if err != nil {
 		connector.Fill(outcomes, s.unavailable(err))
 		s.disconnect()
 	}
 }
 
+// connect makes sure of a connection. It leaves a replica, because the name of the server may lead to the new primary
+// by now. Where it finds a replica again, it warns and publishes there.
 func (s *sink) connect(ctx context.Context) (err error) {
-	if s.conn != nil && time.Since(s.used) > idle {
-		unwatch := context.AfterFunc(ctx, s.conn.cut)
-		_, _ = s.conn.Do("PING") // a refusal is an answer too
-		if unwatch(); s.conn.Err() != nil {
-			s.disconnect()
+	if s.conn != nil && time.Since(s.checked) <= checkAge {
+		return nil
+	}
+	if s.conn != nil && (s.atReplica(ctx) || s.conn.Err() != nil) {
+		s.disconnect()
+	}
+	warning := ""
+	if s.conn == nil {
+		if s.conn, err = s.dialer.dial(ctx); err != nil {
+			return err
+		}
+		if s.atReplica(ctx) {
+			warning = "the server is a replica; what is published there does not reach the subscribers of its primary"
 		}
 	}
-	if s.conn == nil {
-		s.conn, err = s.dialer.dial(ctx)
+	s.notices.Warn("role", warning)
+	s.checked = time.Now()
+	return s.conn.Err()
+}
+
+// atReplica reports whether the server passes publications only to its own subscribers and replicas. It takes them
+// without an error. In a Redis Cluster every node passes them to all others.
+func (s *sink) atReplica(ctx context.Context) bool {
+	defer context.AfterFunc(ctx, s.conn.cut)()
+	if s.secretive {
+		_, _ = s.conn.Do("PING") // a refusal is an answer too
+		return false
 	}
-	return err
+	answer, _ := redis.Values(s.conn.Do("ROLE"))
+	if s.secretive = len(answer) == 0; s.secretive {
+		return false
+	}
+	if role, _ := redis.String(answer[0], nil); role != "slave" {
+		return false
+	}
+	cluster, _ := redis.String(s.conn.Do("INFO", "cluster"))
+	return !strings.Contains(cluster, "cluster_enabled:1")
 }
 
 // pipeline sets the outcomes of some messages, and returns the first failure that is not that of a record.
@@ -135,7 +166,7 @@ func (s *sink) disconnect() {
 	if s.conn != nil {
 		s.conn.cut()
 	}
-	s.conn, s.largest = nil, 0
+	s.conn, s.largest, s.secretive = nil, 0, false
 }
 
 // Close disconnects. Nothing is left to flush after Publish.

@@ -26,7 +26,7 @@ func openSource(config connector.SourceConfig, silence time.Duration) (connector
 	if !ok {
 		return nil, &failure.Internal{Detail: "a Redis source has another plan"}
 	}
-	d, err := newDialer(config.Client, silence)
+	d, err := newDialer(config.Client, silence, config.Notices)
 	if err != nil {
 		return nil, err
 	}

@@ -58,11 +58,12 @@ func New(config Config) *Holdings {
 	return &Holdings{config: config, entries: map[nodestate.Place]entry{}, checkpointers: map[nodestate.Place]*nodestate.Checkpointer{}}
 }
 
-// Kinds of places beside those of steps. Only the first three are ever on disk.
+// Kinds of places beside those of steps. Only the first four are ever on disk.
 const (
 	kindBranch    = "branch"
 	kindRelay     = "relay"
 	kindSummaries = "summaries"
+	kindSessions  = "sessions"
 	kindTable     = "hash map"
 	kindBacklog   = "backlog"
 	kindRows      = "rows of " // and the kind of their step
@@ -103,6 +104,7 @@ type planned struct {
 // plan lists the places of a revision.
 func (h *Holdings) plan(desired *revision.ExecutionRevision, runs Runs) map[nodestate.Place]planned {
 	places := map[nodestate.Place]planned{h.summariesPlace(): {onDisk: true, fingerprint: summariesFingerprint}}
+	places[h.place(kindSessions, "all")] = planned{onDisk: true}
 	branchOf := func(contract revision.BranchContract) string {
 		if !contract.Branched {
 			return ""

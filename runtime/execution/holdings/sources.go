@@ -58,6 +58,27 @@ func (h *Holdings) Offsets(desired *revision.ExecutionRevision, runs Runs) map[r
 	return stores
 }
 
+// sessions are written when a source changes them, so they need no checkpointer either.
+type sessions struct {
+	inMemory
+	*connector.Sessions
+}
+
+// Sessions returns what the sources of the domain have left at their systems.
+func (h *Holdings) Sessions() *connector.Sessions {
+	place, store := h.place(kindSessions, "all"), h.config.Store
+	if h.entries[place] == nil {
+		held := &connector.Sessions{}
+		if store != nil {
+			saved, err := store.LoadSessions(place)
+			h.report(err) // sources work without them
+			held = connector.NewSessions(saved, func(next *checkpoint.Sessions) error { return store.SaveSessions(place, next) })
+		}
+		h.entries[place] = sessions{Sessions: held}
+	}
+	return h.entries[place].(sessions).Sessions
+}
+
 // backlog passes records from one source of an ingestor to the next, over an exchange or a rebuild.
 type backlog struct {
 	inMemory

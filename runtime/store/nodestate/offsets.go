@@ -19,11 +19,33 @@ func (s *Store) LoadOffsets(place Place) (*checkpoint.Offsets, error) {
 // SaveOffsets makes the positions of a source durable before it returns. It fails with
 // failure.StoreWrite.
 func (s *Store) SaveOffsets(place Place, offsets *checkpoint.Offsets) error {
-	data, err := offsets.Encode()
-	if err == nil {
-		batch := s.db.NewBatch()
-		batch.Set(place.key(spaceOffsets), data)
-		err = s.save(batch)
+	return written("the offsets of "+place.Kind+" '"+place.Name+"'", s.saveRecord(place, offsets.Encode))
+}
+
+// LoadSessions returns the sessions that were saved last. It fails like LoadOffsets.
+func (s *Store) LoadSessions(place Place) ([]checkpoint.Session, error) {
+	data, err := s.db.Get(place.key(spaceOffsets))
+	if data == nil || err != nil {
+		return nil, err
 	}
-	return written("the offsets of "+place.Kind+" '"+place.Name+"'", err)
+	sessions, err := checkpoint.DecodeSessions(data)
+	if err != nil {
+		return nil, corrupt(place, "sessions", err)
+	}
+	return sessions.List, nil
+}
+
+// SaveSessions is SaveOffsets for a place that holds sessions.
+func (s *Store) SaveSessions(place Place, sessions *checkpoint.Sessions) error {
+	return written("the sessions of sources", s.saveRecord(place, sessions.Encode))
+}
+
+func (s *Store) saveRecord(place Place, encode func() ([]byte, error)) error {
+	data, err := encode()
+	if err != nil {
+		return err
+	}
+	batch := s.db.NewBatch()
+	batch.Set(place.key(spaceOffsets), data)
+	return s.save(batch)
 }

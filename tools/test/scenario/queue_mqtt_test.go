@@ -3,6 +3,7 @@ package scenario
 import (
 	"flag"
 	"slices"
+	"strings"
 	"syscall"
 	"testing"
 
@@ -100,4 +101,44 @@ func TestMQTTKillsLoseNothing(t *testing.T) {
 	})
 	require.Equal(t, alarms(0, sent), firsts, "every record arrives, and its first arrival is in order")
 	t.Logf("%d records, %d repetitions; %d kills met records on their way", sent, len(out.Recorded())-sent, met)
+}
+
+func TestMQTTRowsReadAndChooseTheirTopics(t *testing.T) {
+	p := begun(t)
+	b := mqtttest.New(t)
+	b.Record("alarms/hall")
+	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL(),
+		"INHERIT ALL UNBRANCHED", "INHERIT ALL SET sensor = split_part(metadata.topic, '/', 2) UNBRANCHED",
+		"INHERIT ALL FLUSH", "INHERIT ALL INVOKE write_topic(concat('alarms/', input.sensor)), write_retain(true) FLUSH")
+	running.connected()
+	require.NoError(t, b.Send(mqttTopic, alarms(0, 1)...))
+	want := `{"sensor":"hall","celsius":100}`
+	running.expect(b, []string{want})
+	require.Equal(t, want, b.Retained("alarms/hall"))
+}
+
+func TestMQTTSessionsOutliveChangesAndTheirLossIsTold(t *testing.T) {
+	p := begun(t)
+	in, out := mqtttest.New(t), mqtttest.New(t)
+	out.Record("plant/alarms")
+	running := startPlant(t, p, "mqtt.md", mqttAddress, in.URL(), "TO MQTT broker", "TO MQTT second",
+		"CREATE EMITTER", "CREATE CLIENT second TYPE MQTT CONFIG {'addr' = '"+out.URL()+"?clean=1'}; CREATE EMITTER")
+	running.shows("INGESTOR sensors", "ready: true$", "session expiry: never$")
+	running.shows("EMITTER alarms", "connection warning: .*without effect: 'clean'$")
+	definition := running.run("--domain", "plant", "--output", "plain", "-c", "SHOW CREATE INGESTOR sensors;")
+	running.cli("DROP INGESTOR sensors;")
+	require.NoError(t, p.kill())
+	require.NoError(t, in.Send(mqttTopic, alarms(0, 50)...))
+	require.NoError(t, p.start())
+	running.cli(strings.Replace(definition, "plant/+/temperature", "plant/hall/#", 1))
+	running.connected()
+	require.NoError(t, in.Send(mqttTopic, alarms(50, 50)...))
+	running.expect(out, alarms(0, 100))
+
+	running.cli("STOP;")
+	in.Forget()
+	running.cli("START;")
+	running.shows("INGESTOR sensors", "ready: true$", `last gap: \S+ the broker no longer has the session`)
+	require.Regexp(t, `ingestor 'sensors' .* had a gap \S+ ago`, running.cli("SHOW CLUSTER STATUS;"))
+	require.Contains(t, p.written(), "source_gap")
 }

@@ -79,6 +79,25 @@ func (b *Broker) Save() {
 	require.Eventually(b.t, func() bool { _, err := os.Stat(path); return err == nil }, patience, time.Millisecond)
 }
 
+// Forget restarts the broker without its sessions.
+func (b *Broker) Forget() {
+	b.Stop()
+	require.NoError(b.t, os.RemoveAll(filepath.Join(b.directory, "mosquitto.db")))
+	b.Start()
+}
+
+// Leave makes a persistent session with subscriptions, as another program would.
+func (b *Broker) Leave(id string, qos byte, filters ...string) {
+	require.NoError(b.t, b.with(paho.ClientConfig{ClientID: id}, func(ctx context.Context, client *paho.Client) (err error) {
+		for _, filter := range filters {
+			if _, err = client.Subscribe(ctx, &paho.Subscribe{Subscriptions: []paho.SubscribeOptions{{Topic: filter, QoS: qos}}}); err != nil {
+				break
+			}
+		}
+		return err
+	}))
+}
+
 // with runs a function with a connected client. One with an id has a persistent session.
 func (b *Broker) with(config paho.ClientConfig, use func(context.Context, *paho.Client) error) (err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), patience)
@@ -118,6 +137,29 @@ func (b *Broker) Send(topic string, payloads ...string) error {
 		messages[i] = &paho.Publish{Topic: topic, QoS: 1, Payload: []byte(payload)}
 	}
 	return b.Publish(messages...)
+}
+
+// Retained returns the message that the broker retains for a topic.
+func (b *Broker) Retained(topic string) (payload string) {
+	got := make(chan string, 1)
+	take := func(message paho.PublishReceived) (bool, error) {
+		if message.Packet.Retain {
+			got <- string(message.Packet.Payload)
+		}
+		return true, nil
+	}
+	config := paho.ClientConfig{OnPublishReceived: []func(paho.PublishReceived) (bool, error){take}}
+	require.NoError(b.t, b.with(config, func(ctx context.Context, client *paho.Client) error {
+		if _, err := client.Subscribe(ctx, &paho.Subscribe{Subscriptions: []paho.SubscribeOptions{{Topic: topic}}}); err != nil {
+			return err
+		}
+		select {
+		case payload = <-got:
+		case <-ctx.Done():
+		}
+		return ctx.Err()
+	}))
+	return payload
 }
 
 // Record makes the broker keep the messages of a topic for Recorded. Those of QoS 0 need upgrade_outgoing_qos.

@@ -1,0 +1,125 @@
+package kafka
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
+
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
+)
+
+// reader starts the sources of one ingestor, one after the other.
+type reader struct {
+	connectortest.Heard
+	t       *testing.T
+	config  connector.SourceConfig
+	foreign *kgo.Client
+}
+
+// newReader returns one that has read the records 0 and 1. Without reset the client has no auto.offset.reset.
+func newReader(t *testing.T, group *string, reset string) *reader {
+	at := address(broker(t, topic(1)))
+	r := &reader{t: t, foreign: admin(t, at), config: connector.SourceConfig{
+		Client: client(at), Delivery: acknowledged(revision.AckModeSequential, 1), Offsets: &saved{}, Clock: clock.Wall{},
+		Source: &revision.KafkaSource{Topic: "t", ConsumerGroup: group},
+	}}
+	if r.config.Client.Settings[1].Value = reset; reset == "" {
+		r.config.Client.Settings = slices.Delete(r.config.Client.Settings, 1, 2)
+	}
+	graph, stop := r.start()
+	produce(t, r.foreign, 0, "0", "1")
+	delivers(t, graph, "0", "1")
+	stop()
+	return r
+}
+
+func (r *reader) start() (graph *connectortest.Graph, stop func()) {
+	graph, r.config.Notices = &connectortest.Graph{Acknowledged: true}, r.Notices()
+	source, err := System().OpenSource(r.t.Context(), r.config)
+	require.NoError(r.t, err)
+	ctx, cancel := context.WithCancel(r.t.Context())
+	done := make(chan error, 1)
+	go func() { done <- source.Run(ctx, graph) }()
+	<-source.Ready()
+	stop = sync.OnceFunc(func() {
+		cancel()
+		require.NoError(r.t, <-done)
+	})
+	r.t.Cleanup(stop)
+	return graph, stop
+}
+
+func (r *reader) deleteBefore(offset int64) {
+	_, err := kadm.NewClient(r.foreign).DeleteRecords(r.t.Context(), kadm.Offsets{"t": {0: {Topic: "t", At: offset}}})
+	require.NoError(r.t, err)
+}
+
+func TestAnOffsetThatRetentionHasPassed(t *testing.T) {
+	for name, c := range map[string]struct {
+		group *string
+		reset string
+		first int
+	}{"group": {new("g"), "", 4}, "earliest": {new("g"), "earliest", 4}, "latest": {new("g"), "latest", 10}, "domain": {nil, "", 4}} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newReader(t, c.group, c.reset)
+			produce(t, r.foreign, 0, numbers(2, 10)...)
+			r.deleteBefore(4)
+			graph, _ := r.start()
+			produce(t, r.foreign, 0, "10")
+			delivers(t, graph, numbers(c.first, 11)...)
+			require.Len(t, r.Gaps(), 1)
+			require.EqualValues(t, c.first-2, r.Gaps()[0].Records)
+			require.Contains(t, r.Gaps()[0].Text, "topic 't' partition 0 no longer has offset 2; reading goes on at offset "+numbers(c.first, 11)[0])
+		})
+	}
+}
+
+func TestAShorterLogIsAGapOfUnknownSize(t *testing.T) {
+	r := newReader(t, new("g"), "")
+	_, err := kadm.NewClient(r.foreign).CommitOffsets(t.Context(), "g", kadm.Offsets{"t": {0: {Topic: "t", At: 50, LeaderEpoch: -1}}})
+	require.NoError(t, err)
+	graph, _ := r.start()
+	delivers(t, graph, "0", "1")
+	require.Len(t, r.Gaps(), 1)
+	require.Zero(t, r.Gaps()[0].Records)
+	require.Contains(t, r.Gaps()[0].Text, "was cut before offset 50")
+}
+
+func TestOnlyAMovedStartMakesAHoleAGap(t *testing.T) {
+	var heard connectortest.Heard
+	p := newPartitions(connector.SourceConfig{Notices: heard.Notices()}, &revision.KafkaSource{Topic: "t"})
+	p.begin(0, -2)
+	for _, fetch := range [][2]int64{{3, 3}, {3, 9}, {20, 20}} { // a first start, compaction, retention
+		p.fetched([16]byte{}, fetch[0], []*kgo.Record{{Offset: fetch[1]}})
+	}
+	require.Len(t, heard.Gaps(), 1)
+	require.EqualValues(t, 10, heard.Gaps()[0].Records)
+	p.fetched([16]byte{1}, 0, []*kgo.Record{{}})
+	require.Contains(t, heard.Gaps()[1].Text, "made anew")
+}
+
+func TestBatchesAreNotCompressedUnlessAskedFor(t *testing.T) {
+	config := connector.SinkConfig{Client: client("127.0.0.1:1")}
+	options, err := clientOptions(config.Client, producing)
+	require.NoError(t, err)
+	p := &producer{config: config, options: options}
+	require.NoError(t, p.open())
+	defer p.close()
+	require.Equal(t, []kgo.CompressionCodec{kgo.NoCompression()}, p.client.OptValue(kgo.ProducerBatchCompression))
+	require.ErrorContains(t, p.explain(kerr.UnsupportedForMessageFormat), "'compression.type'")
+}
+
+func TestAnUnknownMechanismNamesThoseThatExist(t *testing.T) {
+	_, err := clientOptions(client("h", "security.protocol", "sasl_ssl", "sasl.mechanism", "OAUTHBEARER", "sasl.oauthbearer.method", "oidc"), producing)
+	require.ErrorContains(t, err, "'sasl.mechanism' must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")
+}

@@ -1,0 +1,189 @@
+package mqtt
+
+import (
+	"context"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"nervix/generated/checkpoint"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/pushed"
+)
+
+// quiet is how long a session without subscriptions must bring nothing before it counts as empty. MQTT cannot tell.
+const quiet = 2 * time.Second
+
+// lastingID is the client id that is made up for a persistent session. No change of its ingestor changes it.
+func (s *subscriber) lastingID(instance int) string {
+	return identity(s.domain, s.ingestor, "session") + "-" + strconv.Itoa(instance)
+}
+
+// filterID is the client id that is made up for a clean session. Release 2 gave it to persistent ones too, and an
+// ingestor that has such a session keeps it until its filter changes.
+func (s *subscriber) filterID(instance int) string {
+	return identity(s.domain, s.ingestor, "filter "+s.plan.Topic) + "-" + strconv.Itoa(instance)
+}
+
+// own lists the remembered sessions of the ingestor.
+func (s *subscriber) own() []checkpoint.Session {
+	return slices.DeleteFunc(slices.Clone(s.sessions.List()), func(known checkpoint.Session) bool { return known.Ingestor != s.ingestor })
+}
+
+// planSessions chooses the client ids, and the sessions to end. Those of another client_id stay: another ingestor
+// or program may have been given it.
+func (s *subscriber) planSessions() {
+	if s.sessions == nil {
+		s.sessions = &connector.Sessions{}
+	}
+	own := s.own()
+	has := func(id string) bool {
+		return slices.ContainsFunc(own, func(known checkpoint.Session) bool { return known.ID == id })
+	}
+	s.ids = make([]string, s.plan.Instances)
+	wanted := map[string]bool{}
+	for n := range s.ids {
+		switch {
+		case s.clientID != "":
+			s.ids[n] = numbered(s.clientID, n)
+		case !s.plan.Persistent:
+			s.ids[n] = s.filterID(n)
+		case has(s.lastingID(n)) || len(own) > 0 && !has(s.filterID(n)):
+			s.ids[n] = s.lastingID(n)
+		default:
+			wanted[s.filterID(n)] = true
+		}
+		wanted[s.ids[n]] = true
+	}
+	for _, known := range own {
+		if !wanted[known.ID] && (known.Template == "" || known.Template == s.clientID) {
+			s.leaving = append(s.leaving, known)
+		}
+	}
+}
+
+// resume connects an instance, and reports the sessions whose messages it will not get.
+func (s *subscriber) resume(ctx context.Context, instance int) (*connection, error) {
+	expected := s.ids[instance]
+	if expected == "" {
+		expected = s.filterID(instance)
+		c, err := s.dial(ctx, session{clientID: expected, persistent: true})
+		if err != nil {
+			return nil, err
+		}
+		if c.resumed {
+			s.ids[instance] = expected
+			return c, nil
+		}
+		// The question has made the session. It must be gone before anybody asks again.
+		c.part()
+		if err := s.end(context.WithoutCancel(ctx), expected); err != nil {
+			return nil, err
+		}
+		s.ids[instance] = s.lastingID(instance)
+	}
+	c, err := s.dial(ctx, session{clientID: s.ids[instance], persistent: s.plan.Persistent})
+	if err != nil {
+		return nil, err
+	}
+	for _, known := range s.own() {
+		switch {
+		case known.ID == expected && !c.resumed && s.plan.Persistent:
+			s.notices.Gap(0, "the broker no longer has the session of client id '"+known.ID+"'; what waited there, and what was published since, is missing")
+			err = s.forget(known.ID)
+		case known.ID == expected && expected != s.ids[instance]:
+			err = s.forget(known.ID)
+		case instance == 0 && known.Template != "" && known.Template != s.clientID && (s.clientID == "" || !slices.Contains(s.ids, known.ID)):
+			s.notices.Gap(0, "the session of the earlier client id '"+known.ID+"' stays at the broker, with what waits there")
+			known.Ingestor = ""
+			err = s.sessions.Replace(s.names(known.ID), known)
+		}
+		if err != nil {
+			return nil, c.close(err)
+		}
+	}
+	return c, nil
+}
+
+// names chooses the remembered sessions of a client id. Other ingestors may use the same one at other brokers.
+func (s *subscriber) names(id string) func(checkpoint.Session) bool {
+	return func(known checkpoint.Session) bool {
+		return known.ID == id && (known.Ingestor == s.ingestor || known.Address == s.address)
+	}
+}
+
+// recall returns what is known of the session of a connection.
+func (s *subscriber) recall(c *connection, id string) checkpoint.Session {
+	list := s.sessions.List()
+	if at := slices.IndexFunc(list, s.names(id)); at >= 0 && c.resumed {
+		return list[at]
+	}
+	return checkpoint.Session{ID: id}
+}
+
+// remember notes the subscriptions of an instance. A clean session leaves none.
+func (s *subscriber) remember(known checkpoint.Session) error {
+	if !s.plan.Persistent {
+		return s.forget(known.ID)
+	}
+	known.Ingestor, known.Address, known.Template = s.ingestor, s.address, s.clientID
+	return s.sessions.Replace(s.names(known.ID), known)
+}
+
+func (s *subscriber) forget(id string) error { return s.sessions.Replace(s.names(id)) }
+
+// end removes a session from the broker.
+func (s *subscriber) end(ctx context.Context, id string) error {
+	c, err := s.dial(ctx, session{clientID: id})
+	if err == nil {
+		c.part()
+	}
+	return err
+}
+
+// retire ends the subscriptions of a session, reads what it holds, and removes it.
+func (s *subscriber) retire(ctx context.Context, known checkpoint.Session, inbox *pushed.Inbox, unsubscribed func()) error {
+	c, err := s.dial(ctx, session{clientID: known.ID, persistent: true})
+	if err != nil {
+		return err
+	}
+	r := s.newReceiver(c, inbox)
+	r.kept = true
+	r.unsubscribe(known.Filters)
+	reading, stop := context.WithCancel(ctx)
+	var watcher sync.WaitGroup
+	empty := false
+	err = r.run(reading, func() error {
+		unsubscribed()
+		watcher.Go(func() {
+			empty = r.awaitEmpty(reading)
+			stop()
+		})
+		return nil
+	})
+	stop()
+	if watcher.Wait(); !empty {
+		return err
+	}
+	if err := s.end(ctx, known.ID); err != nil {
+		return err
+	}
+	return s.forget(known.ID)
+}
+
+// awaitEmpty returns true when all messages are acknowledged, and a broker that answers pings has sent no further one.
+func (r *receiver) awaitEmpty(ctx context.Context) bool {
+	for {
+		before, settled := r.progress()
+		pongs := r.pongs.Load()
+		_, _ = r.ping(nil) // the reader tells of a lost connection
+		if !clock.Sleep(ctx, quiet) {
+			return false
+		}
+		if after, _ := r.progress(); settled && after == before && r.pongs.Load() > pongs {
+			return true
+		}
+	}
+}

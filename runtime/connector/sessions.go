@@ -1,0 +1,59 @@
+package connector
+
+import (
+	"slices"
+	"sync"
+
+	"nervix/generated/checkpoint"
+)
+
+// mostSessions bounds what is remembered: nothing ends the sessions of dropped ingestors.
+const mostSessions = 4096
+
+// Sessions remembers what the sources of a domain have left at their systems. It outlives their definitions. Each
+// node has its own, so a source must also work where it is empty or out of date. It is safe for concurrent use, and
+// its zero value lives in memory.
+type Sessions struct {
+	save func(*checkpoint.Sessions) error // nil without a disk
+
+	mu   sync.Mutex
+	list []checkpoint.Session
+}
+
+// NewSessions goes on with a saved list.
+func NewSessions(saved []checkpoint.Session, save func(*checkpoint.Sessions) error) *Sessions {
+	return &Sessions{save: save, list: saved}
+}
+
+// List returns the sessions, which must not be changed.
+func (s *Sessions) List() []checkpoint.Session {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.list
+}
+
+// Replace forgets the chosen sessions and remembers others. It returns when that is durable.
+func (s *Sessions) Replace(chosen func(checkpoint.Session) bool, with ...checkpoint.Session) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	var kept, gone []checkpoint.Session
+	for _, session := range s.list {
+		if chosen(session) {
+			gone = append(gone, session)
+		} else {
+			kept = append(kept, session)
+		}
+	}
+	if slices.EqualFunc(gone, with, func(a, b checkpoint.Session) bool { return a.Equal(&b) }) {
+		return nil
+	}
+	kept = append(kept, with...)
+	kept = kept[max(0, len(kept)-mostSessions):]
+	if s.save != nil {
+		if err := s.save(&checkpoint.Sessions{List: kept}); err != nil {
+			return err
+		}
+	}
+	s.list = kept
+	return nil
+}
