@@ -389,6 +389,7 @@ func (f *TypeMismatch) Locate(place Place) {
 type UnsupportedUnary struct {
 	Operator string
 	Type     string
+	Advice   string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -414,9 +415,12 @@ func (f *UnsupportedUnary) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *UnsupportedUnary) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -424,6 +428,7 @@ func (f *UnsupportedUnary) Fields() []Field {
 	return []Field{
 		{"Operator", f.Operator},
 		{"Type", f.Type},
+		{"Advice", f.Advice},
 	}
 }
 

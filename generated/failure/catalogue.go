@@ -4287,6 +4287,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUnsupportedUnary,
+			Hint:    "{Advice}",
 			Meaning: "A unary operator is applied to a type it does not know.",
 			Message: "operator {Operator} is not defined for {Type}",
 			Name:    "UnsupportedUnary",

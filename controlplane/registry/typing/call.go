@@ -121,6 +121,9 @@ func advice(name string) string {
 	if _, ok := function.LookupAggregate(name); ok {
 		return strings.ToUpper(name) + " is an aggregate; only SET of a window processor may use it"
 	}
+	if name == "cast" || name == "try_cast" || name == "convert" {
+		return "a cast is written without a function, as in (n AS STRING) or ((a + b) AS STRING)"
+	}
 	if name == "percentile" {
 		return "use PERCENTILE_LINEAR_HISTOGRAM"
 	}

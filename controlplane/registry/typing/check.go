@@ -130,11 +130,7 @@ func Null(t datatype.Type) Expression {
 
 // mismatch reports two types that must be identical.
 func mismatch(expected, found datatype.Type) *failure.TypeMismatch {
-	advice := ""
-	if !IsCollection(expected) && !IsCollection(found) {
-		advice = "convert it with AS " + TypeText(expected)
-	}
-	return &failure.TypeMismatch{Expected: TypeText(expected), Found: TypeText(found), Advice: advice}
+	return &failure.TypeMismatch{Expected: TypeText(expected), Found: TypeText(found), Advice: castAdvice(expected, found)}
 }
 
 // checker types the parts of one expression; every check gives nil after recording violations, so
@@ -261,7 +257,9 @@ func (v *visitor) VisitUnary(e *model.Unary) Expression {
 		if known.Type.Kind == datatype.KindBool {
 			return &Unary{facts: facts{known}, Operation: revision.UnaryOperationNot, Operand: operand}
 		}
-		v.report.Add(v.path, &failure.UnsupportedUnary{Operator: "NOT", Type: TypeText(known.Type)})
+		v.report.Add(v.path, &failure.UnsupportedUnary{
+			Operator: "NOT", Type: TypeText(known.Type), Advice: "NOT binds tighter than a comparison, which needs brackets: NOT (n = 2)",
+		})
 	case model.UnaryOperatorNegate:
 		if IsNumeric(known.Type) && !isUnsigned(known.Type) {
 			return &Unary{facts: facts{known}, Operation: revision.UnaryOperationNegate, Operand: operand}
@@ -285,7 +283,7 @@ func (v *visitor) VisitBinary(e *model.Binary) Expression {
 		return nil
 	}
 	rule := binaryRules[e.Operator]
-	left, right, alike := v.operands(rule, left, right)
+	left, right, alike := v.operands(e, left, right)
 	if !alike {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/function"
+	"nervix/generated/model"
 	"nervix/generated/revision"
 )
 
@@ -151,7 +152,11 @@ func fit(e Expression, wanted datatype.Type) (Expression, *failure.TypeMismatch)
 	}
 	for _, n := range values {
 		if reason := n.misfit(wanted.Kind); reason != "" {
-			refused.Advice = n.String() + " does not fit " + TypeText(wanted) + ", which " + reason + "; write a number that fits, or convert with AS"
+			remedy := "write a number that fits, or convert with AS"
+			if n.decimal && IsInteger(wanted) {
+				remedy = "write a number that fits, or convert the other side with AS F64"
+			}
+			refused.Advice = n.String() + " does not fit " + TypeText(wanted) + ", which " + reason + "; " + remedy
 			return nil, refused
 		}
 	}
@@ -178,8 +183,8 @@ func commonType(list ...Expression) (common datatype.Type) {
 }
 
 // operands gives both sides of an operator one type; false after recording a violation.
-func (v *visitor) operands(rule binaryRule, left, right Expression) (_, _ Expression, ok bool) {
-	l, r := left.Facts().Type, right.Facts().Type
+func (v *visitor) operands(e *model.Binary, left, right Expression) (_, _ Expression, ok bool) {
+	rule, l, r := binaryRules[e.Operator], left.Facts().Type, right.Facts().Type
 	if l.Equal(&r) {
 		return left, right, true
 	}
@@ -192,13 +197,13 @@ func (v *visitor) operands(rule binaryRule, left, right Expression) (_, _ Expres
 	if refused == nil && rule.keepsType && IsInteger(common) && (!IsInteger(l) || !IsInteger(r)) {
 		// Whoever writes n / 2.0 does not mean the division of integers.
 		refused = mismatch(common, Scalar(datatype.KindF64))
-		refused.Advice = "write the number without a point, or convert the other side with AS F64"
+		refused.Advice = "convert the other side with AS F64"
 	}
 	if refused == nil {
 		return fittedLeft, fittedRight, true
 	}
-	if _, flexible := literals(right); flexible && IsNumeric(r) && l.Kind == datatype.KindString {
-		refused.Advice = "convert the text with AS " + TypeText(r) + ", or write the number in quotes to compare texts"
+	if advice := operandAdvice(e, left, right); advice != "" {
+		refused.Advice = advice
 	}
 	if advice := timeAdvice(rule, l, r); advice != "" {
 		refused.Advice = advice
