@@ -16,6 +16,8 @@ type Field struct {
 	Optional bool
 	// Verbatim tells that a STRING holds any JSON value as its text. With Others, it holds the members that no field names.
 	Verbatim, Others bool
+	// Infinite tells that a float may be an infinity, which is then the text +Inf or -Inf.
+	Infinite bool
 	// Items describes the elements of a collection; nil for scalars.
 	Items *Field
 	// Epoch is the unit of a DATETIME that is a number on the wire; 0 for text. Whole tells that it has no fraction.
@@ -61,11 +63,15 @@ func Fields(of *revision.Codec, wire *revision.FieldWire, schema *revision.Schem
 		// No codec of NSPL pairs OBJECT or NULL with a STRING. Schemas that are inferred from a file do, for what has no type.
 		others := external.Type == revision.WireTypeNull
 		verbatim := wire.Format == revision.FieldFormatJson && (others || external.Type == revision.WireTypeObject) && inner.Type.Kind == datatype.KindString
-		if !counted && !verbatim && (epoch != 0 || !fits(external, inner.Type.Kind)) {
+		// They pair STRING with a float for the infinities of files.
+		infinite := wire.Format == revision.FieldFormatJson && external.Type == revision.WireTypeString &&
+			(inner.Type.Kind == datatype.KindF32 || inner.Type.Kind == datatype.KindF64)
+		if !counted && !verbatim && !infinite && (epoch != 0 || !fits(external, inner.Type.Kind)) {
 			return nil, &failure.CodecMismatch{Codec: of.Name, Name: inner.Name}
 		}
 		fields[i] = NewField(external.Name, &inner.Type, external.Optional && inner.Nullable)
 		fields[i].Epoch, fields[i].Whole, fields[i].Verbatim, fields[i].Others = epoch, whole, verbatim, others
+		fields[i].Infinite = infinite
 	}
 	return fields, nil
 }

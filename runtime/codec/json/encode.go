@@ -78,7 +78,10 @@ func (e *Encoder) record(row int) {
 			continue
 		}
 		var ok bool
-		if to, ok = e.append(to, field, view, row); !ok {
+		if to, ok = e.append(to, field, view, row); !ok && field.Infinite {
+			to, ok = appendInfinity(to, view, row)
+		}
+		if !ok {
 			err = &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: format}
 			e.path.Reset()
 			break
@@ -112,6 +115,20 @@ func (e *Encoder) append(to []byte, field *codec.Field, view *codec.View, row in
 		magnitude, negative := view.Integer(row)
 		return appendInteger(to, magnitude, negative), true
 	}
+}
+
+// appendInfinity writes a float that is not finite; false for NaN.
+func appendInfinity(to []byte, view *codec.View, row int) ([]byte, bool) {
+	var value float64
+	if view.Kind == datatype.KindF64 {
+		value = view.Double(row)
+	} else {
+		value = float64(view.Single(row))
+	}
+	if value < 0 {
+		return append(to, minusInfinity...), true
+	}
+	return append(to, plusInfinity...), value > 0
 }
 
 func (e *Encoder) items(to []byte, items *codec.Field, view *codec.View, row int) ([]byte, bool) {

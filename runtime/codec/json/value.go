@@ -299,9 +299,32 @@ const (
 	exactSinglePlaces = 10 // 10^10 is the last power of ten that a float32 holds exactly
 )
 
+// The infinities of a field that may have them.
+const (
+	plusInfinity  = `"+Inf"`
+	minusInfinity = `"-Inf"`
+)
+
+// infinity scans a value of a float that is no number.
+func (d *Decoder) infinity(at, row int, field *codec.Field, column *codec.Column) (int, bool) {
+	value := math.Inf(1)
+	switch {
+	case field.Infinite && startsWith(d.text[at:], minusInfinity):
+		value = -value
+	case !field.Infinite || !startsWith(d.text[at:], plusInfinity):
+		return d.mistyped(at, field)
+	}
+	if field.Kind == datatype.KindF64 {
+		column.Set64(row, math.Float64bits(value))
+	} else {
+		column.Set32(row, math.Float32bits(float32(value)))
+	}
+	return at + len(plusInfinity), true
+}
+
 func (d *Decoder) floatValue(at, row int, field *codec.Field, column *codec.Column) (int, bool) {
 	if d.text[at] != '-' && d.text[at]-'0' > 9 {
-		return d.mistyped(at, field)
+		return d.infinity(at, row, field, column)
 	}
 	if field.Kind == datatype.KindF64 {
 		if mantissa, places, end := shortDecimal(d.text, at); end > 0 {

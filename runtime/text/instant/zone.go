@@ -46,6 +46,12 @@ func (z Zone) resolve(local int64) int64 {
 	return local - before
 }
 
+// Instant returns the instant at which the clocks of the zone show a second since 1970-01-01T00:00 and its fraction;
+// false when it is out of range.
+func (z Zone) Instant(local, nanoseconds int64) (int64, bool) {
+	return join(z.resolve(local), nanoseconds)
+}
+
 // Floor returns the start of the span that holds an instant; false when it is out of range. Spans are positive, and
 // are counted from 1970-01-01T00:00 on the clocks of the zone.
 func (z Zone) Floor(nanoseconds, span int64) (int64, bool) {
