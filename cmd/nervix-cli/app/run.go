@@ -33,6 +33,9 @@ Files are JSON lines, CSV, TSV, Arrow or Parquet, by their names or their conten
 of web servers and plain lines can be read. Files may be compressed: .gz, .zst, .xz and .lz4,
 and .bz2 for reading. Without a file, standard input is read and standard output written.
 
+The header, the separator, the encoding, the types and the time of a file are guessed. A guess
+that could be wrong is told on standard error, with the flag that corrects it.
+
 Exit codes: 0 done; 1 some records failed, and the others are written; 2 the command line, the
 graph or a file is unusable; 6 the graph needs what this release does not run; 130 interrupted.`
 
@@ -48,7 +51,8 @@ type running struct {
 	job                     replay.Job
 	short                   replay.Short
 	in, out                 []string
-	inFormat, outFormat     string
+	reading                 reading
+	outFormat               string
 	start                   string
 	window, step, lateness  string
 	derive                  bool
@@ -56,13 +60,14 @@ type running struct {
 	// shown is the most failures that are printed; failed counts all, by their codes.
 	shown, printed int
 	failed         map[failure.Code]int
+	options        datafile.Options
 	inputs         []*datafile.Input
 	// sampled counts the records from which a schema was inferred.
 	sampled int
 }
 
 // shortFlags describe the graph of the short form.
-var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "print-schema", "print-graph"}
+var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "type", "print-schema", "print-graph"}
 
 func (a *application) replayCommand() *cobra.Command {
 	r := &running{application: a, failed: map[failure.Code]int{}}
@@ -83,9 +88,10 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.SortFlags = false
 	flags.StringArrayVar(&r.in, "in", nil, "NAME=FILE reads a file into an endpoint, an ingestor or a relay; - is standard input. May be repeated.")
 	flags.StringArrayVar(&r.out, "out", nil, "NAME=FILE writes a relay or an emitter to a file; either may be left out. May be repeated.")
-	flags.StringVar(&r.inFormat, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
+	flags.StringVar(&r.reading.format, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
 	flags.StringVar(&r.outFormat, "out-format", "", "Format of the outputs: "+formats(datafile.Written)+".")
-	flags.StringVar(&r.job.Time, "time", "", "Field that tells when a record arrives. Default: that of TIMESTAMP AT.")
+	flags.StringVar(&r.job.Time, "time", "", "Field that tells when a record arrives; without a graph also DATE,TIME or one of --set. Default: that of TIMESTAMP AT.")
+	r.reading.declare(flags)
 	flags.StringVar(&r.start, "start", "", "Instant at which records without a time arrive. Default: now.")
 	flags.StringVar(&r.short.Where, "where", "", "Keeps the records for which this expression is true.")
 	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2'; with --window of aggregates. May be repeated.")
@@ -175,6 +181,10 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 			return misuse("--start takes an instant, such as 2026-01-01T00:00:00Z")
 		}
 	}
+	if r.options, err = r.reading.options(given); err != nil {
+		return err
+	}
+	r.options.Notice, r.short.Formatted = r.printer.Remark, given("time-format")
 	if r.job.Format, err = formatOf("--out-format", r.outFormat, datafile.Written); err != nil {
 		return err
 	}
@@ -214,7 +224,14 @@ func formatOf(flag, text string, known []datafile.Format) (datafile.Format, erro
 // draw returns the graph of the short form; nil when there is nothing to run.
 func (r *running) draw(patient bool) (*replay.Graph, error) {
 	r.short.Time, r.job.Time = r.job.Time, ""
-	inference := datafile.Inference{Paths: r.short.Paths(), Patient: patient}
+	inference := datafile.Inference{Paths: r.short.Paths(), Named: r.short.Names, Patient: patient}
+	for _, out := range r.job.Outputs {
+		format := datafile.FormatOf(out.Path, r.job.Format)
+		r.short.Stored = r.short.Stored || format == datafile.Arrow || format == datafile.Parquet
+		inference.Spelled = inference.Spelled || format == datafile.JSON
+	}
+	writesAll := r.short.Window == 0 && len(r.short.Fields) == 0
+	inference.Typed, inference.Spelled = writesAll && r.short.Stored || r.printSchema || r.printGraph, writesAll && inference.Spelled
 	for _, in := range r.inputs {
 		if err := inference.Sample(in, r.job.Sample); err != nil {
 			return nil, err
@@ -224,33 +241,44 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 	if len(inference.Columns) == 0 {
 		return nil, r.job.Empty()
 	}
+	if err := r.reading.declareTypes(&inference); err != nil {
+		return nil, err
+	}
 	drawn, err := r.short.Draw(inference.Columns)
+	if errors.Is(err, replay.ErrNoValue) {
+		return nil, r.job.Empty()
+	}
 	if mistake, is := errors.AsType[*replay.Mistake](err); is {
 		problem := output.Because(mistake.Text, mistake.Err)
 		problem.Where = mistake.Flag + "; --print-schema shows the fields of the first records"
 		r.printer.Problem(problem)
+		r.remark(drawn)
 		err = exitUnusable
 	}
 	switch {
-	case r.printSchema && drawn != nil:
+	case r.printSchema && drawn != nil && (err == nil || errors.Is(err, exitUnusable) || drawn.Script != ""):
 		return nil, r.printer.Text(drawn.Schema)
 	case err != nil:
 		return nil, err
 	case r.printGraph:
 		return nil, r.printer.Text(drawn.Script)
 	}
-	lean, err := r.short.Lean(inference.Columns, drawn)
+	lean, err := drawn.Lean(inference.Columns)
 	if err != nil {
 		return nil, err
 	}
-	for _, remark := range drawn.Remarks {
-		r.printer.Remark(remark)
-	}
+	r.remark(drawn)
 	graph, findings := lean.Graph()
 	if graph == nil {
 		return nil, r.mistakes("the graph of the flags", lean.Script, findings)
 	}
 	return graph, nil
+}
+
+func (r *running) remark(drawn *replay.Drawn) {
+	for _, remark := range drawn.Remarks {
+		r.printer.Remark(remark)
+	}
 }
 
 // ballastBytes is heap that is never touched, and so takes no memory. Without it the collector would run
@@ -291,7 +319,10 @@ func (r *running) advise() {
 	if count := r.failed[failure.CodeLateRow]; count > 0 {
 		r.printer.Remark(fmt.Sprintf("%d row(s) were late: sort the input by time, or allow more lateness", count))
 	}
+	if r.failed[failure.CodeMalformedPayload] > 0 && slices.ContainsFunc(r.inputs, (*datafile.Input).MayBeLegacy) {
+		r.printer.Remark("an input is not UTF-8; --encoding windows-1252 reads what Windows calls ANSI")
+	}
 	if r.sampled > 0 && r.failed[failure.CodeUndeclaredField]+r.failed[failure.CodeFieldType] > 0 {
-		r.printer.Remark(fmt.Sprintf("the schema was inferred from the first %d record(s); --sample N looks at more", r.sampled))
+		r.printer.Remark(fmt.Sprintf("the schema was inferred from the first %d record(s); --sample N looks at more, and --type, --null and --time-format say how to read a column", r.sampled))
 	}
 }

@@ -21,10 +21,6 @@ var binding = regexp.MustCompile(`^((?:[A-Za-z]+:)?\w+)(?:=(.+))?$`)
 
 // open opens the inputs, and makes sure that no file is used twice.
 func (r *running) open(ctx context.Context, files []string) error {
-	inFormat, err := formatOf("--in-format", r.inFormat, datafile.Read)
-	if err != nil {
-		return err
-	}
 	var inputs []replay.Output
 	for _, file := range files {
 		inputs = append(inputs, replay.Output{Path: file})
@@ -43,7 +39,7 @@ func (r *running) open(ctx context.Context, files []string) error {
 	}
 	for _, input := range inputs {
 		open := func() (*datafile.Input, error) {
-			in, err := datafile.Open(ctx, input.Path, r.In, inFormat)
+			in, err := r.options.Open(ctx, input.Path, r.In)
 			if err == nil {
 				r.inputs = append(r.inputs, in)
 			}

@@ -2,6 +2,8 @@ package datafile
 
 import (
 	"bytes"
+	"net/netip"
+	"slices"
 
 	"nervix/generated/failure"
 )
@@ -19,10 +21,34 @@ var accessColumns = []Column{
 	{Name: "bytes", Type: integer},
 	{Name: "referrer", Type: text},
 	{Name: "agent", Type: text},
+	{Name: "rest", Type: text},
+	{Name: "prefix", Type: text},
 }
 
-// accessLog scans the common and the combined log format. What stands behind the agent is left out.
+// usualColumns counts those that every access log has. The others hold what stands behind the agent and before the client.
+const usualColumns = 11
+
+// accessLog scans the common and the combined log format.
 type accessLog struct{ unescaped []byte }
+
+// accessTable returns the table of a log. An inference gets the further columns only if the first lines have them.
+func (in *Input) accessTable() *textTable {
+	table := fixedTable(new(accessLog), accessColumns)
+	table.rare = map[string]bool{}
+	for _, column := range accessColumns[usualColumns:] {
+		table.rare[column.Name] = true
+	}
+	var cells []cell
+	for at, size := 0, 1; size > 0 && at < pieceBytes; at += size {
+		cells, size, _ = table.scan(in.text[at:], in.ended, cells[:0])
+		for i := usualColumns; i < len(cells); i++ {
+			if len(cells[i].text) > 0 {
+				delete(table.rare, table.names[i])
+			}
+		}
+	}
+	return table
+}
 
 var (
 	space        = []byte(" ")
@@ -40,7 +66,10 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 	if !dated || bracket < 0 || bytes.Count(front[:bracket], space) < 2 {
 		return to, size, errNoRequest
 	}
-	host, client, user := parties(front[:bracket])
+	prefix, host, client, user := parties(front[:bracket])
+	if client == nil {
+		return to, size, errNoRequest
+	}
 	request, rest := a.quoted(rest)
 	method, target, _ := bytes.Cut(request, space)
 	path, protocol := target, []byte(nil)
@@ -58,13 +87,13 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 		sent = []byte("0") // that is what Apache means by it
 	}
 	var referrer, agent []byte
-	if rest, is := bytes.CutPrefix(rest, []byte(`"`)); is {
-		referrer, rest = a.quoted(rest)
-		if rest, is := bytes.CutPrefix(rest, []byte(` "`)); is {
-			agent, _ = a.quoted(rest)
+	if inner, is := bytes.CutPrefix(rest, []byte(`"`)); is {
+		referrer, rest = a.quoted(inner)
+		if inner, is := bytes.CutPrefix(rest, []byte(` "`)); is {
+			agent, rest = a.quoted(inner)
 		}
 	}
-	for _, value := range [...][]byte{host, client, user, front[bracket+2:], method, path, protocol, status, sent, referrer, agent} {
+	for _, value := range [...][]byte{host, client, user, front[bracket+2:], method, path, protocol, status, sent, referrer, agent, bytes.TrimSpace(rest), prefix} {
 		if string(value) == "-" {
 			value = nil
 		}
@@ -73,17 +102,45 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 	return to, size, nil
 }
 
-// parties reads "client ident user", with or without a virtual host and its port in front.
-func parties(text []byte) (host, client, user []byte) {
-	host, rest, _ := bytes.Cut(text, space)
-	second, rest, _ := bytes.Cut(rest, space)
-	if user, virtual := bytes.CutPrefix(rest, []byte("- ")); virtual && string(second) != "-" {
-		if name, port, has := bytes.Cut(host, []byte(":")); has && bytes.IndexByte(port, ':') < 0 {
-			host = name
-		}
-		return bytes.TrimSuffix(host, []byte(",")), second, user
+// parties reads "client ident user", with or without a virtual host and its port in front. What else stands before them,
+// such as "web-1  | " of Docker Compose, is the prefix. The client is nil where it cannot be told.
+func parties(text []byte) (prefix, host, client, user []byte) {
+	if name, rest, has := bytes.Cut(text, []byte("| ")); has && !bytes.Contains(name, noIdent) {
+		prefix, text = bytes.TrimSpace(name), bytes.TrimSpace(rest)
 	}
-	return host, host, rest
+	front, user, anonymous := bytes.Cut(text, noIdent)
+	if !anonymous {
+		client, rest, _ := bytes.Cut(text, space)
+		if _, user, _ = bytes.Cut(rest, space); bytes.Contains(user, space) && !isAddress(client) {
+			return nil, nil, nil, nil
+		}
+		return prefix, client, client, user
+	}
+	last := bytes.LastIndexByte(front, ' ')
+	front, client = bytes.TrimSpace(front[:max(last, 0)]), front[last+1:]
+	if file, address, has := bytes.Cut(client, []byte(":")); has && !isAddress(client) && isAddress(address) {
+		prefix, client = file, address // as grep names the file
+	}
+	switch {
+	case len(client) == 0:
+		return nil, nil, nil, nil
+	case len(front) == 0:
+		return prefix, client, client, user
+	case bytes.Contains(front, space) || anyDate.Match(front):
+		return bytes.TrimSpace(slices.Concat(prefix, space, front)), client, client, user
+	}
+	if name, port, has := bytes.Cut(front, []byte(":")); has && bytes.IndexByte(port, ':') < 0 {
+		front = name
+	}
+	return prefix, bytes.TrimSuffix(front, []byte(",")), client, user
+}
+
+// noIdent stands between the client and the user in all but a few logs.
+var noIdent = []byte(" - ")
+
+func isAddress(text []byte) bool {
+	_, err := netip.ParseAddr(string(text))
+	return err == nil
 }
 
 // quoted reads up to the closing quote. Servers escape quotes and backslashes; other escapes stay as they are written.

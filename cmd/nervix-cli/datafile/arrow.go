@@ -3,18 +3,24 @@ package datafile
 import (
 	"bytes"
 	"context"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io"
 	"math"
 	"os"
+	"slices"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/apache/arrow-go/v18/parquet"
 	"github.com/apache/arrow-go/v18/parquet/file"
+	"github.com/apache/arrow-go/v18/parquet/metadata"
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
+	"github.com/apache/arrow-go/v18/parquet/schema"
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -25,6 +31,62 @@ type arrowTable struct {
 	schema *arrow.Schema
 	// next returns the next batch, or io.EOF.
 	next func() (arrow.RecordBatch, error)
+	// int96 names the columns whose twelve bytes are instants.
+	int96 map[string]bool
+}
+
+func (t *arrowTable) typeAt(column int) arrow.DataType {
+	if t.int96[t.schema.Field(column).Name] {
+		return arrow.FixedWidthTypes.Timestamp_ns
+	}
+	return t.schema.Field(column).Type
+}
+
+// values returns the appender of a column of a batch.
+func (t *arrowTable) values(batch arrow.RecordBatch, column int) appender {
+	instants, is := batch.Column(column).(*array.FixedSizeBinary)
+	if !is || !t.int96[t.schema.Field(column).Name] {
+		return nullable(batch.Column(column))
+	}
+	return orNull(instants, func(to []byte, row int) []byte { return appendTime(to, int96Time(instants.Value(row))) })
+}
+
+// int96Time reads the nanoseconds of a day and its Julian number. Spark derives both from 64 bits of microseconds, which
+// overflow for its last years; the same overflow gives them back.
+func int96Time(value []byte) time.Time {
+	const julianEpoch, microsecondsPerDay = 2440588, 86400_000_000
+	nanoseconds, day := int64(binary.LittleEndian.Uint64(value)), int64(int32(binary.LittleEndian.Uint32(value[8:])))
+	return time.UnixMicro((day-julianEpoch)*microsecondsPerDay + nanoseconds/1000).Add(time.Duration(nanoseconds % 1000))
+}
+
+// peek returns the batches that hold the first rows. They are still read afterwards.
+func (t *arrowTable) peek(rows int) (batches []arrow.RecordBatch, err error) {
+	next := t.next
+	for rows > 0 && err == nil {
+		var batch arrow.RecordBatch
+		if batch, err = next(); batch == nil && err == nil {
+			err = io.EOF
+		} else if err == nil {
+			batch.Retain() // a reader releases it with the next one
+			batches, rows = append(batches, batch), rows-int(batch.NumRows())
+		}
+	}
+	waiting, end := slices.Clone(batches), err
+	t.next = func() (arrow.RecordBatch, error) {
+		switch {
+		case len(waiting) > 0:
+			batch := waiting[0]
+			waiting[0], waiting = nil, waiting[1:]
+			return batch, nil
+		case end != nil:
+			return nil, end
+		}
+		return next()
+	}
+	if errors.Is(err, io.EOF) {
+		err = nil
+	}
+	return batches, err
 }
 
 // guarded runs the readers of the Arrow module, which trust their input and panic when it is damaged.
@@ -68,7 +130,7 @@ func (in *Input) openArrow() error {
 		if in.Format == Arrow && bytes.HasPrefix(in.text, []byte(arrowStreamMagic)) {
 			stream, err := ipc.NewReader(in.rest(), ipc.WithAllocator(allocator))
 			if err == nil {
-				in.batches = &arrowTable{stream.Schema(), stream.Read}
+				in.batches = &arrowTable{schema: stream.Schema(), next: stream.Read}
 			}
 			return err
 		}
@@ -81,7 +143,7 @@ func (in *Input) openArrow() error {
 		}
 		reader, err := ipc.NewFileReader(seekable, ipc.WithAllocator(allocator))
 		if err == nil {
-			in.batches = &arrowTable{reader.Schema(), reader.Read}
+			in.batches = &arrowTable{schema: reader.Schema(), next: reader.Read}
 		}
 		return err
 	})
@@ -94,15 +156,40 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 	if err != nil {
 		return err
 	}
+	int96, err := int96AsBytes(opened.MetaData())
+	if err != nil {
+		return err
+	}
 	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{BatchSize: pieceRecords}, allocator)
 	if err != nil {
 		return err
 	}
 	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
 	if err == nil {
-		in.batches = &arrowTable{batches.Schema(), batches.Read}
+		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96}
 	}
 	return err
+}
+
+// int96AsBytes declares the INT96 columns at the top as twelve bytes, which are encoded alike, and returns their names.
+// The Arrow module would read them as nanoseconds, and refuse the whole file for one date such as 9999-12-31.
+func int96AsBytes(meta *metadata.FileMetaData) (map[string]bool, error) {
+	root, names := meta.Schema.Root(), map[string]bool{}
+	fields := make(schema.FieldList, root.NumFields())
+	for i := range fields {
+		fields[i] = root.Field(i)
+		if leaf, is := fields[i].(*schema.PrimitiveNode); is && leaf.PhysicalType() == parquet.Types.Int96 && leaf.RepetitionType() != parquet.Repetitions.Repeated {
+			fields[i], names[leaf.Name()] = schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID()), true
+		}
+	}
+	if len(names) == 0 {
+		return nil, nil
+	}
+	root, err := schema.NewGroupNode(root.Name(), root.RepetitionType(), fields, root.FieldID())
+	if err == nil {
+		meta.Schema = schema.NewSchema(root)
+	}
+	return names, err
 }
 
 // positioned tells the progress of a file that is not read from its start to its end.
@@ -161,7 +248,7 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 			}
 			row, rows, values = 0, int(batch.NumRows()), values[:0]
 			for _, m := range members {
-				values = append(values, nullable(batch.Column(m.column)))
+				values = append(values, in.batches.values(batch, m.column))
 			}
 		}
 		for full := false; !full && row < rows; row, in.lines = row+1, in.lines+1 {

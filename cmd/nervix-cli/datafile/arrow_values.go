@@ -3,8 +3,6 @@ package datafile
 import (
 	"encoding/base64"
 	"encoding/json"
-	"errors"
-	"io"
 	"math"
 	"math/big"
 	"slices"
@@ -19,45 +17,73 @@ import (
 	"nervix/runtime/text/instant"
 )
 
-// sampleArrow takes the types from the schema. The first batch shows which columns have values that do not fit theirs.
-func (f *Inference) sampleArrow(in *Input) error {
+// sampleArrow takes the types from the schema. The first batches show which columns have values that do not fit theirs.
+func (f *Inference) sampleArrow(in *Input, records int) error {
 	if err := in.openArrow(); err != nil {
 		return err
 	}
 	return in.guarded(func() error {
-		next := in.batches.next
-		first, err := next()
-		if err != nil && !errors.Is(err, io.EOF) {
-			return err
-		}
-		in.batches.next = func() (arrow.RecordBatch, error) {
-			in.batches.next = next
-			return first, err
-		}
 		for i, field := range in.batches.schema.Fields() {
-			t, fits := typeOf(field.Type)
-			var values [][]byte
-			if first != nil {
-				value := nullable(first.Column(i))
-				for row := range min(int(first.NumRows()), pieceRecords) {
-					values = append(values, value(nil, row))
+			t, fits := typeOf(in.batches.typeAt(i))
+			if !fits {
+				t = text
+			}
+			f.tally(field.Name).declared(Column{Type: t, Verbatim: !fits, Instants: t.Kind == datatype.KindDatetime})
+		}
+		batches, err := in.batches.peek(records)
+		line, most := 0, max(records, pieceRecords)
+		for _, batch := range batches {
+			rows := min(int(batch.NumRows()), most-line)
+			for i, field := range in.batches.schema.Fields() {
+				value, tally, from := in.batches.values(batch, i), f.tally(field.Name), in.batches.typeAt(i)
+				t, fits := typeOf(from)
+				for row := range rows {
+					seen, at := value(nil, row), sight{in, line + row + 1}
+					if string(seen) != "null" && fits {
+						tally.arrow(from, &t, seen, at)
+					}
+					f.lift(field.Name, seen, at)
 				}
 			}
-			column := Column{Type: text, Verbatim: t.Kind != datatype.KindDatetime}
-			if fits && !slices.ContainsFunc(values, func(value []byte) bool { return string(value) != "null" && !holds(field.Type, &t, value) }) {
-				column = Column{Type: t, Instants: t.Kind == datatype.KindDatetime}
-			}
-			if at := slices.IndexFunc(values, func(value []byte) bool { return string(value) != "null" }); at >= 0 && fits {
-				seen := jsonColumn(values[at])
-				column.Largest, column.Instants, column.Respelled = seen.Largest, seen.Instants, seen.Respelled
-			}
-			f.add(field.Name, column, true)
-			for _, value := range values {
-				f.lift(field.Name, value)
-			}
+			line += rows
 		}
-		return nil
+		return err
 	})
+}
+
+// sampledTexts are looked at for instants. They do not change the type that the file declares.
+const sampledTexts = 100
+
+// arrow counts a value whose type is declared.
+func (t *tally) arrow(from arrow.DataType, as *datatype.Type, value jsontext.Value, at sight) {
+	switch fits := holds(from, as, value); {
+	case as.Kind == datatype.KindDatetime && fits:
+		when, _ := instant.Parse(spelling(value))
+		t.count[other]++
+		t.instant(when, from.ID() != arrow.TIMESTAMP)
+	case as.Kind == datatype.KindDatetime:
+		t.wide = true
+		t.note(inexact, spelling(value), at)
+	case !fits:
+		if t.all.merge(Column{Type: text, Verbatim: true}, true); as.Kind <= datatype.KindF64 {
+			t.note(inexact, value, at)
+		} else {
+			t.note(other, value, at)
+		}
+	case as.Kind == datatype.KindVec:
+		t.count[list]++
+	case as.Kind <= datatype.KindF64:
+		t.count[number]++
+		if value.Kind() == '0' {
+			t.measure(numberColumn(value).Largest)
+		}
+	case as.Kind == datatype.KindString && t.texts < sampledTexts:
+		seen := newTally("")
+		seen.json(value, at)
+		t.texts, t.respelled, t.dated = t.texts+1, t.respelled || seen.respelled, t.dated || t.texts == 0 && seen.dated
+		t.count[other], t.instants, t.days = t.count[other]+1, t.instants+seen.instants, t.days+seen.days
+		t.dates, t.clocks, t.slashed = t.dates+seen.dates, t.clocks+seen.clocks, t.slashed+seen.slashed
+	}
 }
 
 // decimalDigits are the most that every F64 gives back.
@@ -78,9 +104,16 @@ func holds(from arrow.DataType, t *datatype.Type, value jsontext.Value) bool {
 	case list != nil:
 		var items []json.RawMessage
 		return json.Unmarshal(value, &items) == nil &&
-			!slices.ContainsFunc(items, func(item json.RawMessage) bool { return !holds(list.Elem(), t.Element, jsontext.Value(item)) })
+			!slices.ContainsFunc(items, func(item json.RawMessage) bool {
+				return !holds(list.Elem(), t.Element, jsontext.Value(item)) || isInfinity(t.Element, item)
+			})
 	}
-	return t.Kind == datatype.KindString || value.Kind() != '"'
+	return true
+}
+
+// isInfinity reports whether a value of a float is the text that only a whole field may have.
+func isInfinity(t *datatype.Type, value []byte) bool {
+	return t.Kind <= datatype.KindF64 && value[0] == '"'
 }
 
 var kinds = map[arrow.Type]datatype.Kind{
@@ -116,8 +149,9 @@ func typeOf(t arrow.DataType) (datatype.Type, bool) {
 // appender appends the value of a row as JSON.
 type appender func(to []byte, row int) []byte
 
-func nullable(column arrow.Array) appender {
-	value := appenderOf(column)
+func nullable(column arrow.Array) appender { return orNull(column, appenderOf(column)) }
+
+func orNull(column arrow.Array, value appender) appender {
 	if column.NullN() == 0 {
 		return value
 	}
@@ -215,6 +249,10 @@ func appendScaled(to []byte, value *big.Int, digits int) []byte {
 	return append(to, new(big.Rat).SetFrac(value, new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(digits)), nil)).FloatString(digits)...)
 }
 
+// appendTime writes an instant as a DATETIME is written, if one holds it.
 func appendTime(to []byte, at time.Time) []byte {
+	if nanoseconds := at.UnixNano(); time.Unix(0, nanoseconds).Equal(at) {
+		return appendInstant(to, nanoseconds)
+	}
 	return append(at.UTC().AppendFormat(append(to, '"'), time.RFC3339Nano), '"')
 }

@@ -2,10 +2,8 @@ package datafile
 
 import (
 	"bytes"
-	"math"
-	"strconv"
+	"regexp"
 	"strings"
-	"time"
 
 	"github.com/go-json-experiment/json/jsontext"
 
@@ -16,16 +14,23 @@ import (
 // AppendCell appends text that has no type of its own as the JSON value that a field wants. What cannot be one
 // becomes a string, which the decoder refuses with the name of the field.
 func AppendCell(to []byte, field *revision.WireField, text []byte) []byte {
+	return new(Times).appendCell(to, field, text)
+}
+
+func (t *Times) appendCell(to []byte, field *revision.WireField, text []byte) []byte {
 	switch field.Type {
 	case revision.WireTypeString:
 		if field.RFC3339 {
-			if at, is := parseTime(text); is {
-				return append(instant.Append(append(to, '"'), at), '"')
+			if at, is := t.parse(text); is {
+				return appendInstant(to, at)
 			}
 		}
 	case revision.WireTypeInteger, revision.WireTypeNumber:
 		if number, is := appendNumber(to, text); is {
 			return number
+		}
+		if infinity := infinityOf(text); infinity != "" {
+			return appendText(to, infinity)
 		}
 	case revision.WireTypeBoolean:
 		if truth, is := parseTruth(text); is {
@@ -38,6 +43,58 @@ func AppendCell(to []byte, field *revision.WireField, text []byte) []byte {
 	case revision.WireTypeNull:
 	}
 	return appendText(to, text)
+}
+
+func appendInstant(to []byte, at int64) []byte {
+	return append(instant.Append(append(to, '"'), at), '"')
+}
+
+func isText(field *revision.WireField) bool {
+	return field.Type == revision.WireTypeString && !field.RFC3339
+}
+
+// infinityOf returns the spelling that the decoder has for an infinity; empty for another text.
+func infinityOf(text []byte) string {
+	sign, rest := appendSign(make([]byte, 0, 1), text)
+	switch {
+	case !strings.EqualFold(string(rest), "inf") && !strings.EqualFold(string(rest), "infinity"):
+		return ""
+	case len(sign) > 0:
+		return "-Inf"
+	}
+	return "+Inf"
+}
+
+var (
+	commaNumber   = regexp.MustCompile(`(?m)(?:^|;) *"?-?[\d.]+,\d+"? *(?:;|\r|$)`)
+	groupedNumber = regexp.MustCompile(`^[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?(?:[eE][-+]?\d+)?$`)
+	// decimalComma finds a comma that cannot group thousands.
+	decimalComma = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:[\d.]+,(?:\d\d?|\d{4,})|(?:0|\d{4,}|\d+\.[\d.]+),\d+)"? *(?:;|\r|$)`)
+	thousands    = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
+)
+
+// noNumber stands for a cell that the decoder must refuse.
+var noNumber = []byte("?")
+
+// isCode reports whether digits would not come back the same from a number, as 007, +49 and 12E5 do not.
+func isCode(text []byte) bool {
+	digits := bytes.TrimPrefix(text, []byte("-"))
+	whole, rest := leadingDigits(digits)
+	return text[0] == '+' && len(text) > 1 && text[1]|0x20 != 'i' || len(whole) > 1 && (whole[0] == '0' || len(rest) > 1 && rest[0]|0x20 == 'e' && rest[1]-'0' <= 9)
+}
+
+// plainNumber rewrites a number that has a decimal mark, and the other mark between its thousands, as 1234.5. What
+// is no such number becomes none of any kind. Without a mark nothing groups thousands.
+func plainNumber(text []byte, mark byte) []byte {
+	switch {
+	case mark == '.' && thousands.Match(text):
+		return bytes.ReplaceAll(text, []byte(","), nil)
+	case mark != ',' || !bytes.ContainsAny(text, ".,"):
+		return text
+	case !groupedNumber.Match(text):
+		return noNumber
+	}
+	return bytes.Replace(bytes.ReplaceAll(text, []byte("."), nil), []byte(","), []byte("."), 1)
 }
 
 func parseTruth(text []byte) (string, bool) {
@@ -88,76 +145,6 @@ func leadingDigits(text []byte) (digits, rest []byte) {
 		size++
 	}
 	return text[:size], text[size:]
-}
-
-const longestInstant = 40
-
-// layouts are the spellings of instants that mean the same in every country. Those without an offset are UTC.
-var layouts = []string{
-	"02/Jan/2006:15:04:05 -0700",
-	"2006-01-02 15:04:05", "2006-01-02T15:04:05", "2006-01-02 15:04", "2006-01-02T15:04", "2006-01-02", "2006-01-02 15:04:05 UTC",
-	"2006-01-02 15:04:05 -0700", "2006-01-02 15:04:05 -07:00", "2006-01-02 15:04:05Z07:00", "2006-01-02 15:04:05 -0700 MST",
-	"2006/1/2 15:04:05", "2006/1/2 15:04", "2006/1/2", "2.1.2006 15:04:05", "2.1.2006 15:04", "2.1.2006",
-}
-
-// ParseInstant reads an instant in one of the usual spellings, as nanoseconds since the Unix epoch.
-func ParseInstant(text []byte) (int64, bool) {
-	if at, is := instant.Parse(text); is {
-		return at, true
-	}
-	if len(text) < len("1.1.2006") || len(text) > longestInstant || text[0]-'0' > 9 {
-		return 0, false
-	}
-	for _, layout := range layouts {
-		if at, err := time.Parse(layout, string(text)); err == nil {
-			return at.UnixNano(), time.Unix(0, at.UnixNano()).Equal(at)
-		}
-	}
-	return 0, false
-}
-
-// Unit is that of a number which tells a time.
-type Unit uint8
-
-// The units. Digits are a date such as 20260131, with or without a time behind it.
-const (
-	Seconds Unit = iota
-	Milliseconds
-	Microseconds
-	Nanoseconds
-	Digits
-)
-
-// UnitOf returns the unit in which a number is a time before the year 5138.
-func UnitOf(magnitude float64) Unit {
-	switch {
-	case magnitude >= 19000101 && magnitude < 21000000, magnitude >= 19000101e6 && magnitude < 21000000e6:
-		return Digits
-	case magnitude < 1e11:
-		return Seconds
-	case magnitude < 1e14:
-		return Milliseconds
-	case magnitude < 1e17:
-		return Microseconds
-	}
-	return Nanoseconds
-}
-
-// parseTime reads an instant, or a number in the unit that its size tells.
-func parseTime(text []byte) (int64, bool) {
-	if at, is := ParseInstant(text); is {
-		return at, true
-	}
-	whole, fraction, _ := strings.Cut(string(text), ".")
-	count, err := strconv.ParseUint(whole, 10, 63)
-	billionths, other := strconv.ParseUint((fraction + "000000000")[:9], 10, 63)
-	unit := UnitOf(float64(count))
-	if unit == Digits {
-		at, err := time.Parse("20060102150405"[:len(strconv.FormatUint(count, 10))], string(text))
-		return at.UnixNano(), err == nil
-	}
-	size := [...]uint64{1e9, 1e6, 1e3, 1}[unit]
-	return int64(count*size + billionths*size/1e9), err == nil && other == nil && count < math.MaxInt64/size
 }
 
 // appendText appends a JSON string. Bytes that are not UTF-8 stay, so that the decoder names them.

@@ -2,13 +2,9 @@ package datafile
 
 import (
 	"bytes"
-	"fmt"
-	"regexp"
-	"slices"
 	"strings"
 
 	"nervix/generated/failure"
-	"nervix/generated/revision"
 	"nervix/runtime/text/charset"
 )
 
@@ -87,141 +83,9 @@ func (d *delimited) quotedCell(text []byte, at int) (c cell, end int, closed boo
 	}
 }
 
-// header is a row that may name the columns.
-type header struct {
-	separator byte
-	padded    bool // every separator has a blank behind it
-	names     []string
-	size      int // of the text up to its end
-	titles    int // rows before it
-	// fit tells how well it does: by the wanted names that it has, the rows of its width behind it, and its width.
-	fit [3]int
-}
-
-var (
-	commaNumber   = regexp.MustCompile(`(?m)(?:^|;) *"?-?[\d.]+,\d+"? *(?:;|\r|$)`)
-	noName        = regexp.MustCompile(`^[0-9<[]|\d\d:\d\d|: `)
-	groupedNumber = regexp.MustCompile(`^[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?(?:[eE][-+]?\d+)?$`)
-)
-
-// table returns the table of a header. The text at hand tells whether its numbers have decimal commas.
-func (h *header) table(text []byte) *textTable {
-	taken, written := map[string]bool{"": true}, slices.Clone(h.names)
-	for i, name := range h.names {
-		if taken[name] {
-			h.names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(name+"_column", "_"), i+1)
-		}
-		taken[h.names[i]] = true
-	}
-	return &textTable{scanner: &delimited{separator: h.separator, padded: h.padded}, names: h.names, header: written, decimalComma: h.separator == ';' && commaNumber.Match(text)}
-}
-
-// noNumber stands for a cell that the decoder must refuse.
-var noNumber = []byte("?")
-
-// isCode reports whether digits would not come back the same from a number, as 007, +49 and 12E5 do not.
-func isCode(text []byte) bool {
-	digits := bytes.TrimPrefix(text, []byte("-"))
-	whole, rest := leadingDigits(digits)
-	return text[0] == '+' || len(whole) > 1 && (whole[0] == '0' || len(rest) > 1 && rest[0]|0x20 == 'e' && rest[1]-'0' <= 9)
-}
-
-// withDecimalPoint rewrites 1.234,5 as 1234.5. What is no such number becomes none of any kind.
-func withDecimalPoint(text []byte) []byte {
-	if !groupedNumber.Match(text) {
-		return noNumber
-	}
-	return bytes.Replace(bytes.ReplaceAll(text, []byte("."), nil), []byte(","), []byte("."), 1)
-}
-
-// bestHeader finds the separator and the row that names the columns. Titles and the line sep=; of spreadsheets may stand before it.
-func bestHeader(text []byte, ended bool, format Format, wanted []revision.WireField) header {
-	separators, skipped := ",;\t|", 0
-	if line, size := firstLine(text, ended); len(line) == len("sep=;") && bytes.EqualFold(line[:4], []byte("sep=")) {
-		separators, skipped = string(line[4:]), size
-	} else if format == TSV {
-		separators = "\t"
-	}
-	best := header{separator: separators[0], size: skipped}
-	for _, separator := range []byte(separators) {
-		rows := firstRows(text, skipped, ended, separator)
-		for i, row := range rows[:min(len(rows), sniffedLines)] {
-			for _, field := range wanted {
-				if find(row.names, field.Name) >= 0 {
-					row.fit[0]++
-				}
-			}
-			if row.titles = i; row.fit[0] == 0 && !mayBeHeader(rows, i) {
-				continue
-			}
-			if row.fit[2] = len(row.filled()); row.fit[2] > 1 {
-				row.fit[1] = row.alike(rows[i:])
-			}
-			if slices.Compare(row.fit[:], best.fit[:]) > 0 {
-				best = row
-			}
-		}
-	}
-	return best
-}
-
-// mayBeHeader reports whether the rows before one can be titles. A spreadsheet fills a title up with empty cells.
-// A row of several cells is one only if no other has its width, and the header has no number.
-func mayBeHeader(rows []header, index int) bool {
-	return !slices.ContainsFunc(rows[:index], func(title header) bool {
-		return len(title.filled()) > 1 && (title.alike(rows) > 1 || slices.ContainsFunc(rows[index].names, isNumber))
-	})
-}
-
-// alike counts the rows of the same width.
-func (h *header) alike(rows []header) (count int) {
-	for _, row := range rows {
-		if width := len(h.names); len(row.names) >= width && strings.Join(row.names[width:], "") == "" {
-			count++
-		}
-	}
-	return count
-}
-
-func (h *header) filled() []string {
-	return slices.DeleteFunc(slices.Clone(h.names), func(name string) bool { return name == "" })
-}
-
 func isNumber(text string) bool {
 	_, is := appendNumber(nil, []byte(text))
 	return is
-}
-
-// firstRows returns the first rows from an index on, without empty ones.
-func firstRows(text []byte, at int, ended bool, separator byte) []header {
-	var rows []header
-	scanner := &delimited{separator: separator}
-	for len(rows) < 2*sniffedLines {
-		cells, size, err := scanner.scan(text[at:], ended, nil)
-		if at += size; size == 0 {
-			break
-		}
-		if err != nil || len(cells) == 0 {
-			continue
-		}
-		tight := func(c cell) bool { return c.quoted || !bytes.HasPrefix(c.text, space) }
-		row := header{separator: separator, size: at, padded: len(cells) > 1 && !slices.ContainsFunc(cells[1:], tight)}
-		for _, c := range cells {
-			row.names = append(row.names, strings.TrimSpace(string(c.text)))
-		}
-		rows = append(rows, row)
-	}
-	return rows
-}
-
-// looksLikeTable reports whether a text has a header of short names without numbers, and rows of its width.
-func looksLikeTable(text []byte) bool {
-	best := bestHeader(text, true, CSV, nil)
-	rows := firstRows(text, best.size, true, best.separator)
-	alone := len(rows) == 0 && best.titles == 0 && best.fit[2] > 1 && !bytes.Contains(bytes.TrimSpace(text), space)
-	return (best.fit[1] > 1 || alone) && 2*(best.fit[1]-1) >= min(len(rows), sniffedLines) && !slices.ContainsFunc(best.names, func(name string) bool {
-		return len(name) > 64 || noName.MatchString(name)
-	})
 }
 
 // A spreadsheet runs a cell that begins like a formula. An apostrophe in front keeps it text, and reading takes the

@@ -43,15 +43,46 @@ func (p *Piece) Single() connector.Payloads {
 }
 
 // Objects cuts the input into JSON objects. A table gives those of its columns that are named by fields.
-func (in *Input) Objects(fields []revision.WireField) (Cutter, error) {
+func (in *Input) Objects(fields []revision.WireField) (cut Cutter, err error) {
 	switch in.Format {
 	case JSON:
-		return in.Values(true), nil
+		cut = in.Values(true)
 	case Arrow, Parquet:
-		return in.arrowObjects(fields)
+		cut, err = in.arrowObjects(fields)
 	default:
-		return in.textObjects(fields)
+		cut, err = in.textObjects(fields)
 	}
+	return in.withFolders(cut, fields), err
+}
+
+// rewritten changes each record of a cutter.
+func rewritten(cut Cutter, appendRecord func(to, record []byte) []byte) Cutter {
+	var made []byte
+	return func() (Piece, error) {
+		piece, err := cut()
+		if err != nil {
+			return piece, err
+		}
+		piece.Payloads, made = piece.Single(), made[:0]
+		for i, record := range piece.Records {
+			from := len(made)
+			made = appendRecord(made, bytes.TrimRight(record, " \t\r"))
+			piece.Records[i] = slices.Clip(made[from:])
+		}
+		return piece, nil
+	}
+}
+
+// AppendWith appends an object with further members behind its own. What is no object stays as it is.
+func AppendWith(to, object, members []byte) []byte {
+	inner, closed := bytes.CutSuffix(bytes.TrimRight(object, " \t\r"), []byte("}"))
+	if !closed {
+		return append(to, object...)
+	}
+	if to = append(to, inner...); !bytes.HasSuffix(bytes.TrimSpace(inner), []byte("{")) {
+		to = append(to, ',')
+	}
+	return append(append(to, members...), '}')
 }
 
 // Lines cuts the input into runs of whole lines.
@@ -88,6 +119,7 @@ func (in *Input) Values(elements bool) Cutter {
 		return in.Lines()
 	}
 	split := connector.Splitter{Elements: elements}
+	split.Lines = in.lines
 	var group records
 	return func() (Piece, error) {
 		for group.reset(); ; {

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+	"time"
 	"unicode/utf16"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -134,13 +135,13 @@ func TestInferenceKeepsValuesAsTheyWere(t *testing.T) {
 		`zip,phone,mixed,a,a,|007,+49,1,"",x,y|123,1,x,,x,y`:                                                      `{"zip":"007","phone":"+49","mixed":"1","a":"","a_column_5":"x","column_6":"y"}|{"zip":"123","phone":"1","mixed":"x","a_column_5":"x","column_6":"y"}`,
 		`{"id":9007199254740993,"d":0.12345678901234567891}|{"id":1.5}`:                                           `{"id":9007199254740993,"d":0.12345678901234567891}|{"id":1.5}`,
 		`n;price;version|1.200;1.234,5;1.5|7;2;1.10`:                                                              `{"n":1200,"price":1234.5,"version":"1.5"}|{"n":7,"price":2.0,"version":"1.10"}`,
-		`n;price|1.200;2`:                          `{"n":1.2,"price":2}`,
-		`[2026-03-01 10:00:00,5] failed|  at main`: `{"line":"[2026-03-01 10:00:00,5] failed","time":"2026-03-01T10:00:00.500+00:00"}|{"line":"  at main","time":"2026-03-01T10:00:00.500+00:00"}`,
-		`a,b|1,12E5|a,b|2,x`:                       `{"a":1,"b":"12E5"}|{"a":2,"b":"x"}`,
-		`Dec 25 10:00:00 h sshd: hello, world|Dec 25 10:00:01 h: a, b`: `{"line":"Dec 25 10:00:00 h sshd: hello, world"}|{"line":"Dec 25 10:00:01 h: a, b"}`,
-		`first line||second, line`:                                     `{"line":"first line"}|{"line":"second, line"}`,
+		`n;price|1.200;2`:                                `{"n":1.2,"price":2}`,
+		`[2026-03-01 10:00:00,5] failed|  at main`:       `{"line":"[2026-03-01 10:00:00,5] failed","time":"2026-03-01T10:00:00.500+00:00"}|{"line":"  at main","time":"2026-03-01T10:00:00.500+00:00"}`,
+		`a,b|1,12E5|a,b|2,x`:                             `{"a":1,"b":"12E5"}|{"a":2,"b":"x"}`,
+		`10:00:00 h sshd: hello, world|10:00:01 h: a, b`: `{"line":"10:00:00 h sshd: hello, world"}|{"line":"10:00:01 h: a, b"}`,
+		`first line||second, line`:                       `{"line":"first line"}|{"line":"second, line"}`,
 		`::1 - ann b [10/Oct/2000:13:55:36 -0700] "GET /a b HTTP/1.0" 503 -|w.test:443 10.0.0.1 - - [10/Oct/2000:13:55:37 +0000] "\x16" 400 7 "-" "a \"b\"" 0.5`: `{"host":"::1","client":"::1","user":"ann b","time":"2000-10-10T20:55:36+00:00","method":"GET","path":"/a b","protocol":"HTTP/1.0","status":503,"bytes":0}|` +
-			`{"host":"w.test","client":"10.0.0.1","time":"2000-10-10T13:55:37+00:00","path":"\\x16","status":400,"bytes":7,"agent":"a \"b\""}`,
+			`{"host":"w.test","client":"10.0.0.1","time":"2000-10-10T13:55:37+00:00","path":"\\x16","status":400,"bytes":7,"agent":"a \"b\"","rest":"0.5"}`,
 	} {
 		got, failures, err := asJSON(t.Context(), strings.NewReader(strings.ReplaceAll(text, "|", "\n")), "")
 		require.NoError(t, err)
@@ -150,13 +151,30 @@ func TestInferenceKeepsValuesAsTheyWere(t *testing.T) {
 }
 
 func TestDamagedRowsAreNamedAndCostNoNeighbour(t *testing.T) {
-	got, failures, err := asJSON(t.Context(), strings.NewReader("a,b\n1,\"x\ny\"\n2\n3,\"open\n4,\xff\n5,z\n"), CSV)
+	got, failures, err := asJSON(t.Context(), strings.NewReader("a,b\n1,\"x\ny\"\n2\n3,\"open\n4,\xff\n5,ž\n"), CSV)
 	require.NoError(t, err)
-	require.Equal(t, "{\"a\":1,\"b\":\"x\\ny\"}\n{\"a\":5,\"b\":\"z\"}\n", got)
+	require.Equal(t, "{\"a\":1,\"b\":\"x\\ny\"}\n{\"a\":5,\"b\":\"ž\"}\n", got)
 	require.Equal(t, []string{
 		"line 4: malformed CSV: the row has 1 cells and the header 2", "line 5: malformed CSV: a quoted cell does not end with its quote",
 		"line 6: malformed JSON: field 'b': a string is not UTF-8",
 	}, failures)
+}
+
+func TestSpellingsOfOneInstant(t *testing.T) {
+	want := time.Date(2026, 3, 1, 13, 5, 0, 0, time.UTC).UnixNano()
+	for _, spelling := range []string{
+		"2026-03-01 13:05", "2026/3/1 13:05:00", "2026.03.01 13:05", "1.3.2026 13:05", "01/Mar/2026:14:05:00 +0100", "1 March 2026 1:05 PM", "01-Mar-2026 13:05",
+		"Mar 1, 2026, 1:05:00\u202fPM", "Sun, 01 Mar 2026 13:05:00 GMT", "Sun Mar  1 14:05:00 CET 2026", "20260301T130500Z", "2026-03-01 08:05:00 -0500 EST",
+		"2026-03-01 14:05:00 UTC+1", "2026-03-01 1:05 p.m.", "2026-03-01T13:05Z", "2026-03-01 16:05:00 +03",
+	} {
+		at, is := ParseInstant([]byte(spelling))
+		require.True(t, is, spelling)
+		require.Equal(t, want, at, spelling)
+	}
+	for _, unclear := range []string{"01/03/2026", "1.3.26", "2026-02-30", "2026-03-01 13:05 IST", "2026-03-01 24:00", "Mar 1 13:05", "2026.1.2", "9999-12-31"} {
+		_, is := ParseInstant([]byte(unclear))
+		require.False(t, is, unclear)
+	}
 }
 
 func TestRecordsAreNotTakenForTheHeader(t *testing.T) {
@@ -279,7 +297,10 @@ func TestAnEndlessRecordIsRefused(t *testing.T) {
 }
 
 func FuzzText(f *testing.F) {
-	for _, seed := range []string{"a,b\n1,\"2\"\"\n", "[{\"a\":1},\n{\"a\":[]}", `h - - [1] "GET / HTTP/1" 200 1 "a\"`, "sep=;\n;\r"} {
+	for _, seed := range []string{
+		"a,b\n1,\"2\"\"\n", "[{\"a\":1},\n{\"a\":[]}", `h - - [1] "GET / HTTP/1" 200 1 "a\"`, "sep=;\n;\r",
+		"#a\n#b;c\nx;1\n\nd;e\n1,5;\xfc", "[Sun Mar  1 1:00:05.1 p.m. GMT+1 2026] x\r20260301T100000Z", "w | a:b c - d [1] \"\" 200 1 x",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -5,5 +5,8 @@
 // judges every type and names every mistake. An Inference finds the columns of files that come without a schema. An
 // Output takes batches, and appears under its name only when it is complete.
 //
+// What a file does not declare is guessed. A guess that could be wrong goes to the Notice of its Options, which also
+// correct it.
+//
 // The package knows no graph. Its memory does not grow with a file, except for the formats that are read as a whole.
 package datafile

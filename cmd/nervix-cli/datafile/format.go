@@ -123,10 +123,11 @@ func binaryFormat(head []byte) Format {
 }
 
 // textFormat guesses the format from the first lines.
-func textFormat(text []byte) Format {
+func (in *Input) textFormat() Format {
 	count := 0
-	for line := range bytes.Lines(text) {
-		if line = bytes.TrimSpace(line); len(line) == 0 {
+	for text := in.text; len(text) > 0 && count < sniffedLines; {
+		line, size := firstLine(text, true)
+		if text, line = text[size:], bytes.TrimSpace(line); len(line) == 0 {
 			continue
 		}
 		rest := bytes.TrimLeft(line, "[ \t")
@@ -136,15 +137,16 @@ func textFormat(text []byte) Format {
 		if _, _, err := new(accessLog).scan(line, true, nil); err == nil {
 			return Access
 		}
-		if count++; count == sniffedLines {
-			break
-		}
+		count++
 	}
 	if count == 0 {
 		return JSON
 	}
-	if looksLikeTable(text) {
+	switch l := findLayout(in.text, true, CSV, nil, &in.options); {
+	case l.isTable(in.text):
 		return CSV
+	case l.mayBeTable():
+		in.tabular = true
 	}
 	return Text
 }

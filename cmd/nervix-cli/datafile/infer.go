@@ -3,109 +3,129 @@ package datafile
 import (
 	"bytes"
 	"fmt"
-	"math"
-	"strconv"
+	"slices"
 	"strings"
 
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
-	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/text/instant"
 )
 
 // MaximumColumns bounds the columns of an inferred schema.
 const MaximumColumns = 1000
 
-var (
-	text     = datatype.Type{Kind: datatype.KindString}
-	integer  = datatype.Type{Kind: datatype.KindI64}
-	unsigned = datatype.Type{Kind: datatype.KindU64}
-	float    = datatype.Type{Kind: datatype.KindF64}
-	boolean  = datatype.Type{Kind: datatype.KindBool}
-	datetime = datatype.Type{Kind: datatype.KindDatetime}
-)
-
-// Column is what the first records tell of one key or column.
-type Column struct {
-	Name string
-	Type datatype.Type
-	// Verbatim tells that the values have no type of NSPL, or several. They are kept in a STRING as JSON text.
-	Verbatim bool
-	// Instants tells that the first value can be read as a DATETIME. Respelled tells that a value of JSON is not RFC 3339.
-	Instants, Respelled bool
-	// Lifted tells that the name is a path into nested objects.
-	Lifted bool
-	// Largest is the largest magnitude of a number.
-	Largest float64
-
-	// open tells that there was no value yet. With a VEC, no element.
-	open bool
-	// negative and long tell of a number below zero, and of an integer that a float would round.
-	negative, long bool
-}
-
-// Wire returns the external side of a column.
-func (c *Column) Wire() revision.WireField {
-	field := WireOf(c.Name, &c.Type)
-	if c.Verbatim {
-		field.Type = revision.WireTypeObject
-	}
-	return field
-}
-
-// WireOf returns the optional JSON field that carries a type.
-func WireOf(name string, t *datatype.Type) revision.WireField {
-	field := revision.WireField{Name: name, Optional: true, RFC3339: t.Kind == datatype.KindDatetime}
-	switch t.Kind {
-	case datatype.KindString, datatype.KindDatetime:
-		field.Type = revision.WireTypeString
-	case datatype.KindF32, datatype.KindF64:
-		field.Type = revision.WireTypeNumber
-	case datatype.KindBool:
-		field.Type = revision.WireTypeBoolean
-	case datatype.KindArray, datatype.KindVec:
-		field.Type = revision.WireTypeArray
-	default:
-		field.Type = revision.WireTypeInteger
-	}
-	return field
-}
-
 // Inference collects the columns of inputs, in the order in which they first appear.
 type Inference struct {
 	// Paths lead into nested objects, as request.host does. Those at which records have values become columns.
 	Paths []string
+	// Named reports whether a flag may name a column; it may be nil. Such a column is there even if the first lines of
+	// a log have no value for it.
+	Named func(name string) bool
+	// Typed tells that an output needs the types of all columns, and not only those of the named ones. Spelled tells that
+	// one is JSON, which needs them of tables.
+	Typed, Spelled bool
 	// Patient waits for the whole sample while a pipe is silent.
 	Patient bool
 	Columns []Column
 	// Sampled counts the records of text that were looked at.
 	Sampled int
+	tallies []*tally
 	index   map[string]int
 	finder  finder
+	// late are the columns for whose first values the sample goes on; nil before it does.
+	late []*tally
 }
 
 // Sample looks at the first records of an input. They are still read afterwards.
 func (f *Inference) Sample(in *Input, records int) error {
 	var err error
-	switch in.Format {
+	before := make([]int, len(f.tallies))
+	for i, t := range f.tallies {
+		before[i] = t.values()
+	}
+	switch f.late = nil; in.Format {
 	case Arrow, Parquet:
-		err = f.sampleArrow(in)
+		err = f.sampleArrow(in, records)
 	case JSON:
 		err = f.sampleJSON(in, records)
 	default:
 		err = f.sampleTable(in, records)
 	}
-	if err == nil && len(f.Columns) > MaximumColumns {
+	if err == nil && len(f.tallies) > MaximumColumns {
 		return unusable(in.Name, fmt.Sprintf("its records have more than %d different fields", MaximumColumns))
+	}
+	if !in.Empty() {
+		f.sampleFolders(in, before)
+	}
+	f.Columns = f.Columns[:0]
+	for _, t := range f.tallies {
+		f.Columns = append(f.Columns, t.column())
 	}
 	return err
 }
 
+// sampleFolders adds the columns of the path. before counts the values that each column had without this input.
+func (f *Inference) sampleFolders(in *Input, before []int) {
+	in.folders = foldersOf(in.Name, func(name string) bool {
+		at, known := f.index[name]
+		return known && (at >= len(before) || f.tallies[at].values() > before[at] || in.table != nil && slices.Contains(in.table.names, name))
+	})
+	for i, folder := range in.folders {
+		in.folders[i].inference = f
+		f.tally(folder.name).cell([]byte(folder.value), 0, false, sight{in, 1})
+	}
+}
+
+// Declare gives a column a type, whatever its values are.
+func (f *Inference) Declare(column int, t datatype.Type) {
+	c := &f.Columns[column]
+	*c = c.As(t)
+	c.Converted, c.Instants = true, c.Instants || t.Kind == datatype.KindDatetime
+	c.Readings, c.odd, c.stray, c.wide, c.open = nil, nil, false, false, false
+}
+
+func (f *Inference) column(name string) *Column {
+	if at, known := f.index[name]; known {
+		return &f.Columns[at]
+	}
+	return nil
+}
+
+func (f *Inference) tally(name string) *tally {
+	at, known := f.index[name]
+	if !known {
+		if f.index == nil {
+			f.index = map[string]int{}
+		}
+		at, f.index[name], f.tallies = len(f.tallies), len(f.tallies), append(f.tallies, newTally(name))
+	}
+	return f.tallies[at]
+}
+
+func (f *Inference) named(name string) bool { return f.Named != nil && f.Named(name) }
+
+// goesOn reports whether a sample looks at the record at an index. Behind its records it does so only for the columns
+// that need a type and had no value. It then ends when those have as many values, or at sampleBytes.
+func (f *Inference) goesOn(found, records, at int, typed bool) bool {
+	if found < records {
+		return len(f.tallies) <= MaximumColumns
+	}
+	if f.late == nil {
+		f.late = []*tally{}
+		for _, t := range f.tallies {
+			if t.late = t.values() == 0 && (typed || f.named(t.all.Name)); t.late {
+				f.late = append(f.late, t)
+			}
+		}
+	}
+	return at < sampleBytes && slices.ContainsFunc(f.late, func(t *tally) bool { return t.values() < records })
+}
+
 // sampleMore reads on for a sample, and reports whether there was more.
 func (f *Inference) sampleMore(in *Input, found int) (bool, error) {
-	if in.ended || found > 0 && (in.idle && !f.Patient || len(in.text) > MaximumRecord) {
+	late := f.late != nil && (in.idle || len(in.text) >= sampleBytes)
+	if in.ended || late || found > 0 && (in.idle && !f.Patient || len(in.text) > MaximumRecord) {
 		return false, nil
 	}
 	return true, in.more(firstPatience)
@@ -114,8 +134,8 @@ func (f *Inference) sampleMore(in *Input, found int) (bool, error) {
 func (f *Inference) sampleJSON(in *Input, records int) error {
 	split, decoder := connector.Splitter{Elements: true}, new(jsontext.Decoder)
 	objects, found := 0, 0
-	for found < records && len(f.Columns) <= MaximumColumns {
-		record, _ := split.Next(in.text, in.ended)
+	for f.goesOn(found, records, split.Scanned(), f.Typed) {
+		record, start := split.Next(in.text, in.ended)
 		if record == nil {
 			more, err := f.sampleMore(in, found)
 			if err != nil {
@@ -126,100 +146,65 @@ func (f *Inference) sampleJSON(in *Input, records int) error {
 			}
 			break
 		}
-		if found, f.Sampled = found+1, f.Sampled+1; record[0] == '{' && jsontext.Value(record).IsValid(lenient...) {
+		if found++; f.late == nil {
+			f.Sampled++
+		} else if !slices.ContainsFunc(f.late, func(t *tally) bool { return t.lifted || mayHaveValue(record, t.all.Name) }) {
+			continue
+		}
+		if record[0] == '{' && jsontext.Value(record).IsValid(lenient...) {
 			objects++
 			decoder.Reset(bytes.NewBuffer(record), lenient...)
-			f.object(decoder)
+			f.object(decoder, sight{in, in.lines + start.Lines + 1})
 		}
 	}
 	if found > 0 && objects == 0 {
-		return unusable(in.Name, "none of its first records is a valid JSON object; --in-format names another format")
+		return unusable(in.Name, "none of its first records is a valid JSON object; --in-format names another format, and --skip N passes a title")
 	}
 	return nil
 }
 
+// mayHaveValue is a quick look for a key whose value is neither null nor an empty list.
+func mayHaveValue(record []byte, key string) bool {
+	for found := true; found; {
+		if _, record, found = bytes.Cut(record, []byte(key+`"`)); found {
+			if value := bytes.TrimLeft(record, ": "); !bytes.HasPrefix(value, []byte("null")) && !bytes.HasPrefix(value, []byte("[]")) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // object looks at the members of a valid object.
-func (f *Inference) object(decoder *jsontext.Decoder) {
+func (f *Inference) object(decoder *jsontext.Decoder, at sight) {
 	_, _ = decoder.ReadToken()
 	for decoder.PeekKind() == '"' {
 		token, _ := decoder.ReadToken()
 		name := token.String()
 		value, _ := decoder.ReadValue()
-		f.add(name, jsonColumn(value), true)
-		f.lift(name, value)
+		if f.looksAt(name) {
+			f.tally(name).json(value, at)
+		}
+		f.lift(name, value, at)
 	}
+}
+
+func (f *Inference) looksAt(name string) bool {
+	at, known := f.index[name]
+	return f.late == nil || known && f.tallies[at].late
 }
 
 // lift looks at the values that the paths lead to through a member.
-func (f *Inference) lift(name string, value []byte) {
+func (f *Inference) lift(name string, value []byte, at sight) {
 	for _, path := range f.Paths {
-		if first, rest, _ := strings.Cut(path, "."); first == Identifier(name) {
+		if first, rest, _ := strings.Cut(path, "."); first == Identifier(name) && f.looksAt(path) {
 			if nested := f.finder.path(value, rest); nested != nil {
-				column := jsonColumn(nested)
-				column.Lifted = true
-				f.add(path, column, true)
+				t := f.tally(path)
+				t.lifted = true
+				t.json(nested, at)
 			}
 		}
 	}
-}
-
-func jsonColumn(value jsontext.Value) Column {
-	switch value.Kind() {
-	case 'n':
-		return Column{Type: text, open: true}
-	case 't', 'f':
-		return Column{Type: boolean}
-	case '0':
-		return numberColumn(value)
-	case '"':
-		if _, is := instant.Parse(value[1 : len(value)-1]); is {
-			return Column{Type: text, Instants: true}
-		}
-		_, is := ParseInstant(bytes.ReplaceAll(value[1:len(value)-1], []byte(`\/`), []byte("/")))
-		return Column{Type: text, Instants: is, Respelled: true}
-	case '[':
-		items := Column{Type: text, open: true}
-		decoder := jsontext.NewDecoder(bytes.NewBuffer(value), lenient...)
-		for _, _ = decoder.ReadToken(); decoder.PeekKind() != ']'; {
-			item, _ := decoder.ReadValue()
-			if kind := item.Kind(); kind == 'n' || kind == '[' || kind == '{' {
-				return Column{Type: text, Verbatim: true}
-			}
-			items.merge(jsonColumn(item), true)
-		}
-		if !items.Verbatim {
-			items.Type, items.Instants = datatype.Type{Kind: datatype.KindVec, Element: new(items.Type)}, false
-		}
-		return items
-	}
-	return Column{Type: text, Verbatim: true}
-}
-
-// floatDigits are the most that a float is written with.
-const floatDigits = 17
-
-// numberColumn judges a number of JSON. One that no type holds is kept as it is written.
-func numberColumn(number []byte) Column {
-	value, err := strconv.ParseFloat(string(number), 64)
-	column := Column{Type: float, Largest: math.Abs(value), negative: value < 0}
-	if err == nil && bytes.ContainsAny(number, ".eE") && significant(number) <= floatDigits {
-		return column
-	}
-	column.long = column.Largest >= 1<<53
-	if _, err := strconv.ParseInt(string(number), 10, 64); err == nil {
-		column.Type = integer
-	} else if _, err := strconv.ParseUint(string(number), 10, 64); err == nil {
-		column.Type = unsigned
-	} else {
-		column.Type, column.Verbatim = text, true
-	}
-	return column
-}
-
-// significant counts the digits of a number, without the zeros at both ends.
-func significant(number []byte) int {
-	mantissa, _, _ := bytes.Cut(bytes.ToLower(number), []byte("e"))
-	return len(bytes.Trim(bytes.ReplaceAll(mantissa, []byte("."), nil), "-0"))
 }
 
 func (f *Inference) sampleTable(in *Input, records int) error {
@@ -227,100 +212,42 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 	if err != nil {
 		return err
 	}
-	table.inferred = table.known == nil
-	for i, name := range table.names {
-		if table.known != nil {
-			f.add(name, table.known[i], false)
-		} else {
-			f.add(name, Column{Type: text, open: true}, false)
+	table.inference = f
+	for _, column := range table.known {
+		if !table.rare[column.Name] || f.named(column.Name) {
+			t := f.tally(column.Name)
+			t.tabled = true
+			t.declared(column)
 		}
 	}
+	if table.known != nil {
+		return nil
+	}
+	members, tallies := make([]member, len(table.names)), make([]*tally, len(table.names))
+	for i, name := range table.names {
+		members[i].mark, members[i].guessed = in.mark(i)
+		tallies[i] = f.tally(name)
+		tallies[i].tabled = true
+	}
 	var cells []cell
-	for at, found := 0, 0; table.known == nil && found < records; {
+	for at, found, lines := 0, 0, in.lines; f.goesOn(found, records, at, f.Typed || f.Spelled); {
 		var size int
 		if cells, size, err = table.row(in.text[at:], in.ended, cells); size == 0 {
 			if more, err := f.sampleMore(in, found); !more || err != nil {
 				return err
 			}
 		}
-		if at += size; err == nil && len(cells) > 0 {
-			found, f.Sampled = found+1, f.Sampled+1
+		if err == nil && len(cells) > 0 {
+			if found++; f.late == nil {
+				f.Sampled++
+			}
 			for i, c := range cells {
-				f.add(table.names[i], table.cellColumn(bytes.TrimSpace(c.text)), false)
+				if f.late == nil || tallies[i].late {
+					tallies[i].cell(bytes.TrimSpace(c.text), members[i].mark, members[i].guessed, sight{in, lines + 1})
+				}
 			}
 		}
+		at, lines = at+size, lines+countLines(in.text[at:at+size])
 	}
 	return nil
-}
-
-// cellColumn judges a cell.
-func (t *textTable) cellColumn(value []byte) Column {
-	if len(value) == 0 {
-		return Column{Type: text, open: true}
-	}
-	if _, is := parseTruth(value); is && len(value) > 1 {
-		return Column{Type: boolean}
-	}
-	plain := value
-	if t.decimalComma {
-		plain = withDecimalPoint(value)
-	}
-	number, is := appendNumber(nil, plain)
-	if is && !isCode(value) {
-		column := numberColumn(number)
-		column.Verbatim = false
-		return column
-	}
-	_, is = ParseInstant(value)
-	return Column{Type: text, Instants: is}
-}
-
-func (f *Inference) add(name string, seen Column, typed bool) {
-	at, known := f.index[name]
-	if known {
-		f.Columns[at].merge(seen, typed)
-		return
-	}
-	if f.index == nil {
-		f.index = map[string]int{}
-	}
-	seen.Name, f.index[name] = name, len(f.Columns)
-	f.Columns = append(f.Columns, seen)
-}
-
-// merge widens a column so that it holds a further value. Values of different types become verbatim if they are
-// typed, and text otherwise.
-func (c *Column) merge(seen Column, typed bool) {
-	bothLists := c.Type.Kind == datatype.KindVec && seen.Type.Kind == datatype.KindVec
-	switch {
-	case seen.open && (bothLists || seen.Type.Kind != datatype.KindVec), c.Verbatim:
-		return
-	case c.open && (bothLists || c.Type.Kind != datatype.KindVec):
-		seen.Name = c.Name
-		*c = seen
-		return
-	}
-	c.Largest, c.negative, c.long = max(c.Largest, seen.Largest), c.negative || seen.negative, c.long || seen.long
-	c.Respelled = c.Respelled || seen.Respelled
-	if wider, fits := c.widened(c.Type, seen.Type); fits && !seen.Verbatim {
-		c.Type = wider
-	} else {
-		c.Type, c.Verbatim, c.open = text, typed, false
-	}
-}
-
-func (c *Column) widened(a, b datatype.Type) (datatype.Type, bool) {
-	numeric := a.Kind <= datatype.KindF64 && b.Kind <= datatype.KindF64
-	switch {
-	case a.Equal(&b):
-		return a, true
-	case a.Kind == datatype.KindVec && b.Kind == datatype.KindVec:
-		element, fits := c.widened(*a.Element, *b.Element)
-		return datatype.Type{Kind: datatype.KindVec, Element: &element}, fits
-	case numeric && max(a.Kind, b.Kind) >= datatype.KindF32:
-		return float, !c.long
-	case numeric && a.Kind != datatype.KindU64 && b.Kind != datatype.KindU64:
-		return integer, true
-	}
-	return unsigned, numeric && !c.negative
 }

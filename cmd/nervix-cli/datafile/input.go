@@ -12,6 +12,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"time"
+	"unicode/utf8"
 
 	"nervix/generated/failure"
 	"nervix/runtime/text/charset"
@@ -38,10 +39,19 @@ type Input struct {
 	Format Format
 	// Declared tells that the format is not guessed from the content.
 	Declared bool
-	// Titles counts the rows before the header of a table, once that is read.
-	Titles int
 	// Size is that of a regular file, and 0 for anything else.
 	Size int64
+
+	options Options
+	// told are the notices that were given.
+	told []string
+	// unicode tells that the text is known to be UTF-8.
+	unicode bool
+	legacy  bool
+	// tabular tells that a text which is taken for lines may be a table without a header.
+	tabular bool
+	// folders are the columns that the path of the file has.
+	folders []folder
 
 	file   *os.File // nil for standard input
 	pipe   *pipe    // nil for a regular file
@@ -61,9 +71,14 @@ type Input struct {
 	closers []func()
 }
 
+// Open opens a file of which all but the format is guessed.
+func Open(ctx context.Context, path string, standard io.Reader, format Format) (*Input, error) {
+	return Options{Format: format}.Open(ctx, path, standard)
+}
+
 // Open opens a file, and reads as much as tells its compression and its format. The context ends every later read.
-func Open(ctx context.Context, path string, standard io.Reader, format Format) (_ *Input, err error) {
-	in := &Input{Name: path, reader: standard}
+func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *Input, err error) {
+	in := &Input{Name: path, reader: standard, options: o}
 	if path == Standard {
 		in.Name = "<standard input>"
 	} else if in.file, err = os.Open(path); err != nil {
@@ -85,19 +100,45 @@ func Open(ctx context.Context, path string, standard io.Reader, format Format) (
 		in.Format = JSON // it has no record, whatever its name says
 		return in, nil
 	}
-	if in.Format = cmp.Or(format, binaryFormat(in.text), named); in.Format == Arrow || in.Format == Parquet {
+	if in.Format = cmp.Or(o.Format, binaryFormat(in.text), named); in.Format == Arrow || in.Format == Parquet {
 		return in, nil
 	}
-	if charset.Marked(in.text) {
+	if in.unicode = charset.Marked(in.text) || o.Encoding != nil; charset.Marked(in.text) {
 		in.layer(charset.Reader(in.rest()))
+	} else if o.Encoding != nil {
+		in.layer(o.Encoding.NewDecoder().Reader(in.rest()))
+	}
+	if err := in.skipLines(); err != nil {
+		return nil, err
 	}
 	if err := in.fillLines(sniffedLines); err != nil {
 		return nil, err
 	}
-	if in.Declared = in.Format != ""; !in.Declared {
-		in.Format = textFormat(in.text)
+	if in.Format == "" && (o.Header != nil || o.Separator != 0) {
+		in.Format = CSV
 	}
+	if in.Declared = in.Format != ""; !in.Declared {
+		in.Format = in.textFormat()
+	}
+	in.legacy = in.Format == JSON && !utf8.Valid(in.text[:bytes.LastIndexByte(in.text, '}')+1]) && !isUTF8(in.text)
 	return in, nil
+}
+
+// skipLines passes the lines that the options name.
+func (in *Input) skipLines() error {
+	for in.options.Skip != nil && in.lines < *in.options.Skip {
+		switch _, size := firstLine(in.text, in.ended); {
+		case size > 0:
+			in.text, in.lines = in.text[size:], in.lines+1
+		case in.ended:
+			return nil
+		default:
+			if err := in.more(firstPatience); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // watch counts what is read, and lets the context end a read that waits.
@@ -205,7 +246,7 @@ const sampleBytes = 16 << 20
 // fillLines reads until the text has some lines, and keeps all of it.
 func (in *Input) fillLines(lines int) error {
 	for !in.ended {
-		count := bytes.Count(in.text, newline)
+		count := countLines(in.text)
 		if count >= lines || count > 0 && in.idle || len(in.text) >= sampleBytes {
 			break
 		}

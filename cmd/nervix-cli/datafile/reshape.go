@@ -7,70 +7,114 @@ import (
 
 	"github.com/go-json-experiment/json/jsontext"
 
-	"nervix/runtime/text/instant"
+	"nervix/generated/revision"
 )
+
+// Original begins the key under which a value is repeated as it is written, beside the converted one.
+const Original = "__0_original "
 
 // Reshaping is what a wire schema cannot read by itself. It costs a second pass over each record.
 type Reshaping struct {
 	// Lifted are paths into nested objects, such as request.host. Each value is repeated under its path as a key.
 	Lifted []string
-	// Time is the key or path whose value becomes RFC 3339; empty for none.
-	Time string
+	// Converted are the keys and paths whose values get the spelling of their types.
+	Converted []revision.WireField
+	// Clock is the key of a time of day, which is added to the date at the key Day; empty for none.
+	Day, Clock string
 }
 
-// Needed reports whether records have to be changed.
-func (r *Reshaping) Needed() bool { return len(r.Lifted) > 0 || r.Time != "" }
-
-// Apply changes the objects of a cutter. What is no valid object stays as it is, for the decoder to name.
-func (r *Reshaping) Apply(cut Cutter) Cutter {
-	var made []byte
-	finder := new(finder)
-	return func() (Piece, error) {
-		piece, err := cut()
-		if err != nil {
-			return piece, err
+// Objects is that of an input, with the changes. What is no valid object stays as it is, for the decoder to name.
+func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, error) {
+	fields = slices.DeleteFunc(slices.Clone(fields), func(f revision.WireField) bool { return slices.Contains(r.Lifted, f.Name) })
+	s := &reshaper{Reshaping: r, options: &in.options}
+	for i, field := range fields {
+		if name, is := strings.CutPrefix(field.Name, Original); is && in.Format == JSON && !in.inFolder(name) {
+			s.originals = append(s.originals, name)
 		}
-		piece.Payloads, made = piece.Single(), made[:0]
-		for i, record := range piece.Records {
-			from := len(made)
-			made = r.append(made, bytes.TrimRight(record, " \t\r"), finder)
-			piece.Records[i] = slices.Clip(made[from:])
+		if r.Clock != "" && field.Name == r.Day {
+			fields[i].RFC3339 = false
 		}
-		return piece, nil
 	}
+	if in.Format != JSON && in.Format != Arrow && in.Format != Parquet { // a table of text converts its cells
+		s.Converted = slices.DeleteFunc(slices.Clone(r.Converted), func(f revision.WireField) bool { return r.Clock == "" || f.Name != r.Day })
+	}
+	cut, err := in.Objects(fields)
+	if len(s.Lifted)+len(s.Converted) == 0 {
+		return cut, err
+	}
+	return rewritten(cut, s.append), err
 }
 
-func (r *Reshaping) append(to, record []byte, f *finder) []byte {
-	rest := record
-	if r.Time != "" && !slices.Contains(r.Lifted, r.Time) {
-		if value, end := f.member(record, func(name []byte) bool { return string(name) == r.Time }); value != nil {
-			to, rest = appendInstant(append(to, record[:end-len(value)]...), value), record[end:]
+// reshaper changes the objects of one input.
+type reshaper struct {
+	Reshaping
+	options   *Options
+	originals []string
+	finder    finder
+	// spare holds the record while one of its values changes.
+	spare []byte
+}
+
+func (r *reshaper) append(to, record []byte) []byte {
+	from := len(to)
+	to = append(to, record...)
+	add := func(key string, value []byte) {
+		if value != nil && to[len(to)-1] == '}' {
+			to = append(append(append(appendText(append(to[:len(to)-1], ','), key), ':'), value...), '}')
 		}
-	}
-	rest, closed := bytes.CutSuffix(rest, []byte("}"))
-	if to = append(to, rest...); !closed {
-		return to
 	}
 	for _, path := range r.Lifted {
-		value := f.path(record, path)
-		if value == nil {
-			continue
-		}
-		if to = append(appendText(append(to, ','), path), ':'); path == r.Time {
-			to = appendInstant(to, value)
-		} else {
-			to = append(to, value...)
+		add(path, r.finder.path(record, path))
+	}
+	for _, name := range r.originals {
+		value, _ := r.member(record, name)
+		add(Original+name, value)
+	}
+	for i := range r.Converted {
+		field := &r.Converted[i]
+		if value, end := r.member(to[from:], field.Name); value != nil && value[0] != 'n' {
+			r.spare = append(r.convert(r.spare[:0], field, value, to[from:]), to[from+end:]...)
+			to = append(to[:from+end-len(value)], r.spare...)
 		}
 	}
-	return append(to, '}')
+	return to
 }
 
-// appendInstant appends a JSON value as RFC 3339 if it tells a time, and else as it is.
-func appendInstant(to, value []byte) []byte {
-	if at, is := parseTime(bytes.ReplaceAll(bytes.Trim(value, `"`), []byte(`\/`), []byte("/"))); is {
-		return append(instant.Append(append(to, '"'), at), '"')
+func (r *reshaper) member(object []byte, key string) (value []byte, end int) {
+	return r.finder.member(object, func(name []byte) bool { return string(name) == key })
+}
+
+// convert appends a value of a record as a field wants it.
+func (r *reshaper) convert(to []byte, field *revision.WireField, value, record []byte) []byte {
+	switch {
+	case isText(field) && value[0] == '"':
+		return append(to, value...)
+	case isText(field):
+		return appendText(to, value)
 	}
-	return append(to, value...)
+	text := spelling(value)
+	switch {
+	case r.options.isNull(text):
+		return append(to, "null"...)
+	case r.Clock == "" || field.Name != r.Day:
+		if value[0] == '"' && field.Type != revision.WireTypeString {
+			text = plainNumber(text, r.options.Decimals[""])
+		}
+		return r.options.Times.appendCell(to, field, text)
+	}
+	clock, _ := r.member(record, r.Clock)
+	if at, is := r.options.Times.onDay(text, spelling(clock)); is {
+		return appendInstant(to, at)
+	}
+	return appendText(to, noNumber)
+}
+
+// spelling returns a string of JSON without its quotes and outer blanks, and any other value as it is.
+func spelling(value []byte) []byte {
+	if len(value) > 0 && value[0] == '"' {
+		return bytes.TrimSpace(unquoted(value))
+	}
+	return value
 }
 
 // finder finds values in JSON objects.

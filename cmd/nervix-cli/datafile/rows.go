@@ -2,13 +2,16 @@ package datafile
 
 import (
 	"bufio"
+	"errors"
 	"io"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/apache/arrow-go/v18/parquet"
 	"github.com/apache/arrow-go/v18/parquet/compress"
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
@@ -94,14 +97,16 @@ type csvWriter struct {
 	separator byte
 	formulas  bool
 	views     []*codec.View
-	list      []byte
+	// verbatim tells of each column that it holds JSON.
+	verbatim []bool
+	list     []byte
 }
 
 func newCSVWriter(to *bufio.Writer, table Table, separator byte) (*csvWriter, error) {
 	w := &csvWriter{to: to, separator: separator, formulas: table.Formulas}
 	var line []byte
 	for i, field := range table.Fields {
-		w.views = append(w.views, codec.NewView(&table.Schema.Fields[i].Type))
+		w.views, w.verbatim = append(w.views, codec.NewView(&table.Schema.Fields[i].Type)), append(w.verbatim, field.Type == revision.WireTypeObject)
 		line = append(w.appendText(line, field.Name), separator)
 	}
 	return w, w.writeLine(line)
@@ -122,9 +127,13 @@ func (w *csvWriter) write(columns []arrow.Array, rows int) error {
 	}
 	for row := range rows {
 		line := w.to.AvailableBuffer()
-		for _, view := range w.views {
+		for i, view := range w.views {
 			switch {
 			case view.Null(row):
+			case w.verbatim[i] && strings.IndexByte(`"[{`, view.Text(row)[0]) < 0:
+				line = append(line, view.Text(row)...)
+			case w.verbatim[i]:
+				line = w.appendText(line, plainText(view.Text(row)))
 			case view.Kind == datatype.KindString:
 				line = w.appendText(line, view.Text(row))
 			case view.Items != nil:
@@ -151,6 +160,17 @@ func (w *csvWriter) appendText(to []byte, text string) []byte {
 		return append(to, text...)
 	}
 	return append(append(append(to, '"'), strings.ReplaceAll(text, `"`, `""`)...), '"')
+}
+
+// plainText returns a string of JSON without its quotes, and any other value as it is.
+func plainText(value string) string {
+	switch {
+	case value[0] != '"':
+		return value
+	case strings.IndexByte(value, '\\') < 0:
+		return value[1 : len(value)-1]
+	}
+	return string(unquoted([]byte(value)))
 }
 
 // appendValue writes a value that is not null. Lists are JSON, and so are their items.
@@ -202,6 +222,7 @@ const (
 // batchWriter joins small batches, and writes them as Arrow or Parquet.
 type batchWriter struct {
 	schema *arrow.Schema
+	fields []revision.WireField
 	put    func(arrow.RecordBatch) error
 	end    func() error
 	// parts holds the waiting arrays of each column. The first joined ones are not joined again before they are written.
@@ -213,9 +234,11 @@ type batchWriter struct {
 func newBatchWriter(o *Output, table Table) (*batchWriter, error) {
 	fields := columnar.ArrowSchema(table.Schema).Fields()
 	for i := range fields {
-		fields[i].Name = table.Fields[i].Name
+		if fields[i].Name = table.Fields[i].Name; table.Fields[i].Type == revision.WireTypeObject && table.Fields[i].RFC3339 {
+			fields[i].Type = arrow.FixedWidthTypes.Timestamp_us
+		}
 	}
-	w := &batchWriter{schema: arrow.NewSchema(fields, nil), parts: make([][]arrow.Array, len(fields))}
+	w := &batchWriter{fields: table.Fields, schema: arrow.NewSchema(fields, nil), parts: make([][]arrow.Array, len(fields))}
 	to := struct{ io.Writer }{o.to}
 	switch {
 	case o.Format == Parquet:
@@ -270,11 +293,59 @@ func (w *batchWriter) flush() error {
 	}
 	columns := make([]arrow.Array, len(w.parts))
 	for i := range columns {
-		columns[i], w.parts[i] = w.parts[i][0], nil
+		switch columns[i], w.parts[i] = w.parts[i][0], nil; {
+		case w.fields[i].Type != revision.WireTypeObject:
+		case !w.fields[i].RFC3339:
+			columns[i] = plainTexts(columns[i].(*array.String))
+		default:
+			var err error
+			if columns[i], err = anyInstants(columns[i].(*array.String)); err != nil {
+				return err
+			}
+		}
 	}
 	batch := array.NewRecordBatch(w.schema, columns, int64(w.rows))
 	w.joined, w.rows, w.bytes = 0, 0, 0
 	return w.put(batch)
+}
+
+// plainTexts returns a column of verbatim values without the quotes of its strings.
+func plainTexts(values *array.String) arrow.Array {
+	texts, offsets := make([]byte, 0, len(values.ValueBytes())), make([]int32, values.Data().Offset()+values.Len()+1)
+	for row := range values.Len() {
+		if value := values.Value(row); value != "" {
+			texts = append(texts, plainText(value)...)
+		}
+		offsets[values.Data().Offset()+row+1] = int32(len(texts))
+	}
+	buffers := []*memory.Buffer{values.Data().Buffers()[0], memory.NewBufferBytes(arrow.Int32Traits.CastToBytes(offsets)), memory.NewBufferBytes(texts)}
+	return array.NewStringData(array.NewData(values.DataType(), values.Len(), buffers, nil, values.NullN(), values.Data().Offset()))
+}
+
+// anyInstants returns a column of verbatim instants in microseconds, which hold every year.
+func anyInstants(values *array.String) (arrow.Array, error) {
+	times := array.NewTimestampBuilder(allocator, arrow.FixedWidthTypes.Timestamp_us.(*arrow.TimestampType))
+	for row := range values.Len() {
+		if values.IsNull(row) {
+			times.AppendNull()
+			continue
+		}
+		at, is := anyInstant(plainText(values.Value(row)))
+		if !is {
+			return nil, errors.New("an instant lies beyond what microseconds hold; --type reads its column as STRING")
+		}
+		times.Append(arrow.Timestamp(at.UnixMicro()))
+	}
+	return times.NewArray(), nil
+}
+
+// anyInstant reads what appendTime writes, whose year may have a sign or more than four digits.
+func anyInstant(text string) (time.Time, bool) {
+	end := strings.IndexByte(text[min(1, len(text)):], '-') + 1
+	year, err := strconv.Atoi(text[:end])
+	at, other := time.Parse(time.RFC3339Nano, "2000"+text[end:])
+	at = at.AddDate(year-2000, 0, 0)
+	return at, err == nil && other == nil && time.UnixMicro(at.UnixMicro()).Year() == at.Year()
 }
 
 func (w *batchWriter) close() error {

@@ -4,12 +4,15 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
+	"strconv"
 	"strings"
+	"unicode/utf8"
 
+	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 )
 
@@ -33,12 +36,13 @@ type textTable struct {
 	names []string
 	// header holds the cells of the header. It comes again where files were joined.
 	header []string
-	// inferred tells that the types are guesses, so that 007 is not taken for 7.
-	inferred bool
-	// known are the columns of a format that fixes them.
+	// inference has guessed the types, so that 007 is not taken for 7; nil where they are declared.
+	inference *Inference
+	// known are the columns of a format that fixes them. The first lines have no value for the rare ones.
 	known []Column
-	// decimalComma tells that numbers have one, so that a point can only group thousands.
-	decimalComma bool
+	rare  map[string]bool
+	// commas tells that numbers are guessed to have decimal commas, and sure that one of those cannot group thousands.
+	commas, sure bool
 }
 
 // openTable reads the header. wanted are the fields that tell it from a title.
@@ -47,23 +51,52 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 		return in.table, nil
 	}
 	if first, _ := firstLine(in.text, true); bytes.IndexByte(first, 0) >= 0 {
-		return nil, unusable(in.Name, "it is binary, or UTF-16 without a byte order mark; save it as UTF-8 text")
+		return nil, unusable(in.Name, "it is binary, or UTF-16 without a byte order mark; save it as UTF-8 text, or add --encoding utf-16le")
 	}
+	in.unicode = in.unicode || isUTF8(in.text)
 	switch in.Format {
 	case Access:
-		in.table = fixedTable(new(accessLog), accessColumns)
+		in.table = in.accessTable()
 	case Text:
-		lines, columns := new(plainLines), []Column{{Name: lineColumn, Type: text}}
-		if lines.dated = leadingInstant(bytes.TrimSpace(in.text)) != nil; lines.dated {
-			columns = append(columns, Column{Name: "time", Type: datetime, Instants: true})
+		if in.table = in.linesTable(); in.tabular {
+			in.notice("it is read as lines, and could be a table without a header; --no-header reads it as one, and --in-format text confirms the lines")
 		}
-		in.table = fixedTable(lines, columns)
 	default:
-		header := bestHeader(in.text, in.ended || in.idle, in.Format, wanted)
-		in.table, in.Titles = header.table(in.text), header.titles
-		in.text, in.lines = in.text[header.size:], countLines(in.text[:header.size])
+		in.table = in.delimitedTable(wanted)
 	}
 	return in.table, nil
+}
+
+func (in *Input) delimitedTable(wanted []revision.WireField) *textTable {
+	l := findLayout(in.text, in.ended || in.idle, in.Format, wanted, &in.options)
+	first := row{from: l.start, end: l.start}
+	if len(l.rows) > 0 {
+		first = l.rows[l.first]
+	}
+	table := &textTable{scanner: &delimited{separator: l.separator, padded: first.padded}, header: first.cells}
+	if l.headless {
+		table.header, first.end, first.cells = nil, first.from, make([]string, len(first.cells))
+		// A graph names the columns by their order, but never by a guess.
+		for i := range min(len(wanted), len(first.cells)) {
+			if in.options.Header != nil {
+				first.cells[i] = wanted[i].Name
+			}
+		}
+	}
+	taken := map[string]bool{"": true}
+	for i, name := range first.cells {
+		if name = string(in.recoded([]byte(name))); taken[name] {
+			name = fmt.Sprintf("%s_%d", strings.TrimPrefix(name+"_column", "_"), i+1)
+		}
+		table.names, taken[name] = append(table.names, name), true
+	}
+	for _, doubt := range l.doubts {
+		in.notice("%s", doubt)
+	}
+	table.commas = l.separator == ';' && commaNumber.Match(in.text)
+	table.sure = table.commas && decimalComma.Match(in.text)
+	in.text, in.lines = in.text[first.end:], in.lines+countLines(in.text[:first.end])
+	return table
 }
 
 func fixedTable(rows scanner, columns []Column) *textTable {
@@ -72,14 +105,6 @@ func fixedTable(rows scanner, columns []Column) *textTable {
 		table.names = append(table.names, column.Name)
 	}
 	return table
-}
-
-// countLines counts line ends of any system.
-func countLines(text []byte) int {
-	if lines := bytes.Count(text, newline); lines > 0 {
-		return lines
-	}
-	return bytes.Count(text, []byte("\r"))
 }
 
 // row scans one row and checks its width.
@@ -92,9 +117,26 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 		return cells[:0], size, err
 	}
 	if err == nil && len(cells) > 0 && len(cells) != len(t.names) {
-		err = &failure.MalformedPayload{Format: "CSV", Reason: fmt.Sprintf("the row has %d cells and the header %d", len(cells), len(t.names))}
+		model := "the header"
+		if t.header == nil {
+			model = "the first one"
+		}
+		err = &failure.MalformedPayload{Format: "CSV", Reason: fmt.Sprintf("the row has %d cells and %s %d", len(cells), model, len(t.names))}
 	}
 	return cells, size, err
+}
+
+// mark returns the decimal mark of a column, and whether it is a guess. 0 is a point without marks between thousands.
+func (in *Input) mark(column int) (mark byte, guessed bool) {
+	for name, mark := range in.options.Decimals {
+		if name != "" && Find(in.table.names, name) == column {
+			return mark, false
+		}
+	}
+	if mark, given := in.options.Decimals[""]; given || !in.table.commas {
+		return mark, false
+	}
+	return ',', true
 }
 
 // textObjects turns the rows into JSON objects.
@@ -110,6 +152,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 	if err != nil {
 		return nil, err
 	}
+	unread := in.prepare(members)
 	var group records
 	var cells []cell
 	return func() (Piece, error) {
@@ -122,6 +165,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			}
 			switch {
 			case size == 0 && len(group.list)+len(group.refused) > 0:
+				in.recode(&group)
 				return group.piece(!full && in.idle), nil
 			case size == 0 && in.ended:
 				return Piece{}, io.EOF
@@ -134,36 +178,127 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 				full = group.refuse(in.lines, err)
 			case len(cells) > 0:
 				from := len(group.made)
-				group.made = table.appendObject(group.made, members, cells)
+				group.made = in.appendObject(group.made, members, cells)
 				full = group.add(group.made[from:], connector.Start{Lines: in.lines})
+				for i, column := range unread {
+					if len(cells[column].text) > 0 {
+						in.notice("line %d is the first with a '%[2]s', which is left out; a flag that names '%[2]s' keeps it", in.lines+1, table.names[column])
+						unread = slices.Delete(unread, i, i+1)
+						break
+					}
+				}
 			}
 			in.text, in.lines = in.text[size:], in.lines+countLines(in.text[:size])
 		}
 	}, nil
 }
 
-func (t *textTable) appendObject(to []byte, members []member, cells []cell) []byte {
-	from := len(to)
+// prepare tells the members how their cells are read. It returns the rare columns that an inference has left out.
+func (in *Input) prepare(members []member) (unread []int) {
+	table := in.table
+	for i := range members {
+		m := &members[i]
+		m.mark, m.guessed = in.mark(m.column)
+		if table.inference == nil || table.known != nil {
+			continue
+		}
+		m.inferred = table.inference.column(table.names[m.column])
+		m.usual = m.inferred.Usual().Type.Kind
+		if m.inferred.points && m.guessed {
+			m.mark = 0
+		}
+		// A flag that asks for a number of a column that has codes gets their values.
+		m.refusesCodes = m.inferred.Type.Kind <= datatype.KindF64 && !m.inferred.Converted
+	}
+	if lines, is := table.scanner.(*plainLines); is {
+		lines.unread = !slices.ContainsFunc(members, func(m member) bool { return m.column > 0 })
+	}
+	for column, name := range table.names {
+		if table.inference != nil && len(members) >= usualColumns && table.rare[name] && table.inference.column(name) == nil {
+			unread = append(unread, column)
+		}
+	}
+	return unread
+}
+
+// recode converts the records of a piece that are not UTF-8. Their keys are UTF-8 already.
+func (in *Input) recode(group *records) {
+	if in.unicode || utf8.Valid(group.made) {
+		return
+	}
+	for i, record := range group.list {
+		var made []byte
+		for part := range bytes.SplitAfterSeq(record, []byte(`"`)) {
+			made = append(made, in.recoded(part)...)
+		}
+		group.list[i] = made
+	}
+}
+
+func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte {
+	from, options := len(to), &in.options
 	for i := range members {
 		m := &members[i]
 		c := cells[m.column]
-		if isText := m.field.Type == revision.WireTypeString && !m.field.RFC3339; !isText {
-			if c.text = bytes.TrimSpace(c.text); len(c.text) == 0 {
+		if isText(m.field) {
+			if len(c.text) == 0 && !c.quoted && m.field.Optional || options.Nulls != nil && options.namesNull(bytes.TrimSpace(c.text)) {
 				continue
 			}
-			switch {
-			case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
-			case t.inferred && isCode(c.text):
-				c.text = noNumber
-			case t.decimalComma:
-				c.text = withDecimalPoint(c.text)
-			}
-		} else if len(c.text) == 0 && !c.quoted && m.field.Optional {
+			to = appendText(append(to, m.key...), c.text)
 			continue
 		}
-		to = AppendCell(append(to, m.key...), m.field, c.text)
+		value := bytes.TrimSpace(c.text)
+		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value) {
+			continue
+		}
+		switch to = append(to, m.key...); {
+		case m.field.Type == revision.WireTypeObject && m.inferred != nil:
+			to = in.appendAny(to, m, c.text)
+			continue
+		case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
+		case m.refusesCodes && isCode(value):
+			value = noNumber
+		case m.mark != 0:
+			value = in.plain(m, value)
+		}
+		to = options.Times.appendCell(to, m.field, value)
 	}
 	return closeObject(to, from)
+}
+
+// plain returns a number without the marks of its country, and tells where those could mean something else.
+func (in *Input) plain(m *member, value []byte) []byte {
+	plain := plainNumber(value, m.mark)
+	if comma := bytes.IndexByte(value, ',') >= 0; m.guessed && !bytes.Equal(plain, noNumber) && (comma && !in.table.sure || !comma && len(plain) < len(value)) {
+		name, example := in.table.names[m.column], ""
+		if m.inferred != nil { // a graph may declare the field sensitive
+			example = fmt.Sprintf(", so %s is %s", value, plain)
+		}
+		in.notice("'%s' is read with decimal commas and points between thousands%s; --decimal '%[1]s=.' reads decimal points, and --decimal , confirms it", name, example)
+		m.guessed = false
+	}
+	return plain
+}
+
+// appendAny appends a cell of a column that has odd values: as the others would be without them, or else as text.
+func (in *Input) appendAny(to []byte, m *member, text []byte) []byte {
+	value, usual := bytes.TrimSpace(text), m.usual
+	if truth, is := parseTruth(value); is && usual == datatype.KindBool {
+		return append(to, truth...)
+	}
+	if usual > datatype.KindF64 || isCode(value) {
+		return appendText(to, text)
+	}
+	number, is := appendNumber(to, in.plain(m, value))
+	switch {
+	case !is:
+		return appendText(to, text)
+	case usual == datatype.KindF64 && significant(number[len(to):]) <= decimalDigits:
+		if float, err := strconv.ParseFloat(string(number[len(to):]), 64); err == nil {
+			return columnar.AppendFloat(to, float, 64)
+		}
+	}
+	return number
 }
 
 // closeObject ends the object at an index, whose members each begin with a comma.
@@ -181,83 +316,35 @@ type member struct {
 	column int
 	// key stands before the value: a comma, the quoted name and a colon.
 	key []byte
+
+	// inferred is nil where the type is declared.
+	inferred     *Column
+	usual        datatype.Kind
+	refusesCodes bool
+	// mark is the decimal mark, and guessed tells that no notice has named it yet.
+	mark    byte
+	guessed bool
 }
 
-// match finds the column of each field. Capitals and punctuation do not matter, unless they tell two columns apart.
+// match finds the column of each field.
 func (in *Input) match(names []string, fields []revision.WireField) ([]member, error) {
 	var members []member
 	for i := range fields {
 		field := &fields[i]
-		switch column := find(names, field.Name); {
+		switch column := Find(names, strings.TrimPrefix(field.Name, Original)); {
+		case in.inFolder(field.Name):
 		case column >= 0:
-			members = append(members, member{field, column, append(appendText([]byte{','}, []byte(field.Name)), ':')})
+			members = append(members, member{field: field, column: column, key: append(appendText([]byte{','}, []byte(field.Name)), ':')})
+		case !field.Optional && in.table != nil && in.table.header == nil && in.table.known == nil && in.options.Header == nil:
+			return nil, unusable(in.Name, fmt.Sprintf("it has no header that names '%s'; --no-header takes its columns in the order of the fields", field.Name))
 		case !field.Optional:
 			return nil, unusable(in.Name, fmt.Sprintf("it has no column '%s' among its %d; it was read as %s", field.Name, len(names), in.Format))
+		case slices.ContainsFunc(foldersOf(in.Name, func(string) bool { return false }), func(f folder) bool { return strings.EqualFold(f.name, field.Name) }):
+			in.notice("only its folder has '%s', which a graph does not read; a run without a graph adds the column", field.Name)
 		}
 	}
-	if len(members) == 0 {
+	if len(members) == 0 && len(in.folders) == 0 {
 		return nil, unusable(in.Name, fmt.Sprintf("none of its columns is a field of the schema; it was read as %s", in.Format))
 	}
 	return members, nil
-}
-
-func find(names []string, name string) int {
-	if column := slices.Index(names, name); column >= 0 {
-		return column
-	}
-	plain := Identifier(name)
-	return slices.IndexFunc(names, func(other string) bool { return plain != "" && Identifier(other) == plain })
-}
-
-// Identifier returns a name in lower case, with one underscore for each run of characters that NSPL has not in names.
-func Identifier(name string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !inIdentifier(r) }), "_")
-}
-
-func inIdentifier(r rune) bool { return r == '_' || r >= 'a' && r <= 'z' || r >= '0' && r <= '9' }
-
-const lineColumn = "line"
-
-// TakesLines reports whether fields have one for the only column of the format Text.
-func TakesLines(fields []revision.WireField) bool {
-	return slices.ContainsFunc(fields, func(field revision.WireField) bool { return field.Name == lineColumn })
-}
-
-// plainLines is the table whose rows are the lines of a text. If the text begins with an instant, each line also has
-// a time: its own, or that of the line before, as those of a stack trace do.
-type plainLines struct {
-	dated bool
-	time  []byte
-}
-
-func (p *plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
-	line, size := firstLine(text, ended)
-	if len(bytes.TrimSpace(line)) == 0 {
-		return to, size, nil
-	}
-	if to = append(to, cell{text: line}); !p.dated {
-		return to, size, nil
-	}
-	if own := leadingInstant(line); own != nil {
-		p.time = append(p.time[:0], own...)
-	}
-	return append(to, cell{text: p.time}), size, nil
-}
-
-var datedLine = regexp.MustCompile(`^\[?(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[-+]\d\d:?\d\d\b)?)`)
-
-// leadingInstant returns the instant that a line begins with; nil without one.
-func leadingInstant(line []byte) []byte {
-	if parts := datedLine.FindSubmatch(line[:min(len(line), longestInstant)]); parts != nil {
-		return parts[1]
-	}
-	return nil
-}
-
-// firstLine returns the first line without its end, and its size with it; 0 when it may go on.
-func firstLine(text []byte, ended bool) (line []byte, size int) {
-	if size = bytes.IndexByte(text, '\n') + 1; size == 0 && ended {
-		size = len(text)
-	}
-	return bytes.TrimRight(text[:size], "\r\n"), size
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"nervix/cmd/nervix-cli/datafile"
+	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
@@ -55,12 +56,13 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if in.Format == datafile.Text && !in.Declared && p.graph.amend == nil && !datafile.TakesLines(fields) {
 			return in.Values(true), false, nil // the decoder says what is wrong with each line
 		}
-		reshaping := &p.graph.reshaping
-		lifted := func(f revision.WireField) bool { return slices.Contains(reshaping.Lifted, f.Name) }
-		cut, err := in.Objects(slices.DeleteFunc(slices.Clone(fields), lifted))
-		if reshaping.Needed() {
-			cut = reshaping.Apply(cut)
+		fields = slices.Clone(fields)
+		for i := range fields { // a float that may be infinite is a string only to the decoder
+			if kind := e.Schema.Fields[i].Type.Kind; kind == datatype.KindF32 || kind == datatype.KindF64 {
+				fields[i].Type = revision.WireTypeNumber
+			}
 		}
+		cut, err := p.graph.reshaping.Objects(in, fields)
 		return cut, in.Format != datafile.JSON, err
 	}
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)
@@ -86,7 +88,7 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 
 // allColumns turns the rows of a table into objects with all of its columns, for a program that reads documents.
 func allColumns(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
-	var inference datafile.Inference
+	inference := datafile.Inference{Spelled: true}
 	if err := inference.Sample(in, sample); err != nil {
 		return nil, false, err
 	}

@@ -21,6 +21,10 @@ type intake struct {
 	strict bool
 	// time is the field of TIMESTAMP AT, or empty. epoch is its encoding if it is a number.
 	time, epoch string
+	// clock is the field whose time of day is added to it, or empty.
+	clock string
+	// former holds fields by other names that flags may use.
+	former map[string]string
 }
 
 func declare(fields []revision.Field) string {

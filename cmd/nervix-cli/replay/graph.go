@@ -32,6 +32,8 @@ type Graph struct {
 	// amend changes a revision in what NSPL cannot say; it may be nil.
 	amend     func(*revision.ExecutionRevision)
 	reshaping datafile.Reshaping
+	// timing makes the time of each record before this graph sees it; it may be nil.
+	timing *timing
 	// names are those under which the fields of relays are written, where they are others.
 	names map[string]revision.WireField
 }

@@ -71,6 +71,8 @@ type running struct {
 	plan    *Plan
 	config  offline.Config
 	outputs []*datafile.Output
+	// ends release what the feeds hold.
+	ends []func()
 	// unwritten counts the rows of the ends that no output names, by their labels.
 	unwritten map[string]*int
 }
@@ -89,15 +91,18 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 		Content: r.plan.Content, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
 	}
-	feeds, err := r.feeds()
-	if err != nil {
-		return err
-	}
 	defer func() {
 		for _, out := range r.outputs {
 			out.Abandon()
 		}
+		for _, end := range r.ends {
+			end()
+		}
 	}()
+	feeds, err := r.feeds(ctx)
+	if err != nil {
+		return err
+	}
 	if err := r.openOutputs(); err != nil {
 		return err
 	}
@@ -136,7 +141,7 @@ func (j *Job) Empty() error {
 	return nil
 }
 
-func (r *running) feeds() (feeds []offline.Feed, err error) {
+func (r *running) feeds(ctx context.Context) (feeds []offline.Feed, err error) {
 	for _, input := range r.Inputs {
 		for i, entry := range r.plan.Entries(input.Name) {
 			in := input.Input
@@ -149,8 +154,12 @@ func (r *running) feeds() (feeds []offline.Feed, err error) {
 			if err != nil {
 				return nil, err
 			}
-			if in.Titles > 0 {
-				r.Remark(fmt.Sprintf("%s: %d row(s) before the header were taken for a title", in.Name, in.Titles))
+			if timing := r.plan.graph.timing; timing != nil {
+				var end func()
+				if cut, end, err = timing.apply(ctx, cut, r.Start); err != nil {
+					return nil, err
+				}
+				r.ends = append(r.ends, end)
 			}
 			feeds = append(feeds, entry.Feed(r.flushing(cut), func(err error) {
 				if converted {

@@ -28,9 +28,12 @@ type scope struct {
 	assigned, assignments []string
 	// spelled are the assigned names as they were typed.
 	spelled []string
+	drawn   *Drawn
 }
 
-func newScope(input, key []revision.Field) *scope { return &scope{input: input, key: key} }
+func newScope(d *Drawn, key []revision.Field) *scope {
+	return &scope{input: d.input.schema, key: key, drawn: d}
+}
 
 func view(name string, fields []revision.Field, source revision.ColumnSource, prefix string) typing.View {
 	typed := make([]typing.Field, len(fields))
@@ -92,6 +95,11 @@ func (s *scope) check(flag, text string, clause *clauses.Clause, check checker) 
 		return "", typing.Facts{}, &Mistake{flag, text, err}
 	}
 	s.qualify(expression, false)
+	if err := s.judgeQuotes(flag, text, expression); err != nil {
+		return "", typing.Facts{}, err
+	}
+	s.noteReads(expression)
+	widen(expression, func(report *violation.Report) { check(report, s.environment(clause), "", expression) })
 	var report violation.Report
 	typed := check(&report, s.environment(clause), "", expression)
 	if found := report.Violations(); len(found) > 0 {

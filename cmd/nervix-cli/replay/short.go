@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/check"
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 )
 
@@ -23,20 +25,31 @@ type Short struct {
 	// Window is the width of aligned windows, or 0. Step is the same unless it is set.
 	Window, Step, Lateness time.Duration
 	By                     []string
-	// Time names the field of the event time. Windows take the first one with instants without it.
+	// Time names the field of the event time, or a date and a time of day with a comma between them. Windows take the
+	// first field with instants without it.
 	Time string
+	// Formatted tells that a flag says how times are spelled.
+	Formatted bool
 	// Passing is JSON or CSV if all inputs and outputs are, so that fields can pass without a type.
 	Passing datafile.Format
+	// Stored tells that an output gives each column one type.
+	Stored bool
 
 	columns []inferred
 	// loose skips the members that no column names.
 	loose bool
+	// timing is the expression of Set that makes the field Time; empty if the input has it.
+	timing string
 }
 
-// inferred is a column with the name of its field.
+// inferred is a column as the graph reads it, with the name of its field.
 type inferred struct {
 	datafile.Column
 	field string
+	// former is another name under which flags find it.
+	former string
+	// original names the field that is written in its place, if any.
+	original string
 }
 
 // Drawn is the script that a short form stands for.
@@ -45,10 +58,19 @@ type Drawn struct {
 	Schema, Script string
 	// Remarks tell of guesses that people should know.
 	Remarks   []string
+	short     Short
 	input     intake
 	reshaping datafile.Reshaping
 	// names holds the external side of the fields that are written as they were read.
 	names map[string]revision.WireField
+	// used are the fields of the input that expressions read.
+	used map[string]bool
+}
+
+func (d *Drawn) remark(format string, arguments ...any) {
+	if line := fmt.Sprintf(format, arguments...); line != "" && !slices.Contains(d.Remarks, line) {
+		d.Remarks = append(d.Remarks, line)
+	}
 }
 
 // Mistake is a failure in the text of a flag.
@@ -62,25 +84,45 @@ func (m *Mistake) Error() string { return m.Err.Error() }
 // Unwrap returns the failure, whose places lead into Text.
 func (m *Mistake) Unwrap() error { return m.Err }
 
-// Draw writes the script for records with some columns.
-func (s Short) Draw(columns []datafile.Column) (*Drawn, error) {
-	for i, name := range fieldNames(columns) {
-		s.columns = append(s.columns, inferred{columns[i], name})
+// names reports whether the faulty part of the text names a field.
+func (m *Mistake) names(field string) bool {
+	text := m.Text
+	if place := failure.Project(m.Err)[0].Place; place.Start >= 0 && place.Start < place.End && place.End <= len(text) {
+		text = text[place.Start:place.End]
 	}
-	return s.draw()
+	return slices.ContainsFunc(textOrPath.FindAllString(strings.ToLower(text), -1), func(found string) bool {
+		return strings.TrimPrefix(found, "input.") == field
+	})
+}
+
+// Draw writes the script for records with some columns. Where the values of a column leave its type open, the
+// expressions decide: it gets the next of its readings as long as they are refused.
+func (s Short) Draw(columns []datafile.Column) (*Drawn, error) {
+	s.columns = named(columns)
+	s.takeTiming()
+	search := readings{short: s, columns: columns, seen: map[string]bool{}}
+	drawn, err := search.from(make([]byte, len(columns)))
+	if mistake, is := errors.AsType[*Mistake](err); is && !errors.Is(err, failure.CodeUnknownFunction) && !errors.Is(err, failure.CodeSyntax) {
+		for _, column := range drawn.short.columns {
+			if mistake.names(column.field) {
+				drawn.remark("%s", column.Reason())
+			}
+		}
+	}
+	return drawn, err
 }
 
 func (s Short) draw() (*Drawn, error) {
-	d := &Drawn{input: intake{name: "records", strict: !s.loose}, names: map[string]revision.WireField{}}
+	d := &Drawn{short: s, input: s.intake(), names: map[string]revision.WireField{}, used: map[string]bool{}}
 	for _, column := range s.columns {
-		wire := column.Wire()
-		if column.field == others {
-			wire.Type = revision.WireTypeNull
+		switch {
+		case column.Lifted && s.timing != "" && column.field == s.Time:
+			d.Schema += fmt.Sprintf("// %s is made by --set before the graph. A graph needs it in its input.\n", column.field)
+		case column.Lifted:
+			d.Schema += fmt.Sprintf("// %s lies in a nested object. A graph needs a jaq codec for it.\n", column.field)
 		}
-		d.input.schema, d.input.wire = append(d.input.schema, revision.Field{Name: column.field, Type: column.Type, Nullable: true}), append(d.input.wire, wire)
 		if column.Lifted {
 			d.reshaping.Lifted = append(d.reshaping.Lifted, column.Name)
-			d.Schema += fmt.Sprintf("// %s lies in a nested object. A graph needs a jaq codec for it.\n", column.field)
 		}
 	}
 	s.Where, s.Set = d.input.flatten(s.Where), slices.Clone(s.Set)
@@ -88,13 +130,18 @@ func (s Short) draw() (*Drawn, error) {
 		s.Set[i] = d.input.flatten(s.Set[i])
 	}
 	if err := s.date(d); err != nil {
-		return nil, err
+		return d, err
 	}
 	for i, field := range d.input.schema {
 		if d.input.wire[i].Type == revision.WireTypeObject {
 			d.Schema += fmt.Sprintf("// %s has no type of NSPL. Only the short form reads it, as JSON text.\n", field.Name)
 		}
-		d.names[field.Name] = d.input.wire[i]
+		if s.columns[i].Converted && field.Name != d.input.time {
+			d.reshaping.Converted = append(d.reshaping.Converted, d.input.wire[i])
+		}
+		written := withInfinity(d.input.wire[i], &field.Type)
+		written.Name = strings.TrimPrefix(written.Name, datafile.Original)
+		d.names[field.Name] = written
 	}
 	d.Schema += d.input.codec()
 	draw := s.junction
@@ -106,33 +153,105 @@ func (s Short) draw() (*Drawn, error) {
 	return d, err
 }
 
+// intake returns the models by which the columns come in.
+func (s *Short) intake() intake {
+	in := intake{name: "records", strict: !s.loose, former: map[string]string{}}
+	for _, column := range s.columns {
+		wire := column.Wire()
+		if column.field == others {
+			wire.Type = revision.WireTypeNull
+		}
+		if column.former != "" {
+			in.former[column.former] = column.field
+		}
+		in.schema, in.wire = append(in.schema, revision.Field{Name: column.field, Type: column.Type, Nullable: true}), append(in.wire, wire)
+	}
+	return in
+}
+
+// withInfinity lets the external side of a float have the infinities that files hold.
+func withInfinity(wire revision.WireField, t *datatype.Type) revision.WireField {
+	if t.Kind == datatype.KindF32 || t.Kind == datatype.KindF64 {
+		wire.Type = revision.WireTypeString
+	}
+	return wire
+}
+
 var word = regexp.MustCompile(`[a-z_][a-z0-9_]*`)
 
 // Lean draws the script again, for running. Fields that no flag names get no type, so that no later record can fail by
 // them: windows leave them out, and junctions pass them on as they are, together with those that the sample did not have.
-func (s Short) Lean(columns []datafile.Column, typed *Drawn) (*Drawn, error) {
-	text := typed.input.flatten(strings.Join(slices.Concat(s.Set, s.By, s.Fields, []string{s.Where}), " "))
-	words := append(word.FindAllString(strings.ToLower(text), -1), typed.input.time)
+// A field that is converted for an expression is still written as it was.
+func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
+	s := d.short
+	words := word.FindAllString(strings.ToLower(d.input.flatten(strings.Join(slices.Concat(s.Set, s.By, s.Fields, []string{s.Where}), " "))), -1)
 	selects := s.Window > 0 || len(s.Fields) > 0
+	var originals []inferred
 	s.columns, s.loose = nil, selects
-	for i, field := range typed.input.schema {
-		column := columns[i]
-		named := slices.Contains(words, field.Name) || slices.Contains(s.By, column.Name) || slices.Contains(s.Fields, column.Name)
-		switch {
-		case named && column.Verbatim && field.Name != typed.input.time && !slices.ContainsFunc(columns, liftedFrom(field.Name)):
-			typed.Remarks = append(typed.Remarks, fmt.Sprintf("the values of '%s' have no single type, so expressions see their JSON text, with quotes", field.Name))
-		case named:
-		case selects && !slices.ContainsFunc(columns, liftedFrom(field.Name)):
+	for i, column := range d.short.columns {
+		if i == len(columns) || column.field == d.input.time || column.Name == d.reshaping.Clock && d.reshaping.Clock != "" {
+			s.columns = append(s.columns, column)
 			continue
-		case s.Passing != "":
-			column.Type, column.Verbatim = datatype.Type{Kind: datatype.KindString}, s.Passing == datafile.JSON
 		}
-		s.columns = append(s.columns, inferred{column, field.Name})
+		nests := slices.ContainsFunc(columns, liftedFrom(column.field))
+		switch used := d.used[column.field]; {
+		case used && column.Verbatim && !nests:
+			d.remark("the values of '%s' have no type of NSPL, so expressions see their JSON text", column.field)
+		case used:
+			d.remark("%s", column.Doubt(true, s.Stored))
+			if original := s.passed(columns[i]); s.Window == 0 && s.keepsOriginal(&column.Column, &original) {
+				original.Name, column.original = datafile.Original+original.Name, fmt.Sprintf("__0_%d", i)
+				originals = append(originals, inferred{Column: original, field: column.original})
+			}
+		case slices.Contains(words, column.field) || slices.Contains(s.By, column.Name) || slices.Contains(s.Fields, column.Name):
+			if column.Column = columns[i].Passed(s.Stored); len(column.Readings) > 1 && !column.Lifted && (column.Verbatim || !column.Instants) {
+				column.Column = s.passed(columns[i])
+			}
+			d.remark("%s", s.doubt(&column.Column))
+		case selects && !nests:
+			continue
+		default:
+			column.Column = s.passed(columns[i])
+			d.remark("%s", s.doubt(&column.Column))
+		}
+		s.columns = append(s.columns, column)
 	}
-	if s.Time = typed.input.time; s.Passing == datafile.JSON && !selects {
-		s.columns = append(s.columns, inferred{datafile.Column{Name: others, Type: datatype.Type{Kind: datatype.KindString}}, others})
+	if len(s.columns) == 0 { // a schema needs a field
+		first := datafile.Column{Name: columns[0].Name, Type: datatype.Type{Kind: datatype.KindString}, Verbatim: true}
+		s.columns = []inferred{{Column: first, field: d.short.columns[0].field}}
+	}
+	if s.columns = append(s.columns, originals...); s.timing == "" {
+		s.Time = strings.TrimSuffix(d.input.time+","+d.input.clock, ",")
+	}
+	if s.Passing == datafile.JSON && !selects {
+		s.columns = append(s.columns, inferred{Column: datafile.Column{Name: others, Type: datatype.Type{Kind: datatype.KindString}}, field: others})
 	}
 	return s.draw()
+}
+
+// passed returns a column as it goes from the inputs to the outputs.
+func (s *Short) passed(column datafile.Column) datafile.Column {
+	if declared := column.Converted && column.Readings == nil; s.Passing == "" || declared {
+		return column.Loose(s.Stored)
+	}
+	column.Type, column.Verbatim, column.Converted = datatype.Type{Kind: datatype.KindString}, s.Passing == datafile.JSON, false
+	return column
+}
+
+// doubt tells of a column that is only written.
+func (s *Short) doubt(column *datafile.Column) string {
+	if s.Passing != "" {
+		return ""
+	}
+	return column.Doubt(false, s.Stored)
+}
+
+// keepsOriginal reports whether a column that expressions read would be written in another way than it came.
+func (s *Short) keepsOriginal(read, original *datafile.Column) bool {
+	// A cell has no type of its own, so that of the expression is as good as any, unless it spells the value anew.
+	cell := !original.Verbatim && s.Passing == "" && original.Type.Kind == datatype.KindString
+	typedByFlag := read.Undecided() && (s.Stored || cell) || cell && !read.Codes && read.Type.Kind != datatype.KindDatetime
+	return read.Converted && !read.Lifted && !typedByFlag && (original.Verbatim || !original.Type.Equal(&read.Type))
 }
 
 // others names the field of the members that the sample did not have.
@@ -149,12 +268,18 @@ func (d *Drawn) Graph() (*Graph, []check.Finding) {
 		return nil, findings
 	}
 	graph.names, graph.reshaping = d.names, d.reshaping
+	if d.short.timing != "" {
+		if graph.timing, findings = d.timingGraph(); graph.timing == nil {
+			return nil, findings
+		}
+	}
 	graph.amend = func(planned *revision.ExecutionRevision) {
 		fields := planned.Codecs[0].Wire.(*revision.FieldWire).Fields
 		for i, wire := range d.input.wire {
 			if fields[i].Name = wire.Name; wire.Type == revision.WireTypeObject || wire.Type == revision.WireTypeNull {
 				fields[i].Type = wire.Type
 			}
+			fields[i] = withInfinity(fields[i], &d.input.schema[i].Type)
 		}
 	}
 	return graph, nil

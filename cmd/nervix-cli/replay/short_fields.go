@@ -6,10 +6,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/registry/typing"
-	"nervix/generated/datatype"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/grammar"
@@ -18,18 +20,18 @@ import (
 // longestName is that of a field of NSPL, with room for a number behind it.
 const longestName = 120
 
-var (
-	// textOrPath finds strings of NSPL, and names outside of them.
-	textOrPath = regexp.MustCompile(`'[^']*'|"[^"]*"|(?s:\$\w*\$.*?\$\w*\$)|\b[A-Za-z_]\w*(?:\.[A-Za-z_]\w*)*`)
-	// timeNames are those under which loggers write a number as the time.
-	timeNames = []string{"time", "ts", "timestamp", "t", "epoch", "__realtime_timestamp"}
-)
+// textOrPath finds strings of NSPL, and numbers and names outside of them. A name may stand in backticks.
+var textOrPath = regexp.MustCompile(`'[^']*'|"[^"]*"|(?s:\$\w*\$.*?\$\w*\$)|\d\w*|[\pL_][\pL\pN\pM_]*(?:\.[\pL_][\pL\pN\pM_]*)*|` + "`[^`]+`")
+
+func (s *Short) texts() []string {
+	return slices.Concat(s.Set, s.By, s.Fields, []string{s.Where, s.Time})
+}
 
 // Paths lists the dotted names of the flags, which may lead into nested objects.
 func (s *Short) Paths() (paths []string) {
-	for _, text := range slices.Concat(s.Set, s.By, s.Fields, []string{s.Where, s.Time}) {
+	for _, text := range s.texts() {
 		for _, found := range textOrPath.FindAllString(strings.ToLower(text), -1) {
-			if !strings.ContainsAny(found[:1], `'"$`) && strings.Contains(found, ".") && !slices.Contains(paths, found) {
+			if !strings.ContainsAny(found[:1], "'\"$`") && strings.Contains(found, ".") && !slices.Contains(paths, found) {
 				paths = append(paths, found)
 			}
 		}
@@ -37,7 +39,16 @@ func (s *Short) Paths() (paths []string) {
 	return paths
 }
 
-// flatten writes the fields of dotted keys and paths by their names, and those of keys that only capitals tell apart.
+// Names reports whether a flag may name a column.
+func (s *Short) Names(column string) bool {
+	words := slices.DeleteFunc(textOrPath.FindAllString(strings.Join(s.texts(), " "), -1), func(found string) bool { return found[0] == '\'' })
+	text := "_" + datafile.Identifier(strings.Join(words, " ")) + "_"
+	return strings.Contains(text, "_"+datafile.Identifier(column)+"_") || strings.Contains(text, "_"+datafile.Latin(column)+"_") ||
+		datafile.Latin(column) == "" && len(words) > 0
+}
+
+// flatten writes fields by their names in NSPL where a flag has others: dotted keys and paths, keys that only capitals
+// tell apart, headers in backticks or with other letters than ASCII, and former names.
 func (in *intake) flatten(text string) string {
 	return textOrPath.ReplaceAllStringFunc(text, func(found string) string {
 		for i, wire := range in.wire {
@@ -48,8 +59,50 @@ func (in *intake) flatten(text string) string {
 				return in.schema[i].Name
 			}
 		}
-		return found
+		name := strings.TrimPrefix(found, "input.")
+		field := in.former[strings.ToLower(name)]
+		if foreign := strings.ContainsFunc(name, func(r rune) bool { return r > unicode.MaxASCII }); name[0] == '`' || foreign && !strings.ContainsAny(name[:1], `'"$`) {
+			field = in.headed(strings.Trim(name, "`"))
+		}
+		if field == "" {
+			return found
+		}
+		return found[:len(found)-len(name)] + field
 	})
+}
+
+// headed returns the field that the file has under a name, in any capitals; empty without one.
+func (in *intake) headed(name string) string {
+	for _, same := range []func(a, b string) bool{func(a, b string) bool { return a == b }, strings.EqualFold} {
+		if at := slices.IndexFunc(in.wire, func(wire revision.WireField) bool { return same(norm.NFC.String(wire.Name), norm.NFC.String(name)) }); at >= 0 {
+			return in.schema[at].Name
+		}
+	}
+	return ""
+}
+
+// named gives the columns their usual readings and their fields. A name with other letters than ASCII is spelled in
+// Latin ones, or by its number. Flags still find it under the name of fieldNames, which no other field takes.
+func named(columns []datafile.Column) []inferred {
+	names := fieldNames(columns)
+	list := make([]inferred, len(columns))
+	for i, column := range columns {
+		list[i] = inferred{Column: column.Usual(), field: names[i]}
+		better := datafile.Latin(column.Name)
+		if better == "" && strings.ContainsFunc(column.Name, unicode.IsLetter) {
+			better = fmt.Sprintf("column_%d", i+1)
+		}
+		if better != datafile.Identifier(column.Name) && len(better) <= longestName && !slices.Contains(names, better) && isField(better) {
+			list[i].field, list[i].former, names = better, names[i], append(names, better)
+		}
+	}
+	return list
+}
+
+// Column returns the index of the column that a flag names.
+func Column(columns []datafile.Column, flag, name string) (int, error) {
+	in := (&Short{columns: named(columns)}).intake()
+	return in.field(flag, name)
 }
 
 // fieldNames returns a distinct name of NSPL for each column. Those that have one already keep it.
@@ -104,50 +157,4 @@ func (in *intake) field(flag, name string) (int, error) {
 		return 0, usage("%s names no field '%s'; did you mean '%s'?", flag, name, near)
 	}
 	return 0, usage("%s names no field '%s'; the input has %s", flag, name, list(names[:min(len(names), 30)]))
-}
-
-// timeColumn returns the column of the event time; -1 where none is needed.
-func (s *Short) timeColumn(d *Drawn) (int, error) {
-	switch {
-	case s.Time != "":
-		return d.input.field("--time", s.Time)
-	case s.Window == 0:
-		return -1, nil
-	}
-	var found []int
-	for i, column := range s.columns {
-		if named := slices.Contains(timeNames, d.input.schema[i].Name); named && (column.Instants || column.Largest >= 1e9) {
-			found = slices.Insert(found, 0, i)
-		} else if column.Instants {
-			found = append(found, i)
-		}
-	}
-	if len(found) == 0 {
-		return 0, usage("windows need the time of each record, and no field looks like one; --time FIELD names it, or a run before this one makes it with parse_time")
-	}
-	if len(found) > 1 {
-		d.Remarks = append(d.Remarks, fmt.Sprintf("the windows go by '%s'; --time names another field", d.input.schema[found[0]].Name))
-	}
-	return found[0], nil
-}
-
-// date makes the field of the event time a DATETIME.
-func (s *Short) date(d *Drawn) error {
-	at, err := s.timeColumn(d)
-	if err != nil || at < 0 {
-		return err
-	}
-	field, column := &d.input.schema[at], &s.columns[at]
-	switch unit, isNumber := datafile.UnitOf(column.Largest), column.Type.Kind <= datatype.KindF64; {
-	case isNumber && unit == datafile.Seconds:
-		d.input.epoch = "EPOCH"
-	case isNumber && unit == datafile.Milliseconds:
-		d.input.epoch = "EPOCH_MS"
-	case isNumber || column.Respelled || column.Verbatim:
-		d.reshaping.Time = column.Name
-		d.Schema += fmt.Sprintf("// %s is not RFC 3339. In JSON, a graph needs a jaq codec for it.\n", field.Name)
-	}
-	d.input.time, field.Type, field.Nullable = field.Name, datatype.Type{Kind: datatype.KindDatetime}, false
-	d.input.wire[at] = datafile.WireOf(column.Name, &field.Type)
-	return nil
 }

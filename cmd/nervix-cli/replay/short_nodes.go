@@ -16,7 +16,7 @@ func (s *Short) where(d *Drawn) (string, error) {
 	if strings.TrimSpace(s.Where) == "" {
 		return "", nil
 	}
-	text, err := newScope(d.input.schema, nil).predicate(s.Where)
+	text, err := newScope(d, nil).predicate(s.Where)
 	return " WHERE " + text, err
 }
 
@@ -25,7 +25,7 @@ func (s *Short) junction(d *Drawn) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	scope := newScope(d.input.schema, nil)
+	scope := newScope(d, nil)
 	scope.output = slices.Clone(d.input.schema)
 	if err := scope.assignAll(s.Set); err != nil {
 		return "", err
@@ -42,23 +42,27 @@ func (s *Short) junction(d *Drawn) (string, error) {
 	construction := clause("INHERIT", inherited) + clause("SET", scope.assignments)
 	text := fmt.Sprintf("CREATE RELAY records SCHEMA records UNBRANCHED;\n%s",
 		d.input.ingestor("localhost", "records INHERIT ALL"+where+" UNBRANCHED"))
-	if len(s.Fields) == 0 && len(d.reshaping.Lifted) == 0 {
+	aside := func(c inferred) bool { return c.Lifted || strings.HasPrefix(c.Name, datafile.Original) }
+	if len(s.Fields) == 0 && !slices.ContainsFunc(s.columns, aside) {
 		return text + junction("result", "records", scope.output, construction), nil
 	}
 	if len(s.Fields) == 0 {
 		for i, field := range scope.output {
-			if i >= len(d.input.wire) || !slices.Contains(d.reshaping.Lifted, d.input.wire[i].Name) || slices.Contains(scope.assigned, field.Name) {
+			if i >= len(d.input.wire) || !aside(s.columns[i]) || slices.Contains(scope.assigned, field.Name) {
 				s.Fields = append(s.Fields, field.Name)
 			}
 		}
 	}
-	all := intake{schema: scope.output, wire: d.input.wire}
+	all := intake{schema: scope.output, wire: d.input.wire, former: d.input.former}
 	var kept []revision.Field
 	var names []string
 	for _, name := range s.Fields {
 		at, err := all.field("--fields", name)
 		if err != nil {
 			return "", err
+		}
+		if at < len(s.columns) && s.columns[at].original != "" && !slices.Contains(scope.assigned, s.columns[at].field) {
+			at = slices.IndexFunc(s.columns, func(c inferred) bool { return c.field == s.columns[at].original })
 		}
 		if field := scope.output[at]; !slices.Contains(names, field.Name) {
 			kept, names = append(kept, field), append(names, field.Name)
@@ -96,7 +100,7 @@ func (s *Short) windows(d *Drawn) (string, error) {
 	if sets = append(sets, s.Set...); len(s.Set) == 0 {
 		sets = append(sets, "count = count(*)")
 	}
-	scope := newScope(d.input.schema, key)
+	scope := newScope(d, key)
 	if err := scope.assignAll(sets); err != nil {
 		return "", err
 	}

@@ -1,0 +1,203 @@
+package datafile
+
+import (
+	"fmt"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+)
+
+var (
+	text     = datatype.Type{Kind: datatype.KindString}
+	integer  = datatype.Type{Kind: datatype.KindI64}
+	unsigned = datatype.Type{Kind: datatype.KindU64}
+	float    = datatype.Type{Kind: datatype.KindF64}
+	boolean  = datatype.Type{Kind: datatype.KindBool}
+	datetime = datatype.Type{Kind: datatype.KindDatetime}
+)
+
+// Column is what the first records tell of one key or column. Type and Verbatim carry all of its values unchanged.
+type Column struct {
+	Name string
+	Type datatype.Type
+	// Verbatim tells that the values have no type of NSPL, or several. They are kept in a STRING as JSON text.
+	Verbatim bool
+	// Readings are the types in which expressions may see the values, the likeliest first; none if that is only Type.
+	Readings []datatype.Type
+	// Converted tells that values get Type however they are spelled, and fail where they cannot.
+	Converted bool
+	// Instants tells that most values can be read as a DATETIME, Days that all of those are at midnight, and Dates
+	// that they are written without a time of day.
+	// Respelled tells that a value of JSON is not RFC 3339.
+	Instants, Days, Dates, Respelled bool
+	// Clocks tells that most values are times of day. Ambiguous tells that most are dates such as 03/01/2026.
+	Clocks, Ambiguous bool
+	// Codes tells of numbers that would not come back the same from a type, such as 007.
+	Codes bool
+	// Lifted tells that the name is a path into nested objects.
+	Lifted bool
+	// Largest and Smallest are magnitudes of the numbers that are not 0.
+	Largest, Smallest float64
+
+	// open tells that there was no value yet. With a VEC, no element.
+	open bool
+	// negative and long tell of a number below zero, and of an integer that a float would round.
+	negative, long bool
+	// stray tells that all values but a few have the first of the Readings. wide tells of an instant that DATETIME cannot hold.
+	stray, wide bool
+	// points tells of decimal points in a file that has decimal commas.
+	// marked tells that values are no numbers only because of their commas.
+	points, marked bool
+	// typed tells that no value comes from a table of text, and declared that a file names the type.
+	typed, declared bool
+	// odd is the first value that keeps the column from having one type.
+	// example is the first value that is no number and no truth.
+	odd, example *place
+}
+
+// place is a value, and where it stands.
+type place struct {
+	file  string
+	line  int
+	value string
+}
+
+func (p *place) String() string { return fmt.Sprintf("%s, line %d has %s", p.file, p.line, p.value) }
+
+// Usual returns the column as expressions see it, unless they need another of its Readings.
+func (c Column) Usual() Column {
+	if len(c.Readings) == 0 {
+		return c
+	}
+	return c.As(c.Readings[0])
+}
+
+// As returns the column with its values converted to a type.
+func (c Column) As(t datatype.Type) Column {
+	if c.Verbatim || !c.Type.Equal(&t) {
+		c.Type, c.Verbatim, c.Converted = t, false, true
+	}
+	return c
+}
+
+// Passed returns the column as it is written. stored tells that an output gives each column one type; a few odd values
+// then fail, so that the others keep theirs.
+func (c Column) Passed(stored bool) Column {
+	if stored && c.stray {
+		return c.Usual()
+	}
+	return c
+}
+
+// Loose returns a column that nothing reads, so that no later value fails if the outputs can hold it.
+func (c Column) Loose(stored bool) Column {
+	switch kind := c.Type.Kind; {
+	case !c.typed || c.Converted || c.Lifted:
+	case !stored && kind == datatype.KindDatetime,
+		!c.declared && (kind == datatype.KindString || !stored && (kind <= datatype.KindI64 || kind == datatype.KindBool)):
+		c.Type, c.Verbatim = text, true
+	}
+	return c.Passed(stored)
+}
+
+// Undecided reports whether the sample had no value.
+func (c Column) Undecided() bool { return c.open }
+
+// Doubt tells what a value does to the column as it is read; empty if there is nothing to tell. used tells that
+// an expression reads it, and stored is that of Passed.
+func (c Column) Doubt(used, stored bool) string {
+	if c.odd == nil {
+		return ""
+	}
+	at := c.odd.String()
+	switch {
+	case c.Verbatim && c.typed && !stored:
+		return ""
+	case c.marked:
+		return fmt.Sprintf("not all values of '%s' are read as numbers: %s; --decimal , reads decimal commas, and --decimal . commas between thousands", c.Name, at)
+	case c.wide && c.Verbatim:
+		return fmt.Sprintf("'%s' is written in microseconds, because %s", c.Name, at)
+	case c.wide && c.Type.Kind == datatype.KindDatetime:
+		return fmt.Sprintf("'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s; --type '%[1]s=STRING' compares the texts", c.Name, at)
+	case c.Type.Kind != datatype.KindString:
+		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null, and --type '%[1]s=STRING' reads all as text", c.Name, c.Type.Kind, at)
+	case c.Verbatim && c.stray:
+		return fmt.Sprintf("the values of '%s' have no single type: %s; --null takes such a text for null, and --type '%[1]s=STRING' writes all as text", c.Name, at)
+	case c.Verbatim && len(c.Readings) > 0 && c.Readings[0].Kind == datatype.KindVec:
+		return fmt.Sprintf("the lists of '%s' are written as their JSON text, because %s", c.Name, at)
+	case c.Verbatim || c.typed || used:
+		return fmt.Sprintf("the values of '%s' have no single type, and are read as text: %s; --type '%[1]s=F64' reads numbers", c.Name, at)
+	}
+	return fmt.Sprintf("'%s' is read as text, because %s; --null takes such a text for null, and --type '%[1]s=F64' reads numbers", c.Name, at)
+}
+
+// Reason tells why a column has the type that an expression was refused for; empty if no value does.
+func (c Column) Reason() string {
+	if c.odd == nil && c.example != nil && c.Type.Kind == datatype.KindString {
+		return fmt.Sprintf("'%s' is text: %s", c.Name, c.example)
+	}
+	return c.Doubt(true, false)
+}
+
+// Wire returns the external side of a column. RFC3339 on one that is verbatim stands for instants of any year.
+func (c *Column) Wire() revision.WireField {
+	field := WireOf(c.Name, &c.Type)
+	if c.Verbatim {
+		field.Type, field.RFC3339 = revision.WireTypeObject, c.wide
+	}
+	return field
+}
+
+// WireOf returns the optional JSON field that carries a type.
+func WireOf(name string, t *datatype.Type) revision.WireField {
+	field := revision.WireField{Name: name, Optional: true, RFC3339: t.Kind == datatype.KindDatetime}
+	switch t.Kind {
+	case datatype.KindString, datatype.KindDatetime:
+		field.Type = revision.WireTypeString
+	case datatype.KindF32, datatype.KindF64:
+		field.Type = revision.WireTypeNumber
+	case datatype.KindBool:
+		field.Type = revision.WireTypeBoolean
+	case datatype.KindArray, datatype.KindVec:
+		field.Type = revision.WireTypeArray
+	default:
+		field.Type = revision.WireTypeInteger
+	}
+	return field
+}
+
+// merge widens a column so that it holds a further value. Values of different types become verbatim if they are
+// typed, and text otherwise.
+func (c *Column) merge(seen Column, typed bool) {
+	bothLists := c.Type.Kind == datatype.KindVec && seen.Type.Kind == datatype.KindVec
+	switch {
+	case seen.open && (bothLists || seen.Type.Kind != datatype.KindVec), c.Verbatim:
+		return
+	case c.open && (bothLists || c.Type.Kind != datatype.KindVec):
+		seen.Name = c.Name
+		*c = seen
+		return
+	}
+	c.negative, c.long = c.negative || seen.negative, c.long || seen.long
+	if wider, fits := c.widened(c.Type, seen.Type); fits && !seen.Verbatim {
+		c.Type = wider
+	} else {
+		c.Type, c.Verbatim, c.open = text, typed, false
+	}
+}
+
+func (c *Column) widened(a, b datatype.Type) (datatype.Type, bool) {
+	numeric := a.Kind <= datatype.KindF64 && b.Kind <= datatype.KindF64
+	switch {
+	case a.Equal(&b):
+		return a, true
+	case a.Kind == datatype.KindVec && b.Kind == datatype.KindVec:
+		element, fits := c.widened(*a.Element, *b.Element)
+		return datatype.Type{Kind: datatype.KindVec, Element: &element}, fits
+	case numeric && max(a.Kind, b.Kind) >= datatype.KindF32:
+		return float, !c.long
+	case numeric && a.Kind != datatype.KindU64 && b.Kind != datatype.KindU64:
+		return integer, true
+	}
+	return unsigned, numeric && !c.negative
+}

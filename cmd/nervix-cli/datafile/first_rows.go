@@ -1,0 +1,151 @@
+package datafile
+
+import (
+	"bytes"
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nervix/generated/revision"
+)
+
+// row is one of the first rows of a table.
+type row struct {
+	cells  []string
+	kinds  []cellKind
+	padded bool // every separator has a blank behind it
+	// from and end are its place in the text. parted tells that an empty line stands before it.
+	from, end int
+	parted    bool
+}
+
+// cellKind is what a cell looks like, whatever the conventions of its file.
+type cellKind uint8
+
+const (
+	noKind cellKind = iota
+	textKind
+	numberKind
+	timeKind
+	truthKind
+	mixedKind
+)
+
+var (
+	anyNumber = regexp.MustCompile(`^[-+]?[$€£]?\d[\d.,]* ?[%€]?$`)
+	anyDate   = regexp.MustCompile(`^\d{1,4}[-/.]\d{1,2}[-/.]\d{1,4}(?:$|[ T]\d)|^\d\d?:\d\d`)
+)
+
+func kindOf(cell string) cellKind {
+	_, isInstant := wholeStamp([]byte(cell))
+	switch _, isTruth := parseTruth([]byte(cell)); {
+	case new(Options).isNull([]byte(cell)):
+		return noKind
+	case isInstant || anyDate.MatchString(cell):
+		return timeKind
+	case isNumber(cell) || anyNumber.MatchString(cell) || infinityOf([]byte(cell)) != "":
+		return numberKind
+	case isTruth:
+		return truthKind
+	}
+	return textKind
+}
+
+// commonKind returns the kind of the values of a column.
+func commonKind(rows []row, column int) (common cellKind) {
+	for _, r := range rows {
+		if column >= len(r.cells) {
+			continue
+		}
+		kind := r.kinds[column]
+		if common = cmp.Or(common, kind); kind != noKind && kind != common {
+			return mixedKind
+		}
+	}
+	return common
+}
+
+// mostly reports whether at least half of the values of a column have a kind.
+func mostly(rows []row, column int, kind cellKind) bool {
+	counts := map[bool]int{}
+	for _, r := range rows {
+		if column < len(r.cells) && r.kinds[column] != noKind {
+			counts[r.kinds[column] == kind]++
+		}
+	}
+	return counts[true] > 0 && counts[true] >= counts[false]
+}
+
+// names counts the fields that a row names.
+func (r *row) names(fields []revision.WireField) (count int) {
+	cells := map[string]bool{}
+	for i := 0; i < len(r.cells) && len(fields) > 0; i++ {
+		cells[r.cells[i]], cells[Identifier(r.cells[i])], cells[Latin(r.cells[i])] = true, true, true
+	}
+	delete(cells, "")
+	for _, field := range fields {
+		if cells[field.Name] || cells[Identifier(field.Name)] {
+			count++
+		}
+	}
+	return count
+}
+
+// hasValue reports whether a cell is a number, a time or a truth.
+func (r *row) hasValue() bool {
+	return slices.ContainsFunc(r.kinds, func(kind cellKind) bool { return kind > textKind })
+}
+
+// splits reports whether a cell has another separator.
+func (r *row) splits(separator byte) bool {
+	return slices.ContainsFunc(r.cells, func(cell string) bool { return strings.IndexByte(cell, separator) >= 0 })
+}
+
+// resembles reports whether two rows have the same kinds in the same places.
+func (r *row) resembles(other row) bool {
+	return slices.EqualFunc(r.kinds, other.kinds, func(a, b cellKind) bool { return a == b || a == noKind || b == noKind })
+}
+
+// alike counts the rows of the same width.
+func (r *row) alike(rows []row) (count int) {
+	for _, other := range rows {
+		if width := len(r.cells); len(other.cells) >= width && strings.Join(other.cells[width:], "") == "" {
+			count++
+		}
+	}
+	return count
+}
+
+func (r *row) filled() (count int) {
+	for _, cell := range r.cells {
+		if cell != "" {
+			count++
+		}
+	}
+	return count
+}
+
+// firstRows returns the first rows from an index on, without empty ones.
+func firstRows(text []byte, at int, ended bool, separator byte) []row {
+	var rows []row
+	scanner := &delimited{separator: separator}
+	for parted := false; len(rows) < 3*sniffedLines; {
+		cells, size, err := scanner.scan(text[at:], ended, nil)
+		if at += size; size == 0 {
+			break
+		}
+		if err != nil || len(cells) == 0 {
+			parted = err == nil
+			continue
+		}
+		tight := func(c cell) bool { return c.quoted || !bytes.HasPrefix(c.text, space) }
+		r := row{from: at - size, end: at, parted: parted, padded: len(cells) > 1 && !slices.ContainsFunc(cells[1:], tight)}
+		for _, c := range cells {
+			cell := strings.TrimSpace(string(c.text))
+			r.cells, r.kinds = append(r.cells, cell), append(r.kinds, kindOf(cell))
+		}
+		rows, parted = append(rows, r), false
+	}
+	return rows
+}

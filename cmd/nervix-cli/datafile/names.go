@@ -1,0 +1,41 @@
+package datafile
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+)
+
+// Identifier returns a name in lower case, with one underscore for each run of characters that NSPL has not in names.
+func Identifier(name string) string {
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !inIdentifier(r) }), "_")
+}
+
+func inIdentifier(r rune) bool { return r == '_' || r >= 'a' && r <= 'z' || r >= '0' && r <= '9' }
+
+var respelled = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i")
+
+// Latin returns the Identifier of a name whose letters have lost their accents, such as groesse for Größe.
+func Latin(name string) string {
+	return Identifier(strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Mn, r) {
+			return -1
+		}
+		return r
+	}, norm.NFD.String(respelled.Replace(norm.NFC.String(strings.ToLower(name))))))
+}
+
+// Find returns the index of the column that a name means; -1 without one. Capitals, accents and punctuation do not
+// matter, unless they tell two columns apart.
+func Find(names []string, name string) int {
+	column := slices.Index(names, name)
+	for _, plain := range []func(string) string{strings.ToLower, Identifier, Latin} {
+		if column < 0 && plain(name) != "" {
+			wanted := plain(name)
+			column = slices.IndexFunc(names, func(other string) bool { return plain(other) == wanted })
+		}
+	}
+	return column
+}

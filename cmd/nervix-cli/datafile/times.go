@@ -1,0 +1,149 @@
+package datafile
+
+import (
+	"strconv"
+	"time"
+
+	"nervix/runtime/text/instant"
+)
+
+// Times says how instants are read. The zero value reads the usual spellings, in UTC where they have no offset.
+type Times struct {
+	// Zone is that of the instants without an offset.
+	Zone *instant.Zone
+	// Pattern is the spelling of all instants that are not RFC 3339.
+	Pattern *instant.Pattern
+	// Unit is that of numbers; 0 goes by their size.
+	Unit instant.Unit
+	// Year is that of the first line of a log whose dates have none; 0 takes the latest that is not ahead.
+	Year int
+}
+
+// Units are those of numbers that tell a time, by their names.
+var Units = map[string]instant.Unit{"s": instant.Seconds, "ms": instant.Milliseconds, "us": 1000, "ns": 1}
+
+// ParseInstant reads an instant in one of the usual spellings, as nanoseconds since the Unix epoch.
+func ParseInstant(text []byte) (int64, bool) { return new(Times).spelled(text) }
+
+func (t *Times) zone() instant.Zone {
+	if t.Zone == nil {
+		return instant.Zone{}
+	}
+	return *t.Zone
+}
+
+// spelled reads an instant that is no count.
+func (t *Times) spelled(text []byte) (int64, bool) {
+	if t.Pattern != nil {
+		if at, outcome := t.Pattern.Parse(text, t.zone()); outcome == instant.Parsed {
+			return at, true
+		}
+	}
+	if at, is := instant.Parse(text); is || t.Pattern != nil {
+		return at, is
+	}
+	written, is := wholeStamp(text)
+	if !is || written.unclear != nil && t.Zone == nil {
+		return 0, false
+	}
+	return t.of(&written)
+}
+
+// of returns the instant of a stamp; false if there is none, or DATETIME cannot hold it.
+func (t *Times) of(written *stamp) (int64, bool) {
+	local, exists := written.local()
+	zone := t.zone()
+	if written.zoned {
+		zone, local = instant.Zone{}, local-int64(written.offset)
+	}
+	at, fits := zone.Instant(local, int64(written.nanoseconds))
+	return at, exists && fits
+}
+
+// parse reads an instant or a number.
+func (t *Times) parse(text []byte) (int64, bool) {
+	if at, is := t.spelled(text); is || t.Pattern != nil {
+		return at, is
+	}
+	number, is := appendNumber(make([]byte, 0, 32), text)
+	if !is {
+		return 0, false
+	}
+	unit := t.Unit
+	if unit == 0 {
+		magnitude, _ := strconv.ParseFloat(string(number), 64)
+		if unit = UnitOf(magnitude); unit == Digits {
+			written, is := digitStamp(int64(magnitude))
+			at, fits := t.of(&written)
+			return at, is && fits && magnitude == float64(int64(magnitude))
+		}
+	}
+	at, fits := unit.OfDecimal(number)
+	return at, fits && (number[0] != '-' || t.Unit != 0)
+}
+
+// onDay returns the instant of a date and a time of day that are written apart.
+func (t *Times) onDay(date, clock []byte) (int64, bool) {
+	day, dated := (&Times{Pattern: t.Pattern, Unit: t.Unit}).parse(date)
+	written, timed := wholeClock(clock)
+	year, month, dayOfMonth := time.Unix(0, day).UTC().Date()
+	written.year, written.month, written.day = year, int(month), dayOfMonth
+	at, fits := t.of(&written)
+	return at, dated && isMidnight(day) && timed && fits && (written.unclear == nil || t.Zone != nil)
+}
+
+func isMidnight(at int64) bool { return at%int64(24*time.Hour) == 0 }
+
+// Digits stands for the unit of a number that spells a date such as 20260131, with or without a time behind it.
+const Digits instant.Unit = -1
+
+// UnitOf returns the unit in which a number is a time before the year 5138.
+func UnitOf(magnitude float64) instant.Unit {
+	if magnitude >= 19000101e4 && magnitude < 21000000e4 {
+		// As milliseconds these lie in 1976, and one in 300 of those spells a minute.
+		if _, is := digitStamp(int64(magnitude)); is {
+			return Digits
+		}
+	}
+	switch {
+	case magnitude >= 19000101 && magnitude < 21000000, magnitude >= 19000101e6 && magnitude < 21000000e6:
+		return Digits
+	case magnitude < 1e11:
+		return instant.Seconds
+	case magnitude < 1e14:
+		return instant.Milliseconds
+	case magnitude < 1e17:
+		return Units["us"]
+	}
+	return Units["ns"]
+}
+
+// digitStamp reads the digits of a year, a month and a day, and of up to three parts of a time.
+func digitStamp(digits int64) (stamp, bool) {
+	for digits > 0 && digits < 1e13 {
+		digits *= 100
+	}
+	part := func(scale int64) int { return int(digits / scale % 100) }
+	t := stamp{year: int(digits / 1e10), month: part(1e8), day: part(1e6), seconds: part(1e4)*3600 + part(100)*60 + part(1)}
+	_, exists := t.local()
+	return t, exists && t.month >= 1 && t.month <= 12 && part(1e4) < 24 && part(100) < 60 && part(1) < 60
+}
+
+// DoubtfulCount tells how the numbers of a column are read as times if they may mean something else; empty otherwise.
+func DoubtfulCount(c *Column) string {
+	unit := UnitOf(c.Largest)
+	_, spellsHour := digitStamp(int64(c.Largest))
+	within := func(least, most float64) bool { return c.Smallest >= least && c.Largest <= most }
+	switch {
+	case c.Largest == 0:
+	case UnitOf(c.Smallest) != unit:
+		return "each in the unit that its size tells"
+	case unit == instant.Milliseconds && c.Largest < 6e11:
+		return "as milliseconds since 1970"
+	// Years, days of a spreadsheet, months, hours, and what lies behind the year 2100.
+	case unit == instant.Seconds && (within(1900, 2100) || within(30000, 60000) || within(190001, 210012) ||
+		within(1900010100, 2100000000) && spellsHour || c.Largest > 4.1e9):
+		return "as seconds since 1970"
+	}
+	return ""
+}

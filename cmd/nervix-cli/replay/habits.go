@@ -1,0 +1,112 @@
+package replay
+
+import (
+	"slices"
+	"strings"
+
+	"nervix/controlplane/registry/typing"
+	"nervix/controlplane/registry/violation"
+	"nervix/generated/datatype"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/revision"
+)
+
+// People bring the habits of SQL to the flags. This file takes those that have one meaning, and refuses those that
+// would mean something else.
+
+// judgeQuotes refuses a test of constants that was meant to test a field, as "First Name" = 'Ann' is.
+func (s *scope) judgeQuotes(flag, text string, e model.Expression) (err error) {
+	quoted := textOrPath.FindAllString(text, -1)
+	model.WalkExpression("", e, func(path string, part model.Expression) bool {
+		binary, _ := part.(*model.Binary)
+		compares := binary != nil && slices.Contains(comparisons, binary.Operator)
+		constant := (compares || path == "" && flag == "--where") && len(fieldsOf(part)) == 0
+		if _, isText := part.(*model.StringLiteral); !constant && !isText {
+			return err == nil
+		}
+		model.WalkExpression("", part, func(inner string, part model.Expression) bool {
+			literal, is := part.(*model.StringLiteral)
+			if !is || err != nil {
+				return true
+			}
+			field, double := s.drawn.input.headed(literal.Value), slices.Contains(quoted, `"`+literal.Value+`"`)
+			if at, missing := s.drawn.input.field(flag, literal.Value); field == "" && missing == nil {
+				field = s.input[at].Name
+			}
+			switch operand := compares && strings.Count(inner, ".") == 1; {
+			case constant && field != "" && (double || flag == "--where"):
+				err = usage("%s tests only constants: quotes make '%s' a text; write the field as %s", flag, literal.Value, field)
+			case constant && double && operand && flag == "--where" && inner == ".left":
+				_, err = s.drawn.input.field("--where compares two constants, because double quotes make a text; it also", literal.Value)
+			case field != "" && double:
+				s.drawn.remark(`"%s" in double quotes is a text; the field is written %s`, literal.Value, field)
+			}
+			return true
+		})
+		return err == nil
+	})
+	return err
+}
+
+var comparisons = []model.BinaryOperator{
+	model.BinaryOperatorEqual, model.BinaryOperatorNotEqual, model.BinaryOperatorLess, model.BinaryOperatorLessOrEqual,
+	model.BinaryOperatorGreater, model.BinaryOperatorGreaterOrEqual,
+}
+
+func fieldsOf(e model.Expression) (fields []*model.FieldReference) {
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		if field, is := part.(*model.FieldReference); is {
+			fields = append(fields, field)
+		}
+		return true
+	})
+	return fields
+}
+
+// noteReads notes the fields of the input that an expression reads.
+func (s *scope) noteReads(e model.Expression) {
+	for _, field := range fieldsOf(e) {
+		// An output that has got no value is inherited, and one of a window may be its key.
+		isKey := slices.ContainsFunc(s.key, func(key revision.Field) bool { return key.Name == field.Field })
+		if field.Scope == model.ScopeInput || field.Scope == model.ScopeOutput && (isKey || !slices.Contains(s.assigned, field.Field)) {
+			s.drawn.used[field.Field] = true
+		}
+	}
+}
+
+// widen adds the casts with which an operator takes numbers of two types, as in q * p. check types the expression.
+func widen(e model.Expression, check func(*violation.Report)) {
+	first := func() (*failure.TypeMismatch, string) {
+		var report violation.Report
+		if check(&report); report.Count() == 0 {
+			return nil, ""
+		}
+		mismatch, _ := report.Violations()[0].Failure.(*failure.TypeMismatch)
+		return mismatch, failure.Project(report.Violations()[0].Failure)[0].Place.Path
+	}
+	for mismatch, path := first(); mismatch != nil; mismatch, path = first() {
+		var binary *model.Binary
+		model.WalkExpression("", e, func(at string, part model.Expression) bool {
+			if at == path {
+				binary, _ = part.(*model.Binary)
+			}
+			return true
+		})
+		expected, known := datatype.ParseKind(mismatch.Expected)
+		found, other := datatype.ParseKind(mismatch.Found)
+		if binary == nil || !known || !other || max(expected, found) > datatype.KindF64 {
+			return
+		}
+		wider, written := typing.Wider(typing.Scalar(expected), typing.Scalar(found)).Kind, *binary
+		left, right := &model.Cast{Operand: binary.Left, Target: wider}, &model.Cast{Operand: binary.Right, Target: wider}
+		if !slices.ContainsFunc([][2]model.Expression{{left, written.Right}, {written.Left, right}, {left, right}}, func(sides [2]model.Expression) bool {
+			binary.Left, binary.Right = sides[0], sides[1]
+			still, at := first()
+			return still == nil || at != path
+		}) {
+			*binary = written
+			return
+		}
+	}
+}
