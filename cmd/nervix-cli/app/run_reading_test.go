@@ -84,6 +84,8 @@ func TestOneOddValueLeavesItsColumnAlone(t *testing.T) {
 		"a declared type":         {"a.csv", about, flags("--type", "v=STRING,id=f64", "--where", "id < 2"), 0, `{"id":1.0,"v":"5"}`, nil},
 		"among truths":            {"a.csv", "ok / true / maybe / false", flags("--where", "ok"), 1, `{"ok":true}`, []string{"line 3 has 'maybe'"}},
 		"among lists":             {"a.json", `{"l":[1]} / {"l":[2,null]} / {"l":[3,4]}`, flags("--where", "count(l) > 1"), 1, `{"l":[3,4]}`, []string{"line 2 has '[2,null]'"}},
+		"a code":                  {"a.csv", "zip / 10000 / 20000 / 01234", nil, 0, `{"zip":"10000"} / {"zip":"20000"} / {"zip":"01234"}`, []string{"line 4 has '01234', which"}},
+		"no end":                  {"a.csv", "till / 2020-01-01 / 9999-12-31", flags("--where", "till < now()"), 1, `{"till":"2020-01-01"}`, []string{"line 3", "from 1677"}},
 		"signs":                   {"a.csv", "d / +1.5 / -2", nil, 0, `{"d":1.5} / {"d":-2.0}`, nil},
 		"codes as numbers":        {"a.csv", "zip / 01234 / 02345", flags("--where", "zip < 2000"), 0, `{"zip":"01234"}`, nil},
 		"an infinity":             {"a.csv", "v / 0.5 / inf / -Infinity", flags("--where", "v > 0"), 0, `{"v":0.5} / {"v":"+Inf"}`, nil},
@@ -142,6 +144,22 @@ func TestInstantsOfSparkMayHaveAnyYear(t *testing.T) {
 	d := newDesk(t, map[string]string{"old.parquet": string(file)})
 	d.gives(`{"id":1,"till":"2026-01-05T09:30:00+00:00"} {"id":2,"till":"1601-01-01T00:00:00Z"} {"id":3,"till":"2026-01-05T09:31:00+00:00"}`, "", "old.parquet")
 	d.gives(`{"id":1} {"id":2} {"id":3}`, "", "old.parquet", "--fields", "id")
+}
+
+func TestInstantsOfINT96KeepTheirNanoseconds(t *testing.T) {
+	d := newDesk(t, nil)
+	schema := arrow.NewSchema([]arrow.Field{{Name: "at", Type: arrow.FixedWidthTypes.Timestamp_ns, Nullable: true}}, nil)
+	rows := array.NewRecordBuilder(memory.DefaultAllocator, schema)
+	rows.Field(0).(*array.TimestampBuilder).AppendValues([]arrow.Timestamp{1_000_000_001, 0, 1_000_000_001}, []bool{true, false, true})
+	file, err := os.Create("a.parquet")
+	require.NoError(t, err)
+	// The file has a dictionary, and a schema of Arrow that calls the column a timestamp.
+	writer, err := pqarrow.NewFileWriter(schema, file, nil, pqarrow.NewArrowWriterProperties(pqarrow.WithDeprecatedInt96Timestamps(true), pqarrow.WithStoreSchema()))
+	require.NoError(t, err)
+	require.NoError(t, errors.Join(writer.Write(rows.NewRecordBatch()), writer.Close()))
+	const row = `{"at":"1970-01-01T00:00:01.000000001+00:00"}`
+	d.gives(row+" {} "+row, "", "a.parquet")
+	d.gives(row+" "+row, "", "a.parquet", "--where", "at < now()")
 }
 
 func TestGuessesOfTheHeaderAreRightOrTold(t *testing.T) {

@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"fmt"
 	"regexp"
 	"strings"
 
@@ -23,6 +24,9 @@ func (t *Times) appendCell(to []byte, field *revision.WireField, text []byte) []
 		if field.RFC3339 {
 			if at, is := t.parse(text); is {
 				return appendInstant(to, at)
+			}
+			if far, is := wholeStamp(text); is && (far.year < 1677 || far.year > 2262) { // the decoder then names the range
+				return fmt.Appendf(to, `"%04d-%02d-%02dT00:00:00Z"`, far.year, far.month, far.day)
 			}
 		}
 	case revision.WireTypeInteger, revision.WireTypeNumber:

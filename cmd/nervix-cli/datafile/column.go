@@ -119,6 +119,8 @@ func (c Column) Doubt(used, stored bool) string {
 		return fmt.Sprintf("'%s' is written in microseconds, because %s", c.Name, at)
 	case c.wide && c.Type.Kind == datatype.KindDatetime:
 		return fmt.Sprintf("'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s; --type '%[1]s=STRING' compares the texts", c.Name, at)
+	case c.odd != c.example && c.Codes && c.Type.Kind == datatype.KindString: // --null would lose a sound value
+		return fmt.Sprintf("not all values of '%s' are read as numbers: %s, which one would not give back; --type '%[1]s=F64' reads numbers", c.Name, at)
 	case c.Type.Kind != datatype.KindString:
 		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null, and --type '%[1]s=STRING' reads all as text", c.Name, c.Type.Kind, at)
 	case c.Verbatim && c.stray:

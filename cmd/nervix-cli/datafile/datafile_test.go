@@ -296,6 +296,20 @@ func TestAnEndlessRecordIsRefused(t *testing.T) {
 	require.ErrorContains(t, err, "has more than 64 MiB")
 }
 
+func TestRandomTextsEndWithoutAPanic(t *testing.T) {
+	parts := strings.Split("a|1|1,5|52.520|+|-|NA|inf|#|;|,|\t|\"|\n|\n|\r| | - |2026-03-01|Mar 1| 10:00:05| PM| CET|+03|[|] \"|\" 200 1|{\"a\":|}|]|null|\xfc|é", "|")
+	rapid.Check(t, func(r *rapid.T) {
+		for range 4 {
+			text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(append(parts, "|")), 0, 40).Draw(r, "parts"), "")
+			for _, format := range []Format{"", JSON, CSV, Access, Text} {
+				if _, _, err := asJSON(t.Context(), strings.NewReader(text), format); err != nil {
+					require.ErrorIs(r, err, failure.ClassConfiguration)
+				}
+			}
+		}
+	})
+}
+
 func FuzzText(f *testing.F) {
 	for _, seed := range []string{
 		"a,b\n1,\"2\"\"\n", "[{\"a\":1},\n{\"a\":[]}", `h - - [1] "GET / HTTP/1" 200 1 "a\"`, "sep=;\n;\r",
