@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/duration"
 	"nervix/cmd/manpage"
 	"nervix/controlplane/server"
 	"nervix/generated/failure"
@@ -97,6 +98,7 @@ func newCommand(out, log io.Writer) *cobra.Command {
 	}
 	command.SetFlagErrorFunc(usage)
 	settings.Register(command.Flags())
+	duration.Widen(command.Flags())
 	command.SetHelpFunc(showHelp)
 	manpage.Offer(command)
 	return command

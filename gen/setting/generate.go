@@ -250,7 +250,8 @@ func description(setting Setting) jen.Code {
 // page renders the reference page of a program.
 func page(binary Binary) []byte {
 	page := emit.NewPage("Settings of "+binary.Program, binary.Doc+"\n\nA flag wins over its environment variable, which wins over the default. "+
-		"An empty variable counts as absent. Sizes take the units `B`, `KB`, `MB`, `GB`, `KiB`, `MiB` and `GiB`.")
+		"An empty variable counts as absent. Sizes take the units `B`, `KB`, `MB`, `GB`, `KiB`, `MiB` and `GiB`. "+
+		"Durations are written as in statements, such as `250ms`, `1h30m` or `7d`.")
 	for _, group := range binary.Groups {
 		page.Heading(2, group.Name)
 		page.Text(group.Doc)

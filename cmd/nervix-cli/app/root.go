@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/duration"
 	"nervix/cmd/manpage"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/generated/failure"
@@ -40,6 +41,7 @@ func (a *application) root() *cobra.Command {
 	}
 	a.settings.Register(root.PersistentFlags())
 	root.PersistentFlags().SortFlags = false
+	duration.Widen(root.PersistentFlags())
 	manpage.Offer(root)
 	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.clusterCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
 	root.AddCommand(a.explainCommand())

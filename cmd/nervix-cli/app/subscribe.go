@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/duration"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/runner"
 	"nervix/controlplane/client"
@@ -50,6 +51,7 @@ func (a *application) subscribeCommand() *cobra.Command {
 	flags.Float64Var(&wanted.sampleRate, "sample-rate", 1, "share of batches to show, from 0 to 1")
 	flags.IntVar(&wanted.count, "count", 0, "end after so many rows; 0 never ends")
 	flags.DurationVar(&wanted.timeout, "timeout", 0, "give up after this time; 0s never does")
+	duration.Widen(flags)
 	return command
 }
 
