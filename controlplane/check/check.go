@@ -54,6 +54,8 @@ type Checker struct {
 	counted  int
 	implied  *entry
 	findings []Finding
+	// read are its statements that could be parsed.
+	read []Read
 	// begun is the BEGIN of the open transaction, and unended that of the one in which the last script ended.
 	begun, unended *entry
 }
@@ -114,6 +116,7 @@ type entry struct {
 // Step is called after every statement with the bytes of the script read so far.
 func (r *Checker) Script(text string, step func(read int)) []Finding {
 	r.text, r.counted, r.implied, r.findings = text, 0, nil, nil
+	r.read = nil
 	for piece := range grammar.Each(text) {
 		r.counted++
 		r.piece(piece)
@@ -130,6 +133,16 @@ func (r *Checker) Script(text string, step func(read int)) []Finding {
 	slices.SortStableFunc(r.findings, func(a, b Finding) int { return a.Failure.Place.Start - b.Failure.Place.Start })
 	return r.findings[:min(len(r.findings), MaximumFindings)]
 }
+
+// Read is a statement of a script, with its number and its place.
+type Read struct {
+	Statement statement.Statement
+	Number    int
+	Place     failure.Place
+}
+
+// Statements returns those of the last script, so that nobody parses it again.
+func (r *Checker) Statements() []Read { return r.read }
 
 // Unended returns the place of the BEGIN whose transaction the last script has left open.
 func (r *Checker) Unended() (failure.Place, bool) {
@@ -154,6 +167,7 @@ func (r *Checker) piece(piece grammar.Piece) {
 			r.unreadable(piece)
 			return
 		}
+		r.read = append(r.read, Read{at.statement, at.number, failure.AtSpan(at.start, at.end)})
 		r.statement(&at)
 	}
 }

@@ -23,9 +23,9 @@ saved output of SHOW CREATE. A script that selects no domain is judged in an imp
 After a mistake, check goes on as if the statement had worked, so that nothing is
 reported twice. Resources have as many versions as the script uploads.
 
-A script without mistakes is also built, as run would build it. A part that this release
-does not run is a mistake if the script has a START, and else a warning on standard error.
-So is content of a resource that does not load. With --run both are mistakes.
+In a script without mistakes, a part that this release does not run is a mistake if the
+script has a START, and else a warning on standard error. So is content of a resource that
+does not load. With --run both are mistakes, and the whole script is built as run would.
 A script that ends inside a transaction gets a warning.
 
 Exit codes: 0 all files are valid, 1 there are mistakes, 2 a file cannot be read or the
@@ -124,8 +124,8 @@ func (c *checking) file(r *check.Checker, file string, further func(text string)
 
 // refusals returns what keeps a script from running, as far as that is a mistake, and warns of the rest.
 func (c *checking) refusals(ctx context.Context, r *check.Checker, file, text string) (found []check.Finding) {
-	graph := replay.Checked(r, text, filepath.Dir(file))
-	for _, refusal := range graph.Refusals(ctx) {
+	graph := replay.Checked(r, filepath.Dir(file))
+	for _, refusal := range graph.Refusals(ctx, c.runs) {
 		// The resources of a catalogue lie on its server.
 		if unsupported := refusal.Failure.Class == failure.ClassUnsupported; c.runs || unsupported && graph.Starts {
 			found = append(found, refusal)

@@ -16,7 +16,6 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/generated/statement"
-	"nervix/grammar"
 	"nervix/runtime/execution/offline"
 )
 
@@ -44,19 +43,16 @@ func Load(text, folder string, options check.Options) (*Graph, []check.Finding) 
 	if findings := checker.Script(text, func(int) {}); len(findings) > 0 {
 		return nil, findings
 	}
-	return Checked(checker, text, folder), nil
+	return Checked(checker, folder), nil
 }
 
 // Checked returns the graph of a checker that has found no mistake in a script.
-func Checked(checker *check.Checker, text, folder string) *Graph {
+func Checked(checker *check.Checker, folder string) *Graph {
 	g := &Graph{models: checker.Graph(), resources: checker.Resources(), content: uploads{}, created: map[string]check.Finding{}}
-	count := 0
-	for piece := range grammar.Each(text) {
-		count++
-		switch s := piece.Statement.(type) {
+	for _, read := range checker.Statements() {
+		switch s := read.Statement.(type) {
 		case *statement.CreateModel:
-			place := failure.Projection{Place: failure.AtSpan(piece.Start, piece.End)}
-			g.created[violation.Owner(s.Model.ModelKey())] = check.Finding{Statement: count, Failure: place}
+			g.created[violation.Owner(s.Model.ModelKey())] = check.Finding{Statement: read.Number, Failure: failure.Projection{Place: read.Place}}
 		case *statement.UploadResource:
 			g.content[s.Name] = append(g.content[s.Name], script.Locate(s.Directory, folder))
 		case *statement.StartDomain:
@@ -84,8 +80,9 @@ func (u uploads) Directory(_ string, version revision.ResourceVersion) (string, 
 }
 
 // Refusals returns what keeps the graph from running on any input: parts without engine, or content that does not load.
-func (g *Graph) Refusals(ctx context.Context) (found []check.Finding) {
-	for _, refusal := range failure.Project(g.build(ctx)) {
+// Unless whole is set, it builds only the models of which the checker cannot tell that.
+func (g *Graph) Refusals(ctx context.Context, whole bool) (found []check.Finding) {
+	for _, refusal := range failure.Project(g.build(ctx, whole)) {
 		finding := check.Finding{Failure: refusal}
 		for _, field := range refusal.Fields {
 			if at, known := g.created[field.Value]; known {
@@ -97,8 +94,12 @@ func (g *Graph) Refusals(ctx context.Context) (found []check.Finding) {
 	return found
 }
 
-func (g *Graph) build(ctx context.Context) error {
-	planned, err := g.revise(g.models)
+func (g *Graph) build(ctx context.Context, whole bool) error {
+	models := g.models
+	if !whole && len(planner.Missing(models)) == 0 {
+		models = unjudged(models)
+	}
+	planned, err := g.revise(models)
 	if err != nil {
 		return err
 	}
