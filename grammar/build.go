@@ -2,12 +2,15 @@ package grammar
 
 import (
 	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/antlr4-go/antlr/v4"
 
+	"nervix/generated/bound"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
@@ -171,11 +174,19 @@ func (b *builder) invalid(form string, tree antlr.ParserRuleContext, reason erro
 	b.fault(&failure.InvalidLiteral{Form: form, Text: clip(text), Reason: reason.Error(), Place: b.place(tree)})
 }
 
+// naming adds the bound to the reason for a quantity that is out of range.
+func naming(most bound.Bound, reason error) error {
+	if errors.Is(reason, quantity.ErrRange) {
+		return fmt.Errorf("%w; %s must not exceed %s", reason, most.Subject, most.Text)
+	}
+	return reason
+}
+
 func (b *builder) duration(path string, tree nspl.IDurationContext) model.Duration {
 	b.mark(path, tree)
 	value, err := quantity.Duration(b.compact(tree))
 	if err != nil {
-		b.invalid("duration", tree, err)
+		b.invalid("duration", tree, naming(bound.Span, err))
 	}
 	return value
 }
@@ -184,7 +195,7 @@ func (b *builder) byteSize(path string, tree nspl.IByteSizeContext) model.ByteSi
 	b.mark(path, tree)
 	value, err := quantity.ByteSize(b.compact(tree))
 	if err != nil {
-		b.invalid("size", tree, err)
+		b.invalid("size", tree, naming(bound.Size, err))
 	}
 	return value
 }

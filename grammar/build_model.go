@@ -6,6 +6,7 @@ import (
 
 	"github.com/antlr4-go/antlr/v4"
 
+	"nervix/generated/bound"
 	"nervix/generated/datatype"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
@@ -64,7 +65,7 @@ func (b *builder) valueType(path string, tree nspl.INervixTypeContext) datatype.
 func (b *builder) dimension(form string, tree nspl.IDimensionContext) uint32 {
 	length, err := quantity.Dimension(b.source(tree))
 	if err != nil {
-		b.invalid(form, tree, err)
+		b.invalid(form, tree, naming(bound.Elements, err))
 	}
 	return length
 }

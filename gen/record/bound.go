@@ -215,6 +215,8 @@ func fieldNumbers(field *fieldDef) jen.Code {
 func boundPage(p *pkg) []byte {
 	page := emit.NewPage("Bounds", "The largest value of every number in a statement. The server and `nervix-cli check` refuse a larger one "+
 		"with `out_of_range`. The bounds of CONFIG values stand with [the settings of clients](connectors.md).")
+	page.Text("Some numbers are refused earlier, with a code of their own. `invalid_literal` is for one that does not fit into 64 bits (an ARRAY: 32), " +
+		"such as the duration `293y`, and for too large a QOS, MAX MESSAGES or SAMPLE RATE. `constant_argument` is for the buckets of a histogram.")
 	page.Text("A definition that was stored with a larger number is shown as stored and runs with the bound. " +
 		"The server logs a warning when it installs the definition. An ALTER, or a DROP and a CREATE, repairs it.")
 	var rows [][]string
