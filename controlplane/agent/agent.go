@@ -45,6 +45,8 @@ type Runtime interface {
 	// Prepare installs a domain as a view has it, and starts no source. It removes a dropped domain. Widened tells that a
 	// change could not be applied in place, so that the domain was rebuilt, also when that failed in the end.
 	Prepare(ctx context.Context, barrier pause.Barrier, view *state.View, domain string) (widened bool, err error)
+	// Announce lets the endpoints of a domain whose installation has failed ask their senders to come back.
+	Announce(committed *state.Domain)
 	// Activate lets the sources of a prepared domain deliver, and waits until they have started.
 	Activate(ctx context.Context, domain string) error
 }
@@ -82,6 +84,9 @@ type Agent struct {
 	term       uint64 // the latest one that was heard of
 	operations map[slot]*operation
 	installed  map[string]Installation
+	// swept is when the records of dropped domains were last looked for, and dropped has those that were found then.
+	swept   time.Time
+	dropped map[string]bool
 }
 
 // slot holds the latest operation of one kind for a domain.
@@ -152,6 +157,7 @@ func (a *Agent) Heartbeat(_ context.Context, beat *Heartbeat) (*Presence, error)
 	if err := a.follow(beat.Term); err != nil {
 		return nil, err
 	}
+	a.forgetDropped()
 	if beat.Current == a.incarnation && a.config.Ready != nil {
 		a.config.Ready()
 	}

@@ -38,6 +38,12 @@ func (o *operation) update(change func()) {
 	o.changed = make(chan struct{})
 }
 
+func (o *operation) ended() bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return o.status.Stage == message.StageDone || o.status.Stage == message.StageStale
+}
+
 // Wait implements pause.Barrier.
 func (o *operation) Wait(ctx context.Context, phase machine.DrainState, busy bool) bool {
 	if anyBusy, released := o.wait(ctx, phase.String(), busy); released {

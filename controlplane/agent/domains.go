@@ -40,8 +40,10 @@ type applied struct {
 	created  *uint64
 	schedule *record.DomainSchedule
 	revision *revision.ExecutionRevision
-	// exists tells that the last installation was no removal. The lock of Domains guards it.
+	// exists tells that the last installation was no removal, and users counts the installations that run or wait. The
+	// lock of Domains guards both.
 	exists bool
+	users  int
 }
 
 // NewDomains returns the domains of a host. It reads committed state through view.
@@ -64,19 +66,56 @@ func (ds *Domains) Forget(domain string, steps []model.Key) error {
 	return ds.Host.Forget(domain, identities)
 }
 
+// domain returns the record of a domain, which the caller holds until leave.
 func (ds *Domains) domain(name string) *applied {
 	ds.mu.Lock()
 	defer ds.mu.Unlock()
 	if ds.domains[name] == nil {
 		ds.domains[name] = &applied{turn: make(chan struct{}, 1)}
 	}
+	ds.domains[name].users++
 	return ds.domains[name]
+}
+
+// leave gives a record back. The last holder forgets that of a dropped domain.
+func (ds *Domains) leave(name string, d *applied) {
+	ds.mu.Lock()
+	defer ds.mu.Unlock()
+	if d.users--; d.users == 0 && !d.exists && d.created == nil {
+		delete(ds.domains, name)
+	}
+}
+
+// Announce implements Runtime. It reads the Models alone, because planning may be what fails.
+func (ds *Domains) Announce(committed *state.Domain) {
+	announced := &revision.ExecutionRevision{Domain: committed.Record.Name, Mode: revision.BuildModePassive}
+	if committed.Running() {
+		announced.Mode = revision.BuildModeRunning
+	}
+	vhosts := map[string]*model.Vhost{}
+	for _, m := range committed.Schedule.Models {
+		if vhost, is := m.(*model.Vhost); is {
+			vhosts[vhost.Name] = vhost
+		}
+	}
+	for _, m := range committed.Schedule.Models {
+		if e, is := m.(*model.Endpoint); is && vhosts[e.Vhost] != nil {
+			announced.Endpoints = append(announced.Endpoints, revision.Endpoint{Hosts: vhosts[e.Vhost].Hosts, Path: e.Path, Secure: vhosts[e.Vhost].TLS != nil})
+		}
+	}
+	ds.Host.Announce(announced)
+	ds.mu.Lock()
+	defer ds.mu.Unlock()
+	if ds.domains[announced.Domain] == nil { // Its DROP must withdraw the endpoints.
+		ds.domains[announced.Domain] = &applied{turn: make(chan struct{}, 1), exists: true}
+	}
 }
 
 // Prepare implements Runtime. It fails with failure.PlanningFailed or failure.BuildFailed, and may then be repeated.
 // A view that is older than what is installed gives way to the present one, and so does nil.
 func (ds *Domains) Prepare(ctx context.Context, barrier pause.Barrier, view *state.View, name string) (widened bool, err error) {
 	d := ds.domain(name)
+	defer ds.leave(name, d)
 	select {
 	case d.turn <- struct{}{}:
 		defer func() { <-d.turn }()

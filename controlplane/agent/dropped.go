@@ -3,6 +3,8 @@ package agent
 import (
 	"context"
 	"errors"
+	"maps"
+	"time"
 
 	"nervix/controlplane/resource"
 	"nervix/controlplane/state"
@@ -45,6 +47,31 @@ func (ds *Domains) dropped(view *state.View) (names []string) {
 		}
 	}
 	return names
+}
+
+// sweepInterval is how long a leader may still ask how the removal of a domain has ended.
+const sweepInterval = time.Minute
+
+// forgetDropped removes the records of the domains that were gone and asked for nothing since the last look. The caller
+// holds the lock.
+func (a *Agent) forgetDropped() {
+	if time.Since(a.swept) < sweepInterval {
+		return
+	}
+	view, before := a.config.State.View(), a.dropped
+	a.swept, a.dropped = time.Now(), map[string]bool{}
+	for at := range a.operations {
+		if _, missing := view.Domain(at.domain); missing != nil {
+			a.dropped[at.domain] = true
+		}
+	}
+	for at, o := range a.operations {
+		if !o.ended() {
+			delete(a.dropped, at.domain)
+		}
+	}
+	maps.DeleteFunc(a.operations, func(at slot, _ *operation) bool { return before[at.domain] && a.dropped[at.domain] })
+	maps.DeleteFunc(a.installed, func(domain string, _ Installation) bool { return before[domain] && a.dropped[domain] })
 }
 
 // clearState forgets the saved state of dropped domains. A view that is older than a claim says nothing about it.

@@ -38,6 +38,7 @@ func (a *Agent) begin(id pause.Identity, request Request) (*operation, error) {
 		o.former = new(last.pause)
 	}
 	a.operations[place] = o
+	delete(a.dropped, request.Domain)
 	a.tasks.Go(func() {
 		defer cancel()
 		widened, err := a.perform(ctx, o)
@@ -97,6 +98,9 @@ func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err er
 		widened, err = runtime.Prepare(ctx, o, view, request.Domain)
 		return err
 	})
+	if err != nil && dropped == nil && ctx.Err() == nil {
+		runtime.Announce(d)
+	}
 	a.note(ctx, request.Domain, func(i *Installation) { i.Prepared, i.Err, i.Up = true, err, i.Up || last || err != nil })
 	return widened, err
 }

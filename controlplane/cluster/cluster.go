@@ -59,6 +59,7 @@ type Cluster struct {
 	transport *rafttransport.Transport
 	directory directory
 	removals  chan removal
+	isolated  bool // the log says so; probeRounds owns it
 
 	life   context.Context
 	end    context.CancelCauseFunc

@@ -33,7 +33,8 @@
 //
 // Gossip tells who exists, and a probe each second tells who answers. A peer is unavailable once its
 // probes have failed for the whole Config.Unavailability. With any other recent observation a peer
-// that once was live stays available. Without one, gossip decides.
+// that once was live stays available. Without one, gossip decides. A node whose own probes reach no
+// other voter refuses those of the others, so a fault in either direction makes it unavailable.
 //
 // Main types: Cluster, Config, Peer, Health.
 package cluster

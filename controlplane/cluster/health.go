@@ -17,6 +17,8 @@ import (
 const (
 	probeInterval = time.Second
 	maxProbes     = 32
+	// isolatingProbes must fail in a row. A single one fails also when this process was frozen.
+	isolatingProbes = 2
 )
 
 // Outcome is what a probe found.
@@ -73,15 +75,19 @@ func (c *Cluster) probeRounds() {
 		for _, p := range targets {
 			places <- struct{}{}
 			round.Go(func() {
-				outcome := c.probe(message.Process{Node: p.target.Node, Incarnation: p.target.Incarnation})
+				outcome, reached := c.probe(message.Process{Node: p.target.Node, Incarnation: p.target.Incarnation})
 				<-places
 				c.mu.Lock()
 				defer c.mu.Unlock()
 				p.health.observe(outcome, time.Now(), c.config.Unavailability)
+				if p.unreached++; reached {
+					p.unreached = 0
+				}
 				c.logAvailability(p)
 			})
 		}
 		round.Wait()
+		c.logIsolation()
 	}
 }
 
@@ -97,20 +103,51 @@ func (c *Cluster) logAvailability(p *peer) {
 	}
 }
 
-func (c *Cluster) probe(expected message.Process) Outcome {
+// probe also reports whether nothing speaks against the way to the process: a refusal has come back over it.
+func (c *Cluster) probe(expected message.Process) (_ Outcome, reached bool) {
 	answer, err := interconnect.Call(c.life, c.config.Hub, expected.Node, operation.ApplicationHealth, &expected)
 	if full, is := errors.AsType[*failure.InterconnectFull](err); is && full.Node == c.self.Node {
-		return Exhausted
+		return Exhausted, true
 	}
 	if err != nil || *answer != expected {
-		return Failed
+		return Failed, errors.Is(err, failure.CodeRemoteNotReady)
 	}
-	return Healthy
+	return Healthy, true
 }
 
+// answerProbe refuses while this node is isolated. The others may well reach it, but it could not pass a row on.
 func (c *Cluster) answerProbe(context.Context, interconnect.Peer, *message.Process) (*message.Process, error) {
-	if c.life.Err() != nil {
+	if c.life.Err() != nil || c.Isolated() {
 		return nil, &failure.RemoteNotReady{Subject: "the cluster"}
 	}
 	return &c.self, nil
+}
+
+// Isolated reports whether the last probes of this node have reached none of the other voters. A refusal counts as
+// reached, so that nodes which were all apart find together again.
+func (c *Cluster) Isolated() (isolated bool) {
+	membership := c.node.Status().Membership
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, p := range c.peers {
+		if p.joined && membership.IsVoter(p.member) {
+			if isolated = p.unreached >= isolatingProbes; !isolated {
+				break
+			}
+		}
+	}
+	return isolated
+}
+
+// logIsolation writes one line when this node becomes isolated, and one when that ends.
+func (c *Cluster) logIsolation() {
+	switch isolated := c.Isolated(); {
+	case isolated == c.isolated || c.life.Err() != nil:
+	case isolated:
+		c.isolated = true
+		c.config.Logger.Warn("this node reaches no other; it counts as unavailable until it does")
+	default:
+		c.isolated = false
+		c.config.Logger.Info("this node reaches another again")
+	}
 }

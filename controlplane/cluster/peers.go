@@ -60,6 +60,7 @@ type peer struct {
 	addresses     Addresses
 	generation    uint64
 	unfit         bool
+	unreached     int  // the probes in a row that got no answer
 	missed        bool // the log says that it is unavailable
 }
 
@@ -135,8 +136,12 @@ func (c *Cluster) follow(process gossip.Process) *peer {
 	p := c.peers[process.Node]
 	if p == nil {
 		p = &peer{target: target, generation: 1}
-	} else if p.target != target {
-		p = &peer{target: target, generation: p.generation + 1, missed: p.missed}
+	} else if former := p; former.target != target {
+		p = &peer{target: target, generation: former.generation, missed: former.missed}
+		// Gossip may tell of a process before it tells of its endpoint.
+		if former.target.Incarnation != target.Incarnation || former.target.Endpoint != "" {
+			p.generation++
+		}
 	}
 	for key, address := range p.addresses.byKey() {
 		*address = process.Values[key]

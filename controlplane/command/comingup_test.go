@@ -179,6 +179,12 @@ func TestDomainThatEndedTheProcessTwiceStaysDown(t *testing.T) {
 		}
 		require.ErrorIs(t, m.awaitDomains(), failure.CodeDomainDown)
 		require.Equal(t, []string{"prepare good", "activate good"}, m.runtime.take())
+		_, announced := m.runtime.announced.Load("bad")
+		require.True(t, announced, "senders keep their records")
+		_, err := m.run("1", "bad", `START;`)
+		for _, code := range []failure.Code{failure.CodeDomainRunning, failure.CodeDomainNotUp, failure.CodeDomainDown} {
+			require.ErrorIs(t, err, code)
+		}
 		for _, text := range []string{widening, `STOP;`, `DROP RELAY r;`} {
 			m.must("1", "bad", text)
 			require.ErrorIs(t, m.service.Down("bad"), failure.CodeDomainDown)
@@ -213,7 +219,7 @@ func TestDomainThatHangsCanBeRepaired(t *testing.T) {
 		require.True(t, m.service.ComingUp("bad"))
 		for _, text := range []string{widening, `DROP RELAY r;`} {
 			_, err := m.run("2", "bad", text)
-			require.ErrorIs(t, err, failure.CodeActivationFailed, "it is stored, and does not end the hang")
+			require.ErrorIs(t, err, failure.CodeStillApplying, "it is stored, and does not end the hang")
 		}
 		_, err := m.service.Execute(t.Context(), commit)
 		require.ErrorIs(t, err, failure.CodeDomainComingUp)
@@ -262,6 +268,44 @@ func TestChangeWaitsForASilentNodeWhileItsDomainComesUp(t *testing.T) {
 		m.restart(false)
 		m.silent.Store(true)
 		m.must("1", "good", `DROP RELAY r;`)
+	})
+}
+
+func TestChangeWaitsForADomainThatComesUpSlowly(t *testing.T) {
+	for _, script := range []string{widening, `BEGIN;` + widening + `STOP; START; COMMIT;`} {
+		withMortal(t, func(t *testing.T, m *mortal) {
+			m.loading = 20 * time.Second
+			m.restart(false)
+			for _, text := range split(t, script) {
+				result, err := m.run("1", "good", text)
+				require.NoError(t, err, text)
+				require.NotContains(t, result.Lines, comingUpNote("good"))
+			}
+			require.False(t, m.service.ComingUp("good"))
+		})
+	}
+}
+
+func TestChangeOfADomainThatIsNotUpInTimeHasAnUnknownOutcome(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.loading = usableTimeout + 30*time.Second
+		m.restart(false)
+		request := m.request("1", "good", widening)
+		_, err := m.service.Execute(t.Context(), request)
+		require.Equal(t, failure.ClassOutcomeUnknown, failure.ClassOf(err))
+		_, err = m.service.Execute(t.Context(), request)
+		require.NoError(t, err)
+	})
+}
+
+func TestChangeHearsThatItsDomainHasFailedToComeUp(t *testing.T) {
+	withMortal(t, func(t *testing.T, m *mortal) {
+		m.loading = 20 * time.Second
+		m.restart(false)
+		m.runtime.set(func(f *fakeRuntime) { f.fail["prepare good"] = &failure.BuildFailed{Domain: "good"} })
+		_, err := m.run("1", "good", widening)
+		require.ErrorIs(t, err, failure.CodeActivationFailed)
+		require.ErrorIs(t, err, failure.CodeBuildFailed)
 	})
 }
 

@@ -25,11 +25,12 @@ func (c commit) domain(e *record.Execution) (string, error) {
 	return t.Domain, nil
 }
 
-// freeze admits a COMMIT. A refusal leaves the transaction OPEN; an empty transaction commits at once.
+// freeze admits a COMMIT. A refusal leaves the transaction OPEN; an empty transaction commits at once. After a wait
+// for another domain it stores nothing, and is called again.
 func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) error {
 	var current *record.Preview
-	for range attempts {
-		in := c.inputs(false)
+	for range planAttempts(c.View()) {
+		in := c.inputsOf(e.Owner, false)
 		t, err := in.View.Owned(e.Transaction, e.Owner)
 		if err != nil {
 			return err
@@ -60,11 +61,16 @@ func (c commit) freeze(ctx context.Context, e *record.Execution, domain string) 
 				Expected: transaction.PreviewText(e.Expected), Current: transaction.PreviewText(current),
 			})
 		}
+		if waited, err := c.awaitRoutes(ctx, plan.Effects()...); waited {
+			return err
+		}
 		frozen, err := admission(e, in.View, plan, preview)
 		if err != nil {
 			return err
 		}
 		switch stale, err := c.try(ctx, frozen); {
+		case lostRoutes(err, domain):
+			return nil
 		case err != nil && !undecided(ctx, err):
 			return c.refuse(ctx, e, current, err)
 		case !stale:

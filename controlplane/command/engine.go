@@ -80,7 +80,7 @@ type stepRun struct {
 	notes   []string        // for the result
 }
 
-// run applies the step and records its end. A stale step has no end: its command is frozen again.
+// run applies the step and records its end. A stale step has no end: it is run again, or its command frozen again.
 func (r *stepRun) run(ctx context.Context, e *record.Execution, o origin) error {
 	if err := r.abandoned(ctx); err != nil {
 		return err
@@ -114,6 +114,9 @@ func (r *stepRun) givenUp(e *record.Execution) error {
 func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 	before, _ := r.service.View().Domain(r.domain) // nil for CREATE DOMAIN, which pauses and rebuilds nothing
 	if machine.StepState(r.step.State) == machine.StepStateUnattempted {
+		if _, err := r.service.awaitRoutes(ctx, r.step.Effect); err != nil {
+			return false, err
+		}
 		defer r.release(ctx)
 		if err := r.engage(ctx, before); err != nil {
 			return false, err
@@ -121,6 +124,9 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 		stale, err := r.service.try(ctx, &record.RecordStep{Transaction: r.step.Transaction, Number: r.step.Number})
 		if undecided(ctx, err) {
 			return false, err
+		}
+		if lostRoutes(err, r.domain) {
+			stale, err = true, nil
 		}
 		if stale || err != nil {
 			return stale, cmp.Or(r.stopped(ctx, machine.EngagementEventRefused), unpublished(ctx, r.domain, r.step, err))

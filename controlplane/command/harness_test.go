@@ -44,6 +44,8 @@ type fakeRuntime struct {
 	paused []pause.Scope
 	// engaged has the domains of the pauses that are not released.
 	engaged sync.Map
+	// announced has the domains whose endpoints answer although they are not installed.
+	announced sync.Map
 }
 
 func (f *fakeRuntime) call(ctx context.Context, text string) error {
@@ -89,6 +91,8 @@ func (f *fakeRuntime) Status(pause.Identity) (status pause.Status) {
 	}
 	return status
 }
+
+func (f *fakeRuntime) Announce(d *state.Domain) { f.announced.Store(d.Record.Name, nil) }
 
 func (f *fakeRuntime) Depose(context.Context, uint64) error { return nil }
 

@@ -1,8 +1,11 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"slices"
+	"time"
 
 	"nervix/controlplane/rollout"
 	"nervix/generated/failure"
@@ -62,13 +65,56 @@ func onlyAdds(s statement.Statement) bool {
 	return false
 }
 
-// install waits until the recorded effect of the step is installed. A domain that is down on any node only stores it,
-// because a repair may take several statements.
+// install waits until the recorded effect of the step is installed. A domain that is down on any node, or takes long to
+// come up, only stores it: a repair may take several statements, and each needs the lock.
 func (r *stepRun) install(ctx context.Context) (widened bool, err error) {
 	widened, err = r.service.rollout().Await(ctx, r.domain)
-	if errors.Is(err, failure.CodeDomainDown) {
+	switch {
+	case errors.Is(err, failure.CodeDomainDown):
 		r.notes = append(r.notes, (&failure.DomainDown{Domain: r.domain}).Error())
-		return false, nil
+	case errors.Is(err, failure.CodeDomainComingUp):
+		r.notes = append(r.notes, comingUpNote(r.domain))
+	default:
+		return widened, err
 	}
-	return widened, err
+	return false, nil
+}
+
+// comingUpNote is the line by which a stored result tells that its change was not usable yet.
+func comingUpNote(domain string) string { return (&failure.DomainComingUp{Domain: domain}).Error() }
+
+// usableTimeout is how long the sender of a stored change waits for its domain to come up.
+const usableTimeout = time.Minute
+
+// usable returns the result of an execution once its effect is usable. It waits without the lock of the domain, so that
+// no repair is held up. While the domain is still coming up the outcome is unknown, and the request can be repeated.
+func (s *Service) usable(ctx context.Context, e *record.Execution) (*Result, error) {
+	answer, err := result(e.Reference, e.Outcome)
+	domain := domainOf(s.View(), e)
+	if err != nil || !slices.Contains(answer.Lines, comingUpNote(domain)) {
+		return answer, err
+	}
+	t := s.tenure.Load()
+	limit, cancel := context.WithTimeout(ctx, usableTimeout)
+	defer cancel()
+	defer context.AfterFunc(t.ctx, cancel)()
+	if t.rollout.AwaitUp(limit, domain); t.rollout.ComingUp(domain) {
+		return nil, unanswered(e.Reference, cmp.Or[error](context.Cause(t.ctx), &failure.DomainComingUp{Domain: domain}))
+	}
+	if err := t.rollout.Failure(domain); err != nil && !errors.Is(err, failure.CodeDomainDown) {
+		return nil, err
+	}
+	answer.Lines = slices.DeleteFunc(slices.Clone(answer.Lines), func(line string) bool { return line == comingUpNote(domain) })
+	return answer, nil
+}
+
+// explainRunning adds to the refusal of a START why the domain that is running already does no work.
+func (s *Service) explainRunning(domain string, refusal error) error {
+	if cause := s.Failure(domain); cause != nil && errors.Is(refusal, failure.CodeDomainRunning) {
+		if failed, is := errors.AsType[*failure.ActivationFailed](cause); is {
+			cause = failed.Unwrap()
+		}
+		return (&failure.DomainRunning{Domain: domain}).WithCause((&failure.DomainNotUp{Domain: domain}).WithCause(cause))
+	}
+	return refusal
 }

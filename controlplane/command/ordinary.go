@@ -32,7 +32,7 @@ func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string
 	case e.Planned != nil:
 		// Release 1 has recorded the effect without a step, and has worded the whole result.
 		c.Step.State, c.Step.Replaced, c.Step.Actual, c.Outcome = e.Step, e.Replaced, e.Planned.Level, *e.Planned
-	case e.Attempt > attempts:
+	case e.Attempt > attempts && int(e.Attempt) > planAttempts(o.View()):
 		return &failure.InputsChanging{Attempts: attempts}
 	case whole != nil:
 		if c.Step.Effect, c.Outcome, err = whole(o.View(), e); err != nil {
@@ -42,8 +42,11 @@ func (o ordinary) freeze(ctx context.Context, e *record.Execution, domain string
 			return o.finish(ctx, e, c.Outcome)
 		}
 	default:
-		plan, err := transaction.Compute(o.inputs(false), domain, []statement.Statement{e.Statement})
+		plan, err := transaction.Compute(o.inputsOf(e.Owner, false), domain, []statement.Statement{e.Statement})
 		if err != nil {
+			return o.explainRunning(domain, err)
+		}
+		if waited, err := o.awaitRoutes(ctx, plan.Effects()...); waited {
 			return err
 		}
 		step := &plan.Steps[0]

@@ -4,12 +4,14 @@ import (
 	"context"
 	"errors"
 
+	"nervix/controlplane/access"
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 // attempts bounds how often a command is planned again because its inputs changed.
@@ -28,6 +30,13 @@ func (s *Service) inputs(provisional bool) transaction.Inputs {
 		View: view, Members: s.config.members().Without(view.Cordoned), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
 		ContentCheck: s.config.ContentCheck, Provisional: provisional,
 	}
+}
+
+// inputsOf is inputs for a plan that a user asks for.
+func (s *Service) inputsOf(user string, provisional bool) transaction.Inputs {
+	in := s.inputs(provisional)
+	in.Forbidden = func(domain string) bool { return !access.Holds(s.View(), user, statement.RightChange, domain) }
+	return in
 }
 
 // undecided reports whether an error leaves the outcome of an execution open.

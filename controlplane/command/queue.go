@@ -19,7 +19,7 @@ import (
 func (s *Service) enqueue(ctx context.Context, r *Request, id string) (*Result, error) {
 	for range attempts {
 		// One view serves the whole attempt: another copy of the request may land at any time.
-		in := s.inputs(true)
+		in := s.inputsOf(r.User, true)
 		view := in.View
 		o, err := appended(r)
 		if err != nil {

@@ -259,7 +259,7 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 		}
 	}
 	s.rebind(r, e)
-	return result(e.Reference, e.Outcome)
+	return s.usable(ctx, e)
 }
 
 // start returns the goroutine that owns an execution, a new one if there is none; resumed tells that

@@ -117,8 +117,12 @@ func (n *Node) openStorage() error {
 // adopt takes the id of the store, unless the state knows that id under another name.
 func (n *Node) adopt(owner MemberID) error {
 	_, membership := n.cfg.StateMachine.Applied()
-	if m, known := membership.Member(owner); n.cfg.Self.ID == 0 && known && m.Node != n.cfg.Self.Node {
-		return mismatch("the database belongs to node '%s', not '%s'", m.Node, n.cfg.Self.Node)
+	self := n.cfg.Self
+	switch m, known := membership.Member(owner); {
+	case known && m.Node != self.Node && self.ID != owner:
+		return mismatch("the database belongs to node '%s', not '%s'; start it with --node-id %[1]s", m.Node, self.Node)
+	case self.ID != 0 && self.ID != owner:
+		return mismatch("the database belongs to member %s, not %s; start it with its former --node-id", owner, self.ID)
 	}
 	n.cfg.Self.ID = owner
 	return nil

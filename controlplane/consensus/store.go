@@ -89,9 +89,7 @@ func (s *logStore) load(self MemberID) error {
 		}
 		return s.db.Set(keyIdentity, encodeIdentity(s.owner))
 	}
-	if s.owner = owner; self != 0 && owner != self {
-		return mismatch("the database belongs to member %s, not %s", owner, self)
-	}
+	s.owner = owner
 	if s.hard, _, err = loadRecord(s.db, keyHardState, decodeHardState); err != nil {
 		return err
 	}

@@ -222,3 +222,24 @@ func TestNobodyTakesOverTheHostOfAnotherDomain(t *testing.T) {
 	check(t, ann, "CREATE VHOST a '127.0.0.1';", failure.CodePermissionDenied)
 	must(t, ann, "CREATE VHOST a localhost, shop.test;")
 }
+
+func TestNobodyTakesThePostsOfAnotherDomain(t *testing.T) {
+	admin, ann := withAnn(t, start(t), "CHANGE ON DOMAIN foreign")
+	require.NoError(t, outcome(ann.SelectDomain(t.Context(), "foreign")))
+	must(t, ann, "CREATE VHOST early '127.0.0.1';")
+	must(t, admin, "BEGIN; CREATE VHOST local localhost, shop.test; CREATE ENDPOINT e ON local PATH '/in' TYPE HTTP; COMMIT;")
+	must(t, ann, "BEGIN; CREATE VHOST every '0.0.0.0'; CREATE VHOST shared shop.test; CREATE VHOST own own.test; COMMIT;")
+	for _, route := range []string{"early PATH '/in'", "every PATH '/in'", "shared PATH '/%69n'", "early PATH '/i%6E'"} {
+		check(t, ann, "CREATE ENDPOINT e ON "+route+" TYPE HTTP;", failure.CodeEndpointCollision)
+		must(t, ann, "BEGIN;")
+		check(t, ann, "CREATE ENDPOINT e ON "+route+" TYPE HTTP;", failure.CodeEndpointCollision)
+		must(t, ann, "REVERT;")
+	}
+	must(t, ann, "CREATE ENDPOINT e ON own PATH '/in' TYPE HTTP;")
+	check(t, ann, "CREATE OR REPLACE VHOST own '127.0.0.2';", failure.CodeEndpointCollision)
+
+	must(t, admin, "GRANT CHANGE ON DOMAIN d TO ann;")
+	must(t, ann, "CREATE ENDPOINT both ON early PATH '/in' TYPE HTTP;")
+	must(t, admin, "REVOKE CHANGE ON DOMAIN d FROM ann;")
+	must(t, ann, "CREATE ENDPOINT later ON early PATH '/later' TYPE HTTP;")
+}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource/distribution"
@@ -17,6 +18,7 @@ import (
 	"nervix/generated/operation"
 	"nervix/generated/record"
 	"nervix/generated/statement"
+	"nervix/runtime/clock"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
 )
@@ -50,6 +52,11 @@ func (p *Peers) answering() (nodes []string) {
 	return nodes
 }
 
+// lost reports whether the cluster goes on without a node.
+func (p *Peers) lost(name string) bool {
+	return !slices.ContainsFunc(p.Others(), func(node forward.Node) bool { return node.Name == name && !node.Lost })
+}
+
 // Serve answers the reads of the other nodes, and takes their notices.
 func (s *Server) Serve() error {
 	return errors.Join(
@@ -75,7 +82,7 @@ func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject *message.Subject) (answer *message.Readings, err error) {
+func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subject *message.Subject) (answer *message.Readings, err error) {
 	if subject.Domain == "" {
 		return s.troubles(), nil
 	}
@@ -84,8 +91,13 @@ func (s *Server) answerReadings(_ context.Context, _ interconnect.Peer, subject 
 		answer.Viewers = append(answer.Viewers, message.Viewer(v))
 	}
 	if local := s.Host.Domain(subject.Domain); local != nil {
-		answer.Waits = local.Snapshot().Waits()
+		answer.Waits, answer.Troubles = local.Snapshot().Waits(), s.Host.Troubles(subject.Domain)
 		answer.Nodes, err = local.Snapshot().Readings()
+	}
+	if !from.SameBuild { // A node of release 2 would refuse the answer.
+		for i := range answer.Nodes {
+			answer.Nodes[i].Waiting = 0
+		}
 	}
 	if fault := cmp.Or(s.Commands.Down(subject.Domain), s.Absent(subject.Domain)); fault != nil {
 		answer.Absent = state.Failure(state.Faults(fault)).Error()
@@ -105,6 +117,13 @@ func (s *Server) troubles() *message.Readings {
 	return all
 }
 
+const (
+	// ownerTimeout is how long a read waits for an owner that is not lost. One that has restarted serves the leader a
+	// moment before the other nodes have found it.
+	ownerTimeout = 3 * time.Second
+	ownerPoll    = 100 * time.Millisecond
+)
+
 // atOwner answers a read about a step on the node that owns it.
 func (i immediate) atOwner(key model.Key, read statement.Statement) answer {
 	s := i.server
@@ -119,6 +138,9 @@ func (i immediate) atOwner(key model.Key, read statement.Statement) answer {
 		}
 	}
 	lines, answered, err := s.describeOn(i.ctx, owner, i.domain, read)
+	for deadline := time.Now().Add(ownerTimeout); !answered && !s.Peers.lost(owner) && time.Now().Before(deadline) && clock.Sleep(i.ctx, ownerPoll); {
+		lines, answered, err = s.describeOn(i.ctx, owner, i.domain, read)
+	}
 	if !answered {
 		return answer{err: (&failure.OwnerUnreachable{Node: owner, Subject: key.Kind.Text() + " '" + key.Name + "'"}).WithCause(err)}
 	}

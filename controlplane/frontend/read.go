@@ -100,8 +100,13 @@ func (i immediate) VisitDescribeRelocation(s *statement.DescribeRelocation) answ
 func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 	// The local view is enough, so that any node can answer without a leader (CP-173).
 	list := transaction.List(i.server.Commands.View(), i.server.now())
+	all := len(list)
 	list = slices.DeleteFunc(list, func(t transaction.Summary) bool { return t.Owner != i.peer.User && !i.mayRead(t.Domain) })
-	return linesOf(transaction.Lines(list), nil)
+	lines := inspect.Hidden("", all-len(list), "transaction(s)")
+	if len(list) > 0 || all == 0 {
+		lines = append(transaction.Lines(list), lines...)
+	}
+	return linesOf(lines, nil)
 }
 
 func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
@@ -146,6 +151,7 @@ func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
 	}
 	return i.inDomain(func(d *inspect.Subject) ([]string, error) {
 		d.Absent, d.Elsewhere = cmp.Or(absent, d.Absent), i.server.survey(i.ctx, i.domain)
+		d.Troubles = i.server.Host.Troubles(i.domain)
 		return d.DomainLines(), nil
 	})
 }

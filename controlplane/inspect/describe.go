@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"time"
@@ -9,6 +10,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/revision"
@@ -30,6 +32,8 @@ type Subject struct {
 	Absent error
 	// SlowViewers are the subscriptions for which their relay waits no more.
 	SlowViewers []Viewer
+	// Troubles are those of the domain on this node.
+	Troubles []message.Trouble
 	// Elsewhere is what the other cluster nodes have told; see Spread.
 	Elsewhere []Reading
 }
@@ -166,10 +170,13 @@ func (d *description) output(i int, into, construction, branch string, flush mod
 	d.line(fmt.Sprintf("output %d", i), fmt.Sprintf("into=%s construction=%s branch=%s flush=%s", into, construction, branch, flushText(flush)))
 }
 
-func (d *description) routes(routes []model.Route) {
+// routeBranch names the branch of the routes of a processor, which is that of the processor.
+func routeBranch(b model.Branching) string { return cmp.Or(b.Branch, "NODE-WIDE") }
+
+func (d *description) routes(routes []model.Route, branching model.Branching) {
 	d.line("outputs", len(routes))
 	for i, route := range routes {
-		d.output(i, route.Relay, built(route.Construction), "NODE-WIDE", route.Flush)
+		d.output(i, route.Relay, built(route.Construction), routeBranch(branching), route.Flush)
 	}
 }
 
@@ -224,7 +231,7 @@ func (d *description) junction(m *model.Junction) {
 		d.line("unnest", join(m.Unnest, grammar.RenderUnnested))
 	}
 	d.line("branch-local", true)
-	d.routes(m.Routes)
+	d.routes(m.Routes, m.Branching)
 	d.localMetrics()
 }
 
@@ -245,7 +252,7 @@ func (d *description) deduplicator(m *model.Deduplicator) {
 	d.line("  storage", "recent_key_set")
 	d.line("  key expressions", keys)
 	d.line("  max time", m.MaxTime.Text)
-	d.routes(m.Routes)
+	d.routes(m.Routes, m.Branching)
 	d.localMetrics()
 }
 

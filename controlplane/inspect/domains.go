@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/state"
+	"nervix/generated/model"
 	"nervix/generated/record"
 )
 
@@ -40,7 +41,7 @@ func DomainLines(v *state.View) []string {
 	return linesOrNone(lines)
 }
 
-// ScheduleLines returns the section [schedule] of SHOW CLUSTER STATUS.
+// ScheduleLines returns the entries of the section [schedule] of SHOW CLUSTER STATUS.
 func ScheduleLines(domains []*state.Domain) []string {
 	var lines []string
 	for _, d := range domains {
@@ -48,9 +49,8 @@ func ScheduleLines(domains []*state.Domain) []string {
 			lines = append(lines, fmt.Sprintf("- domain=%s nodes=none", d.Record.Name))
 		}
 		for _, n := range d.Record.Nodes {
-			kind := strings.ReplaceAll(strings.ToLower(n.Key.Kind.Text()), " ", "_")
 			line := fmt.Sprintf("- domain=%s kind=%s name=%s owner=%s replicas=%s",
-				d.Record.Name, kind, n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
+				d.Record.Name, kindName(n.Key.Kind), n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
 			if len(n.Listeners) > 0 {
 				line += " listeners=" + strings.Join(n.Listeners, ",")
 			}
@@ -60,7 +60,11 @@ func ScheduleLines(domains []*state.Domain) []string {
 			lines = append(lines, line)
 		}
 	}
-	return linesOrNone(lines)
+	return lines
+}
+
+func kindName(kind model.Kind) string {
+	return strings.ReplaceAll(strings.ToLower(kind.Text()), " ", "_")
 }
 
 func linesOrNone(lines []string) []string {

@@ -214,7 +214,7 @@ func (s *Subject) DomainLines() []string {
 	}
 	lines = append(lines, s.traffic()...)
 	lines = append(lines, "placement:", "  default policy: "+s.Domain.Record.Placement.Text(), fmt.Sprintf("  rule count: %d", rules))
-	return append(lines, s.groups(registry.Groups(s.Graph, s.Domain.Record.Placement), "  ")...)
+	return slices.Concat(lines, s.groups(registry.Groups(s.Graph, s.Domain.Record.Placement), "  "), s.steps(), s.warnings())
 }
 
 // groups writes which nodes must run together, where they run and what binds them.

@@ -16,7 +16,7 @@ func (d *description) reorderer(m *model.Reorderer) {
 	d.line("branch-local", true)
 	d.durability(true)
 	d.retained()
-	d.routes(m.Routes)
+	d.routes(m.Routes, m.Branching)
 	d.localMetrics()
 }
 
@@ -38,7 +38,7 @@ func (d *description) correlator(m *model.Correlator) {
 	d.retained()
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
-		d.output(i, route.Relay, "present", "NODE-WIDE", route.Flush)
+		d.output(i, route.Relay, "present", routeBranch(m.Branching), route.Flush)
 	}
 	d.localMetrics()
 }
@@ -74,7 +74,7 @@ func (d *description) guest(m *model.WASMProcessor) {
 	d.durability(true)
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
-		d.output(i, route.Relay, presence(len(route.Set) > 0 || route.Where != nil), "NODE-WIDE", nil)
+		d.output(i, route.Relay, presence(len(route.Set) > 0 || route.Where != nil), routeBranch(m.Branching), nil)
 	}
 	d.localMetrics()
 }

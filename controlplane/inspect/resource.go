@@ -15,6 +15,8 @@ import (
 type Contents interface {
 	// Manifest reads the files of a content by its root.
 	Manifest(root []byte) (*record.Manifest, error)
+	// Has reports whether all of those files are there.
+	Has(root []byte) bool
 }
 
 // Resource describes a resource, or one of its versions with what each node has of it: DESCRIBE
@@ -42,7 +44,8 @@ func Resource(r *record.Resource, version uint64, contents Contents, self string
 	}
 	manifest, err := contents.Manifest(r.Versions[version-1].Root)
 	if replicas == nil {
-		lines = append(lines, fmt.Sprint("ready: ", err == nil), "replicas:", fmt.Sprintf("- node=%s alive=true ready=%t", self, err == nil))
+		ready := contents.Has(r.Versions[version-1].Root)
+		lines = append(lines, fmt.Sprint("ready: ", ready), "replicas:", fmt.Sprintf("- node=%s alive=true ready=%t", self, ready))
 	} else {
 		lines = append(lines, replicaLines(replicas, int(version-1))...)
 	}

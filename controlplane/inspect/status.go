@@ -39,7 +39,7 @@ type Cluster struct {
 	Troubles []message.Trouble
 }
 
-// Status writes SHOW CLUSTER STATUS. It shows the schedules that the viewer may read.
+// Status writes SHOW CLUSTER STATUS. It shows the schedules and warnings that the viewer may read.
 func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []string {
 	live := []string{c.Self}
 	var peers []string
@@ -65,14 +65,21 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
-	waits := waitLines(c.Waits, func(of message.Channel) bool { return mayRead(of.Domain) }, func(of message.Channel) string {
-		return fmt.Sprintf("- a batch waits: domain=%s relay=%s ", of.Domain, of.Relay)
-	})
+	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), warningLines(c.Troubles, c.Waits, mayRead))
+	unread := warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) })
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
 		[]string{"[domains]"}, DomainLines(view),
-		[]string{"[schedule]"}, ScheduleLines(readable),
-		[]string{"[warnings]"}, orLine(slices.Concat(c.warnings(), c.cordons(view.Cordoned), troubleLines(c.Troubles, mayRead), waits), "- none"))
+		[]string{"[schedule]"}, linesOrNone(append(ScheduleLines(readable), Hidden("- ", len(view.Domains())-len(readable), "schedule(s)")...)),
+		[]string{"[warnings]"}, linesOrNone(append(warnings, Hidden("- ", len(unread), "warning(s)")...)))
+}
+
+// Hidden returns the line that stands for entries which the viewer may not read, so that they do not look absent.
+func Hidden(prefix string, count int, entries string) []string {
+	if count == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s%d %s hidden; the right READ on a domain shows its own", prefix, count, entries)}
 }
 
 // peerLine describes one other node. "connected" says that its last probe was healthy (IC-551).

@@ -61,7 +61,7 @@ func TestStatusOfAHealthyCluster(t *testing.T) {
 		"raft.membership:", "- a [voter] a:5", "- b [learner] b:5",
 		"[interconnect]", "- a: addr=a:5 status=connected generation=2 observation=healthy age=1s availability=available sessions=a:1",
 		"[domains]", "- hidden status=Stopped pace=UNPACED", "- open status=Stopped pace=UNPACED",
-		"[schedule]", "- domain=open nodes=none",
+		"[schedule]", "- domain=open nodes=none", "- 1 schedule(s) hidden; the right READ on a domain shows its own",
 		"[warnings]", "- none",
 	}, Status(c, viewOf(t, "hidden", "open"), func(domain string) bool { return domain == "open" }))
 }

@@ -23,8 +23,15 @@ func (d *description) localMetrics() {
 	d.metrics(local)
 }
 
-// metrics writes the error counts and the metric sections; none while nothing was measured.
+// metrics writes the rows that wait for state, the error counts and the metric sections; none while nothing was measured.
 func (d *description) metrics(local execution.Inspection) {
+	number := 0
+	for _, wait := range local.States {
+		if rows := wait.Rows(); rows > 0 {
+			d.line(fmt.Sprintf("waiting for state %d", number), fmt.Sprintf("relay=%s rows=%d", wait.Relay, rows))
+			number++
+		}
+	}
 	if local.MessageErrors+local.GeneralErrors > 0 {
 		d.line("message errors", local.MessageErrors)
 		d.line("general errors", local.GeneralErrors)

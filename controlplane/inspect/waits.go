@@ -37,25 +37,20 @@ func waitLines(waits []message.Wait, chosen func(message.Channel) bool, name fun
 
 // waits names the batches of a relay that wait between cluster nodes.
 func (d *description) waits(relay string) {
-	var waits []message.Wait
-	if d.subject.Snapshot != nil {
-		waits = d.subject.Snapshot.Waits()
-	}
-	for _, reading := range d.subject.Elsewhere {
-		waits = append(waits, reading.Waits...)
-	}
-	for i, line := range waitLines(waits, func(c message.Channel) bool { return c.Relay == relay }, func(message.Channel) string { return "" }) {
+	for i, line := range waitLines(d.subject.waits(), func(c message.Channel) bool { return c.Relay == relay }, func(message.Channel) string { return "" }) {
 		d.line(fmt.Sprintf("waiting %d", i), line)
 	}
 }
 
-// troubleLines lists the troubles of the readable domains, in order. The text of another system stays on its line.
-func troubleLines(list []message.Trouble, mayRead func(domain string) bool) (lines []string) {
-	for _, t := range list {
-		if mayRead(t.Domain) {
+// warningLines lists the troubles and then the waits of the chosen domains. The text of another system stays on its line.
+func warningLines(troubles []message.Trouble, waits []message.Wait, chosen func(domain string) bool) (lines []string) {
+	for _, t := range troubles {
+		if chosen(t.Domain) {
 			lines = append(lines, "- "+strings.Join(strings.Fields(t.Text), " "))
 		}
 	}
 	slices.Sort(lines)
-	return lines
+	return append(lines, waitLines(waits, func(of message.Channel) bool { return chosen(of.Domain) }, func(of message.Channel) string {
+		return fmt.Sprintf("- a batch waits: domain=%s relay=%s ", of.Domain, of.Relay)
+	})...)
 }

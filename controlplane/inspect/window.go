@@ -28,7 +28,7 @@ func (d *description) window(m *model.WindowProcessor) {
 	d.line("aggregate structures", len(structures))
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
-		d.output(i, route.Relay, "present", "NODE-WIDE", nil)
+		d.output(i, route.Relay, "present", routeBranch(m.Branching), nil)
 	}
 	for i, s := range structures {
 		d.lines = append(d.lines, fmt.Sprintf("structure %d:", i))

@@ -20,6 +20,8 @@ type Options struct {
 	Provisional bool
 	// Intakes are the intake routes of all other domains.
 	Intakes []Intake
+	// Forbidden reports whether the sender may not change another domain. Nil forbids none.
+	Forbidden func(domain string) bool
 	// Resources are those of the domain.
 	Resources Resources
 	// Paced tells that the clock of the domain is paced, so that ingestors need event times.

@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/connector"
 )
 
 // Intake is one served path of one host.
@@ -14,6 +15,15 @@ type Intake struct {
 	Endpoint string
 	Host     string
 	Path     string
+}
+
+// Overlaps reports whether a request can be meant for both routes. Loopback names stand for each other, and a path
+// matches in every percent-encoding.
+func (i Intake) Overlaps(other Intake) bool {
+	if i.Host != other.Host && !(connector.IsLoopback(i.Host) && connector.IsLoopback(other.Host)) {
+		return false
+	}
+	return i.Path == other.Path || connector.CanonicalPath(i.Path) == connector.CanonicalPath(other.Path)
 }
 
 // Intakes lists the intake routes that the endpoints of the graph declare, in the order of the
@@ -86,7 +96,7 @@ func (b *batch) pathCollisions(m *model.Endpoint, taken map[[2]string]bool) {
 	taken[[2]string{m.Vhost, m.Path}] = true
 	for _, host := range b.graph.hosts(m) {
 		for _, intake := range b.options.Intakes {
-			if intake.Domain != b.base.domain && intake.Host == host && intake.Path == m.Path {
+			if intake.Domain != b.base.domain && b.takes(Intake{Domain: b.base.domain, Endpoint: m.Name, Host: host, Path: m.Path}, intake) {
 				domain = intake.Domain
 			}
 		}
@@ -94,4 +104,13 @@ func (b *batch) pathCollisions(m *model.Endpoint, taken map[[2]string]bool) {
 	if domain != "" {
 		b.add(violated(m.ModelKey(), "path", &failure.EndpointCollision{Subject: "endpoint path", Value: m.Path, Domain: domain}))
 	}
+}
+
+// takes reports whether a route would take requests that it must leave to one of another domain. Routes that only
+// overlap may be added by a user who may change both domains, and stay once they are stored.
+func (b *batch) takes(own, foreign Intake) bool {
+	if own.Host == foreign.Host && own.Path == foreign.Path {
+		return true
+	}
+	return b.options.Forbidden != nil && own.Overlaps(foreign) && b.options.Forbidden(foreign.Domain) && !slices.Contains(b.base.Intakes(), own)
 }

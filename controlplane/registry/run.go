@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/runtime/connector"
 )
 
 // Run is a provisional batch that grows by one statement at a time. Adding one costs what that statement
@@ -20,7 +21,7 @@ func (g *Graph) Run(options Options) Run {
 	options.Provisional = true
 	r := Run{g.batch(options), map[string]int{}}
 	for _, intake := range options.Intakes {
-		r.bound[intake.Path]++
+		r.bound[connector.CanonicalPath(intake.Path)]++
 	}
 	for _, m := range g.models.all() {
 		r.count(m)
@@ -83,7 +84,7 @@ func intakeNames(m model.Model) []string {
 	case *model.Vhost:
 		return m.Hosts
 	case *model.Endpoint:
-		return []string{m.Path}
+		return []string{connector.CanonicalPath(m.Path)}
 	}
 	return nil
 }

@@ -61,18 +61,19 @@ func (s *Store) Limits() fileset.Limits { return s.limits }
 
 func (s *Store) place(root []byte) string { return filepath.Join(s.root, hex.EncodeToString(root)) }
 
-// Has reports whether the content of a root is here and whole. It reads the files until they were once found so.
+// Has reports whether the content of a root is here and whole. It reads the files until they were once found so,
+// and afterwards notices one that is gone or has another size.
 func (s *Store) Has(root []byte) bool {
 	manifest, err := s.Manifest(root)
 	if err != nil {
 		s.verified.Delete(s.place(root))
 		return false
 	}
-	if _, verified := s.verified.Load(s.place(root)); verified {
-		return true
-	}
+	_, verified := s.verified.Load(s.place(root))
 	for _, file := range manifest.Files {
-		if !hasDigest(filepath.Join(s.Directory(root), filepath.FromSlash(file.Path)), file.SHA256) {
+		path := filepath.Join(s.Directory(root), filepath.FromSlash(file.Path))
+		if info, err := os.Stat(path); err != nil || uint64(info.Size()) != file.Size || !verified && !hasDigest(path, file.SHA256) {
+			s.verified.Delete(s.place(root))
 			return false
 		}
 	}

@@ -12,11 +12,11 @@ import (
 	"nervix/generated/failure"
 )
 
-// The slow report of the lost row holds c in the middle of its installation, while a has finished its own.
+// The slow report of the lost state holds c in the middle of its installation, while a has finished its own.
 func TestRowWaitsWhileItsNewOwnerInstalls(t *testing.T) {
 	simulate(t, 1, func(w *world) {
 		w.must(declarations + relays("r1") + ingestor("in", unacknowledged, "json", "r1", immediate))
-		w.on("b", emitter("r1"))
+		w.on("b", emitter("r1")+latest)
 		w.must("START; CORDON NODE a;")
 		w.kill("b")
 		w.post("c", "in", row("x", 1))
@@ -25,7 +25,7 @@ func TestRowWaitsWhileItsNewOwnerInstalls(t *testing.T) {
 		w.logDelay.Store(0)
 		w.post("a", "in", row("x", 2))
 		elapse(time.Minute)
-		require.Equal(w, []any{[]string{row("x", 2)}, 1}, []any{w.take(), w.lost()}, "%q", w.reported())
+		require.ElementsMatch(w, []string{row("x", 1), row("x", 2)}, w.take(), "%q", w.reported())
 	})
 }
 
@@ -134,7 +134,7 @@ func TestRowsThatEndWithAMoveAreCounted(t *testing.T) {
 	})
 }
 
-func TestRowsOnTheirWayFromALostNodeAreCounted(t *testing.T) {
+func TestRowsThatALostNodeHasSentGoOn(t *testing.T) {
 	simulate(t, 1, func(w *world) {
 		w.must(declarations + relays("r1") + ingestor("in", unacknowledged, "json", "r1", immediate))
 		w.on("a", emitter("r1"))
@@ -150,7 +150,7 @@ func TestRowsOnTheirWayFromALostNodeAreCounted(t *testing.T) {
 		elapse(2 * unavailability)
 		resume()
 		elapse(time.Second)
-		require.Equal(w, []any{sent[:2], 2}, []any{w.take(), w.lost()})
+		require.Equal(w, []any{sent, 0}, []any{w.take(), w.lost()})
 	})
 }
 
@@ -168,5 +168,37 @@ func TestStopDuringALossKeepsTheResultsOfState(t *testing.T) {
 		require.True(w, w.confirmed("a", "in", row("x", 32)))
 		elapse(time.Minute)
 		require.Equal(w, []string{row("x", 3), row("x", 12), row("x", 48)}, w.take())
+	})
+}
+
+func TestDrainThatTimesOutNamesANodeThatDoesNotAnswer(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startChain(w, unacknowledged)
+		defer w.separate("b", "c")()
+		w.post("a", "in", row("x", 1))
+		elapse(time.Second)
+		_, err := w.try(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;"))
+		for _, fault := range failure.Project(err) {
+			require.Contains(w, fault.Hint, "node 'c' does not answer node 'b'", fault.Message)
+		}
+		require.ErrorIs(w, err, failure.CodeDrainTimeout)
+	})
+}
+
+func TestRowsThatWaitForStateNameTheirRelay(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.on("b", declarations+latest+strings.Replace(latest, "latest", "second", 1))
+		w.must(relays("r1", "r2") + ingestor("config", acknowledged, "json", "latest", immediate) + ingestor("in", unacknowledged, "json", "r1", immediate))
+		w.on("c", strings.Replace(reader, "REQUIRED SKIP", "REQUIRED WAIT USING MATERIALIZED STATE second REQUIRED WAIT", 1)+emitter("r2"))
+		w.must("START;")
+		w.post("a", "in", row("x", 1), row("x", 2), row("y", 3))
+		elapse(time.Second)
+		const waits = "junction 'reader' in domain 'd' on node 'c' has "
+		require.Equal(w, []string{waits + "3 row(s) that wait for the state of relay 'latest'"}, w.troubles("c"))
+		require.True(w, w.confirmed("a", "config", row("x", 100)))
+		elapse(time.Second)
+		require.Equal(w, []string{waits + "1 row(s) that wait for the state of relay 'latest'", waits + "2 row(s) that wait for the state of relay 'second'"}, w.troubles("c"))
+		w.must("STOP;")
+		require.Equal(w, []any{0, 3}, []any{len(w.troubles("c")), w.lost()})
 	})
 }

@@ -203,7 +203,7 @@ func (r *Rollout) Await(ctx context.Context, domain string) (widened bool, err e
 	}
 	// The result comes too late, and a later command must not take it. Those that still wait ask again.
 	r.update(asked, func() { asked.awaited, asked.unheard = false, false })
-	return false, cmp.Or[error](ctx.Err(), new(failure.ActivationFailed{Domain: domain}).WithCause(&failure.DomainComingUp{Domain: domain}))
+	return false, cmp.Or[error](ctx.Err(), &failure.DomainComingUp{Domain: domain})
 }
 
 // Failure returns the error of the last installation of a domain; nil if it succeeded or none has ended.

@@ -10,6 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/execution"
 )
 
 // lose kills a node and waits for its failover, while only one other may take its parts.
@@ -147,6 +149,88 @@ func TestOwnerWithANewDiskSaysWhatItLacks(t *testing.T) {
 		require.Equal(w, []string{
 			"c: window processor 'sums' state loss in domain 'd': node 'c' has nothing of the domain on its disk, so it begins there without its state",
 		}, w.reported())
+		require.Equal(w, 1.0, w.failovers("c"))
+		require.Len(w, w.troubles("c"), 1)
+		require.Contains(w, w.troubles("c")[0], "window processor 'sums' in domain 'd' on node 'c' began without its state at 2000-01-01T00:00:0")
+		w.must("STOP; START;")
+		require.Empty(w, w.troubles("c"))
+	})
+}
+
+func (w *world) failovers(name string) float64 {
+	return testutil.ToFloat64(w.nodes[name].metrics.FailoversTotal.With(metric.DomainLabels{Domain: "d"}))
+}
+
+func TestStoppedDomainTellsOfANewDiskToo(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startWindows(w, "json", minutes)
+		w.must("STOP;")
+		w.kill("c")
+		w.disks["c"] = vfs.NewCrashableMem()
+		w.start("c")
+		elapse(time.Second)
+		require.Len(w, w.troubles("c"), 1)
+		w.must("START;")
+		require.Equal(w, []any{1.0, 1}, []any{w.failovers("c"), len(w.troubles("c"))})
+	})
+}
+
+// strand leaves three rows of a window on b, and gives it two more on c.
+func strand(w *world) {
+	w.must(declarations + relays("r1", "r2") + ingestor("in", acknowledged, "json", "r1", immediate))
+	w.on("b", sums("r1", "WIDTH 5 MESSAGES STEP 5 MESSAGES", "r2"))
+	w.must("START;")
+	for v := range 5 {
+		if v == 3 {
+			w.lose("b", "c")
+			w.start("b")
+			elapse(time.Second)
+		}
+		require.True(w, w.confirmed("a", "in", row("x", v)))
+	}
+}
+
+func TestStrandedRowsCountWhenTheyAreDiscarded(t *testing.T) {
+	for _, change := range []string{
+		"DROP WINDOW PROCESSOR sums;", "STOP; DROP WINDOW PROCESSOR sums;", "STOP; DROP DOMAIN d;", replaced(sums("r1", "WIDTH 1m DURATION STEP 1m DURATION", "r2")),
+	} {
+		simulate(t, 1, func(w *world) {
+			strand(w)
+			var all execution.Inspection
+			window := revision.Identity{Kind: revision.NodeKindWindowProcessor, Name: "sums"}
+			for name, n := range w.nodes {
+				readings, err := n.app.Domain("d").Snapshot().Readings()
+				require.NoError(w, err)
+				all.Add(window, name, readings)
+			}
+			w.must(change)
+			discarded := 0.0
+			for _, n := range w.nodes {
+				discarded += testutil.ToFloat64(n.metrics.RetainedRowsDiscardedTotal.With(metric.LossLabels{Loss: metric.LossStopped}))
+			}
+			require.Equal(w, []any{5, 5.0, 0}, []any{all.Retained, discarded, len(w.troubles("b"))}, change)
+			require.Contains(w, w.reported(), "b: window processor 'sums' state loss in domain 'd': a change dropped 3 retained row(s)")
+		})
+	}
+}
+
+func TestStrandedRowsKeepTheirAlarmInAStoppedDomain(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		strand(w)
+		w.must("STOP;")
+		require.Equal(w, 3.0, testutil.ToFloat64(w.nodes["b"].metrics.StrandedRows.With(metric.DomainLabels{Domain: "d"})))
+	})
+}
+
+func TestNodeThatMissedADropSaysWhatItDiscards(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		strand(w)
+		w.lose("b", "c")
+		w.must("DROP WINDOW PROCESSOR sums;")
+		w.start("b")
+		elapse(time.Second)
+		require.Contains(w, w.reported(), "b: window processor 'sums' state loss in domain 'd': "+
+			"it was dropped while node 'b' was away; any rows that it retained there are discarded, and not counted")
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"net"
 	"slices"
 	"strings"
 	"sync"
@@ -62,6 +63,8 @@ type world struct {
 	references atomic.Uint64
 	// mismatches counts the nodes that a leader has found in another phase of a drain than the others.
 	mismatches atomic.Int64
+	// written counts the bytes of all requests between the nodes.
+	written atomic.Int64
 
 	leader *node
 	resign func()
@@ -175,7 +178,7 @@ func (w *world) start(name string) *node {
 	require.NoError(w, err)
 	w.runs++
 	n := &node{world: w, name: name, incarnation: w.runs}
-	n.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs))})
+	n.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: n.dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs))})
 	require.NoError(w, err)
 	n.assemble()
 	n.hub.Start()
@@ -190,6 +193,22 @@ func (w *world) start(name string) *node {
 	w.nodes[name], w.processes = n, append(w.processes, n)
 	delete(w.silent, name)
 	return n
+}
+
+func (n *node) dial(ctx context.Context, network, endpoint string) (net.Conn, error) {
+	conn, err := n.Host(n.name).Dial(ctx, network, endpoint)
+	return counted{conn, &n.written}, err
+}
+
+// counted adds up the bytes that are written to a connection.
+type counted struct {
+	net.Conn
+	bytes *atomic.Int64
+}
+
+func (c counted) Write(p []byte) (int, error) {
+	c.bytes.Add(int64(len(p)))
+	return c.Conn.Write(p)
 }
 
 func (n *node) assemble() {

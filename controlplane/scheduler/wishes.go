@@ -56,7 +56,33 @@ func (p *placement) wishes(entries []*record.ScheduledNode) wishes {
 	if entries[0].Key.Kind == model.KindRelay && entries[0].Failovers > 0 {
 		return slices.Concat(wishes{copies}, ranks, wishes{fallback})
 	}
-	return append(ranks, copies, fallback)
+	return append(ranks, p.served(entries), copies, fallback)
+}
+
+// served speaks against the cluster nodes that get the rows of an input of a step that has lost its owner. The rows that
+// wait for that owner cannot follow the step there: the other consumers would get them twice.
+func (p *placement) served(entries []*record.ScheduledNode) map[string]int {
+	scores := map[string]int{}
+	for _, entry := range entries {
+		if old := Find(p.previous, entry.Key); old == nil || old.Failovers == entry.Failovers {
+			continue
+		}
+		for _, input := range slices.Concat(p.graph.Relations(entry.Key), p.graph.Met(entry.Key)) {
+			if !input.Carries() || input.To != entry.Key {
+				continue
+			}
+			relay := Find(p.previous, input.From)
+			if relay == nil || !slices.Contains(p.members.Live, relay.Primary) {
+				continue
+			}
+			for _, other := range p.graph.Met(input.From) {
+				if reader := Find(p.previous, other.To); other.From == input.From && reader != nil && reader.Primary != relay.Primary {
+					scores[reader.Primary] = -1
+				}
+			}
+		}
+	}
+	return scores
 }
 
 // pull tells whether a policy draws two nodes together or apart.

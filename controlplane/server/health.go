@@ -25,6 +25,8 @@ type health struct {
 	ready, stopping atomic.Bool
 	// led tells whether the node knows a leader, which may be itself.
 	led func() bool
+	// isolated tells that it reaches no other node of its cluster.
+	isolated func() bool
 	// unfit is why the store takes no changes; nil while it does.
 	unfit atomic.Pointer[failure.StoreUnfit]
 }
@@ -38,6 +40,10 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 			return
 		}
 		led := !h.stopping.Load() && h.led()
+		if led && h.isolated() {
+			answer(w, http.StatusServiceUnavailable, "no other node can be reached")
+			return
+		}
 		if led && h.ready.Load() {
 			answer(w, http.StatusOK, "ready")
 			return

@@ -133,6 +133,7 @@ func (s *Server) reviewStore() error {
 	s.topology.beforeFirstTenure()
 	s.warnOfClientFiles()
 	s.warnOfOpenUsers()
+	s.warnOfOverlaps()
 	return nil
 }
 

@@ -155,6 +155,8 @@ func (m *member) openSessions(ctx context.Context, serve func(context.Context)) 
 
 func (m *member) setUnfit(unfit bool) { m.group.SetUnfit(unfit) }
 
+func (m *member) isolated() bool { return m.group.Isolated() }
+
 func (m *member) yield(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
 	defer cancel()

@@ -2,6 +2,8 @@ package server
 
 import (
 	"context"
+	"crypto/x509"
+	"encoding/pem"
 	"errors"
 	"fmt"
 	"time"
@@ -33,6 +35,11 @@ func readCredentials(files interconnect.Files, identity interconnect.Identity) (
 	reason := "the file cannot be used"
 	if fault.Fault == interconnect.FaultIdentity || fault.Fault == interconnect.FaultEndpoint {
 		reason = fmt.Sprintf("it must name %s and the host of %s", identity.URI(), identity.Endpoint)
+	}
+	if block, _ := pem.Decode(bundle.Certificate); block != nil && fault.Fault == interconnect.FaultIdentity {
+		if leaf, err := x509.ParseCertificate(block.Bytes); err == nil && len(leaf.URIs) == 1 {
+			reason += fmt.Sprintf("; it names %s, which --cluster-id and --node-id must match", leaf.URIs[0])
+		}
 	}
 	return nil, invalid(flags[fault.Part], reason).WithCause(err)
 }

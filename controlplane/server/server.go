@@ -102,6 +102,8 @@ type topology interface {
 	yield(ctx context.Context)
 	// resign ends the tenure of a node that stops, if another can go on with it.
 	resign(ctx context.Context)
+	// isolated reports whether there are other nodes, and this one reaches none.
+	isolated() bool
 	// describe adds the other nodes to a status.
 	describe(status *inspect.Cluster)
 	// err returns why the node has left its cluster by itself.
@@ -165,6 +167,7 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if err := s.assemble(password); err != nil {
 		return nil, err
 	}
+	s.countLost()
 	return s, nil
 }
 
@@ -238,7 +241,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted
 	s.sessions = session.New(c.sessions, s.frontend)
 
-	s.health.led = s.led
+	s.health.led, s.health.isolated = s.led, s.topology.isolated
 	s.watch()
 	return s.topology.connect()
 }

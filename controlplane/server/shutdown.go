@@ -19,11 +19,13 @@ func (s *Server) stop(closeIntake func(), health *http.Server) error {
 	s.crashes.Close()
 	s.health.stopping.Store(true)
 	s.log.Info("stopping: intake closes, admitted work is drained")
+	lost := s.lostRows()
 	closeIntake()
 	// The other nodes go on, and need a leader during the drain.
 	s.topology.resign(ctx)
 	s.agent.Leave()
 	s.drain(ctx)
+	s.leaveLost(s.lostRows() - lost)
 	// Sessions end last, so that subscribers get what was drained.
 	s.sessions.Stop(ctx)
 	// Scrapes in flight are cut off; nobody waits for the metrics of an ending process.

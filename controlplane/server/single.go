@@ -77,4 +77,5 @@ func (single) setUnfit(bool)                    {}
 func (single) yield(context.Context)            {}
 func (single) resign(context.Context)           {}
 func (single) describe(*inspect.Cluster)        {}
+func (single) isolated() bool                   { return false }
 func (single) err() error                       { return nil }

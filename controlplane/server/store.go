@@ -12,10 +12,12 @@ import (
 
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
+	"nervix/controlplane/registry"
 	"nervix/controlplane/resource"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/connector"
 	"nervix/runtime/store/database"
 	"nervix/runtime/store/nodestate"
 )
@@ -177,6 +179,22 @@ func (s *Server) warnOfClientFiles() {
 				}
 			}
 		}
+	}
+}
+
+// warnOfOverlaps tells of stored endpoints of two domains of which one may get posts that are meant for the other.
+func (s *Server) warnOfOverlaps() {
+	all, _ := s.state.View().Intakes("") // A graph that cannot be read fails its installation.
+	byPath := map[string][]registry.Intake{}
+	for _, route := range all {
+		path := connector.CanonicalPath(route.Path)
+		for _, other := range byPath[path] {
+			if other.Domain != route.Domain && other.Overlaps(route) {
+				s.log.Warn("endpoints of two domains differ only in a loopback name or the encoding of their path; one may get the posts of the other",
+					"domain", route.Domain, "endpoint", route.Endpoint, "other_domain", other.Domain, "other_endpoint", other.Endpoint)
+			}
+		}
+		byPath[path] = append(byPath[path], route)
 	}
 }
 

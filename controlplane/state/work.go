@@ -134,16 +134,26 @@ func servesIntake(c *record.ModelChange) bool {
 
 // intakeHolder finds another COMMITTING transaction whose frozen steps touch hosts and paths. They
 // were checked against those of all domains, which must not change before they are applied.
-func (w *work) intakeHolder(except string) (*record.Transaction, bool) {
-	for _, t := range w.Live() {
+func (v *View) intakeHolder(except string) (*record.Transaction, bool) {
+	for _, t := range v.Live() {
 		if t.ID == except || machine.TransactionState(t.State) != machine.TransactionStateCommitting {
 			continue
 		}
-		for _, s := range w.Steps(t.ID) {
+		for _, s := range v.Steps(t.ID) {
 			if c, ok := s.Effect.(*record.ModelChange); ok && servesIntake(c) {
 				return t, true
 			}
 		}
 	}
 	return nil, false
+}
+
+// HoldsBack reports whether a COMMIT of another domain keeps an effect from being frozen or recorded now.
+func (v *View) HoldsBack(effect record.Effect) bool {
+	c, changes := effect.(*record.ModelChange)
+	if !changes || !servesIntake(c) {
+		return false
+	}
+	holder, held := v.intakeHolder("")
+	return held && holder.Domain != c.Domain
 }

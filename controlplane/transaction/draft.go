@@ -38,7 +38,7 @@ func (d *Draft) Holds(in Inputs, statements uint64) bool {
 		return false
 	}
 	domain, err := in.View.Domain(d.settled.plan.Domain)
-	return err == nil && bytes.Equal(basis(in, domain), d.settled.plan.Basis)
+	return err == nil && in.View.IntakeRevision == d.settled.plan.Intakes && bytes.Equal(basis(in, domain), d.settled.plan.Basis)
 }
 
 // Base returns the revision of the domain that the draft is planned against.

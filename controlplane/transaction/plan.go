@@ -30,6 +30,8 @@ type Inputs struct {
 	PlainOnly bool
 	// ContentCheck judges the content of resources; nil takes it unread.
 	ContentCheck registry.ContentCheck
+	// Forbidden reports whether the sender may not change another domain. Nil forbids none.
+	Forbidden func(domain string) bool
 	// Provisional lets the last model run stay incomplete, for statements that are queued (CP-107).
 	Provisional bool
 }
@@ -120,14 +122,13 @@ func simulate(in Inputs, domain string) (*simulation, error) {
 	return s, err
 }
 
-// basis digests the captured inputs.
+// basis digests the captured inputs. The routes of other domains are left out: they can refuse a plan, but not change it.
 func basis(in Inputs, d *state.Domain) []byte {
 	h := sha256.New()
 	number := func(n uint64) { _, _ = h.Write(binary.BigEndian.AppendUint64(nil, n)) }
 	text := func(s string) { number(uint64(len(s))); _, _ = h.Write([]byte(s)) }
 	text(d.Record.Name)
 	number(d.Record.Revision)
-	number(in.View.IntakeRevision)
 	for _, group := range [][]string{in.Members.Live, in.Members.Eligible} {
 		number(uint64(len(group)))
 		for _, node := range group {
@@ -139,6 +140,15 @@ func basis(in Inputs, d *state.Domain) []byte {
 		number(1)
 	}
 	return h.Sum(nil)
+}
+
+// Effects lists what the steps record.
+func (p *Plan) Effects() []record.Effect {
+	effects := make([]record.Effect, len(p.Steps))
+	for i := range p.Steps {
+		effects[i] = p.Steps[i].Effect
+	}
+	return effects
 }
 
 // Preview returns the identity of a plan of a transaction.
@@ -193,7 +203,7 @@ func joins(s statement.Statement) bool {
 func (s *simulation) options() registry.Options {
 	return registry.Options{
 		DeriveQuiesce: s.in.DeriveQuiesce, Intakes: s.intakes, Resources: s.resources, Paced: s.domain.Pace != nil,
-		ContentCheck: s.in.ContentCheck,
+		ContentCheck: s.in.ContentCheck, Forbidden: s.in.Forbidden,
 	}
 }
 

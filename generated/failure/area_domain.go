@@ -241,7 +241,9 @@ type DrainTimeout struct {
 	Detail string
 	// Emitters: what each busy emitter does, such as retrying_infrastructure, each behind a comma.
 	Emitters string
-	cause    error
+	// Advice: what to do about a node that does not answer, or else about a sink that is down.
+	Advice string
+	cause  error
 }
 
 // Message gives the text of the failure itself.
@@ -264,9 +266,12 @@ func (f *DrainTimeout) Class() Class {
 	return ClassTimeout
 }
 
-// Hint advises what to do.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *DrainTimeout) Hint() string {
-	return "if a sink is down for good, first replace it with ALTER EMITTER ... FORCE"
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -277,6 +282,7 @@ func (f *DrainTimeout) Fields() []Field {
 		{"Outstanding", strconv.FormatUint(f.Outstanding, 10)},
 		{"Detail", f.Detail},
 		{"Emitters", f.Emitters},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -304,6 +310,8 @@ type EntityDrainTimeout struct {
 	Domain string
 	// Detail: counts by kind of work, and what each busy emitter does.
 	Detail string
+	// Advice: what to do about a node that does not answer, or else about a sink that is down.
+	Advice string
 	cause  error
 }
 
@@ -327,9 +335,12 @@ func (f *EntityDrainTimeout) Class() Class {
 	return ClassTimeout
 }
 
-// Hint advises what to do.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *EntityDrainTimeout) Hint() string {
-	return "if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction"
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -337,6 +348,7 @@ func (f *EntityDrainTimeout) Fields() []Field {
 	return []Field{
 		{"Domain", f.Domain},
 		{"Detail", f.Detail},
+		{"Advice", f.Advice},
 	}
 }
 
@@ -670,7 +682,7 @@ func (f *DomainComingUp) Class() Class {
 
 // Hint advises what to do.
 func (f *DomainComingUp) Hint() string {
-	return "wait until the server is ready, or STOP the domain and repair it"
+	return "wait until the server is ready; if the domain never comes up, STOP it and repair it"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -749,6 +761,62 @@ func (f *DomainDown) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *DomainDown) WithCause(cause error) *DomainDown {
+	f.cause = cause
+	return f
+}
+
+// DomainNotUp reports: START meets a domain that is started already, and could not be installed.
+//
+// Code domain_not_up, class State.
+type DomainNotUp struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *DomainNotUp) Message() string {
+	return "domain '" + f.Domain + "' is started, but not up"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DomainNotUp) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives domain_not_up.
+func (f *DomainNotUp) Code() Code {
+	return CodeDomainNotUp
+}
+
+// Class gives State.
+func (f *DomainNotUp) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *DomainNotUp) Hint() string {
+	return "repair the cause; STOP and START try again"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DomainNotUp) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DomainNotUp) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DomainNotUp) Is(target error) bool {
+	return target == CodeDomainNotUp || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DomainNotUp) WithCause(cause error) *DomainNotUp {
 	f.cause = cause
 	return f
 }

@@ -167,6 +167,7 @@ const (
 	CodeActivationFailed     Code = "activation_failed"
 	CodeDomainComingUp       Code = "domain_coming_up"
 	CodeDomainDown           Code = "domain_down"
+	CodeDomainNotUp          Code = "domain_not_up"
 	CodeDomainNotStopped     Code = "domain_not_stopped"
 
 	// Area interconnect.
@@ -1955,7 +1956,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassTimeout,
 			Code:    CodeDrainTimeout,
-			Hint:    "if a sink is down for good, first replace it with ALTER EMITTER ... FORCE",
+			Hint:    "{Advice}",
 			Meaning: "Work did not leave a paused domain in time; the old graph resumed.",
 			Message: "timed out draining domain '{Domain}' on node '{Node}': {Outstanding} outstanding work item(s) ({Detail}){Emitters}",
 			Name:    "DrainTimeout",
@@ -1967,7 +1968,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassTimeout,
 			Code:    CodeEntityDrainTimeout,
-			Hint:    "if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction",
+			Hint:    "{Advice}",
 			Meaning: "Work did not leave the affected nodes in time; the old tasks resumed.",
 			Message: "timed out draining domain '{Domain}' for entity alteration: {Detail}",
 			Name:    "EntityDrainTimeout",
@@ -2036,7 +2037,7 @@ func All() []Description {
 			Area:    "domain",
 			Class:   ClassState,
 			Code:    CodeDomainComingUp,
-			Hint:    "wait until the server is ready, or STOP the domain and repair it",
+			Hint:    "wait until the server is ready; if the domain never comes up, STOP it and repair it",
 			Meaning: "The server has started and has not installed the domain yet.",
 			Message: "domain '{Domain}' is still coming up",
 			Name:    "DomainComingUp",
@@ -2054,6 +2055,18 @@ func All() []Description {
 			Name:    "DomainDown",
 			New: func() Failure {
 				return &DomainDown{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodeDomainNotUp,
+			Hint:    "repair the cause; STOP and START try again",
+			Meaning: "START meets a domain that is started already, and could not be installed.",
+			Message: "domain '{Domain}' is started, but not up",
+			Name:    "DomainNotUp",
+			New: func() Failure {
+				return &DomainNotUp{}
 			},
 		},
 		{

@@ -977,9 +977,19 @@ func (v *EdgeReading) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *NodeReading) WireSize() canonical.Size {
+	size := canonical.SizeOf(4, 2)
+	if v.Waiting != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *NodeReading) Encode() ([]byte, error) {
-	return canonical.Encode("NodeReading", messagewire.NewRootNodeReading, v.ToWire)
+	return canonical.Encode("NodeReading", canonical.Root[messagewire.NodeReading](v.WireSize()), v.ToWire)
 }
 
 // DecodeNodeReading reads canonical bytes and refuses any others with a *canonical.Error.

@@ -549,7 +549,8 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 		a.Pressed == b.Pressed &&
 		slices.EqualFunc(a.Edges, b.Edges, func(x, y EdgeReading) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Waiting == b.Waiting
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7f4026175e4d28aca962baf0309d8d4e23fc33dda358e21ffb69bbd2c7a9282e"
+const Fingerprint = "c4aaf8acda157401f393049496b84926cccf1903d7643077410499338aa44113"

@@ -511,12 +511,15 @@ type NodeReading struct {
 	MessageErrors uint64
 	// GeneralErrors: Since its start.
 	GeneralErrors uint64
-	// Retained: The rows in its state.
+	// Retained: The rows in its state, or those that it has left on the disk of a former owner.
 	Retained uint64
 	// Pressed: Memory pressure pauses it.
 	Pressed bool
 	// Edges: Its traffic.
 	Edges []EdgeReading
+	// Waiting: The rows that it has not passed on yet, those in its state aside. 0 from and for a
+	// node of release 2.
+	Waiting uint64
 }
 
 // Wait: A batch that waits for its admission on another node, or for room on this one.
@@ -567,7 +570,8 @@ type Readings struct {
 	Viewers []Viewer
 	// Absent: Why the domain is not up there; empty when it is.
 	Absent string
-	// Troubles: Failing connections, long pauses and stranded rows; only when no domain was named.
+	// Troubles: Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells
+	// them only when no domain was named.
 	Troubles []Trouble
 }
 

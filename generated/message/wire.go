@@ -724,6 +724,9 @@ func (v *NodeReading) ToWire(w messagewire.NodeReading, e *canonical.Encoder) {
 	w.SetRetained(v.Retained)
 	w.SetPressed(v.Pressed)
 	canonical.PutStructs(e, "edges", v.Edges, w.NewEdges, (*EdgeReading).ToWire)
+	if v.Waiting != 0 {
+		w.SetWaiting(v.Waiting)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -735,6 +738,7 @@ func (v *NodeReading) FromWire(w messagewire.NodeReading, d *canonical.Decoder) 
 	v.Retained = w.Retained()
 	v.Pressed = w.Pressed()
 	v.Edges = canonical.Structs(d, "edges", w.Edges, (*EdgeReading).FromWire)
+	v.Waiting = w.Waiting()
 }
 
 // ToWire fills the wire form of the record.
@@ -789,7 +793,7 @@ func (v *Trouble) FromWire(w messagewire.Trouble, d *canonical.Decoder) {
 
 // ToWire fills the wire form of the record.
 func (v *Readings) ToWire(w messagewire.Readings, e *canonical.Encoder) {
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*NodeReading).ToWire)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*NodeReading).WireSize, w.SetNodes), (*NodeReading).ToWire)
 	canonical.PutStructs(e, "waits", v.Waits, w.NewWaits, (*Wait).ToWire)
 	canonical.PutStructs(e, "viewers", v.Viewers, w.NewViewers, (*Viewer).ToWire)
 	e.Text("absent", v.Absent, w.SetAbsent)

@@ -38,7 +38,8 @@ type Families struct {
 	// StrandedRows: retained rows on this cluster node's disk whose node of the graph has another
 	// owner now.
 	StrandedRows DomainGauge
-	// FailoversTotal: nodes of a graph that this cluster node, as the leader, gave to another owner.
+	// FailoversTotal: nodes of a graph that this cluster node, as the leader, gave to another owner,
+	// or began anew because its store was emptied.
 	FailoversTotal DomainCounter
 	// Sessions: open sessions.
 	Sessions Watched
@@ -136,6 +137,9 @@ type Families struct {
 	// RowsLostTotal: rows that are gone for good. Once read, only those of sources without
 	// acknowledgement and of DETACHED consumers can be lost.
 	RowsLostTotal LossCounter
+	// RowsWaitingForState: rows that REQUIRED WAIT holds in a step until the relay has a row for
+	// their branch.
+	RowsWaitingForState StateWatched
 	// LateRowsTotal: rows older than the start of the window that counted them, and rows that missed
 	// one or all of their ALIGNED windows.
 	LateRowsTotal TargetCounter
@@ -212,7 +216,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ForwardWaitSeconds:                   ChannelWatched{r.watched("nervix_forward_wait_seconds", "How long the batch on its way has waited for its admission; 0 without one.", "domain", "relay", "node")},
 		ForwardAwaitedBatches:                Watched{r.watched("nervix_forward_awaited_batches", "Batches whose rows other cluster nodes have yet to settle.")},
 		StrandedRows:                         DomainGauge{r.gauges("nervix_stranded_rows", "Retained rows on this cluster node's disk whose node of the graph has another owner now.", "domain")},
-		FailoversTotal:                       DomainCounter{r.counters("nervix_failovers_total", "Nodes of a graph that this cluster node, as the leader, gave to another owner.", "domain")},
+		FailoversTotal:                       DomainCounter{r.counters("nervix_failovers_total", "Nodes of a graph that this cluster node, as the leader, gave to another owner, or began anew because its store was emptied.", "domain")},
 		Sessions:                             Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:                 ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},
 		SessionRequestSeconds:                r.histogram("nervix_session_request_seconds", "Time from the arrival of a request to its result.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 60.0}),
@@ -257,6 +261,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		AckPending:                           DomainWatched{r.watched("nervix_ack_pending", "Groups of source records that wait for an outcome.", "domain")},
 		AckOutcomesTotal:                     DomainOutcomeCounter{r.counters("nervix_ack_outcomes_total", "Outcomes of source records; a group of a source without acknowledgement counts once.", "domain", "outcome")},
 		RowsLostTotal:                        LossCounter{r.counters("nervix_rows_lost_total", "Rows that are gone for good. Once read, only those of sources without acknowledgement and of DETACHED consumers can be lost.", "loss")},
+		RowsWaitingForState:                  StateWatched{r.watched("nervix_rows_waiting_for_state", "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch.", "domain", "target_kind", "target", "relay")},
 		LateRowsTotal:                        TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows.", "domain", "target_kind", "target")},
 		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
 		StateSavesTotal:                      DomainOutcomeCounter{r.counters("nervix_state_saves_total", "Writes of node state to the store of the node, summaries aside.", "domain", "outcome")},

@@ -494,6 +494,34 @@ func (f TargetGauge) With(labels TargetLabels) prometheus.Gauge {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
+// StateLabels: one step and a materialized relay that it reads.
+type StateLabels struct {
+	// Domain: name of the domain.
+	Domain string
+	// TargetKind: kind of the measured node.
+	TargetKind string
+	// Target: name of the measured node.
+	Target string
+	// Relay: name of the relay at the edge.
+	Relay string
+}
+
+// values gives the label values in the order of the family.
+func (l StateLabels) values() []string {
+	return []string{l.Domain, l.TargetKind, l.Target, l.Relay}
+}
+
+// StateWatched is a gauge over StateLabels that is read when it is scraped.
+type StateWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f StateWatched) Watch(labels StateLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
+
 // MessageErrorLabels: message errors of one node.
 type MessageErrorLabels struct {
 	// Domain: name of the domain.

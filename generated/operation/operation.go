@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "e1e3eda904987078608b08da0f793a913215b1592ebd653fa5b5c06a454df88b"
+const Fingerprint = "1ec6d19649194038dfb192689d7304b5aabe15b8f707541312731f0d72f1d7e8"
 
 // Contract is the fingerprint of the last release, which this build speaks too. A peer with another one is refused.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

@@ -20,6 +20,7 @@ type Tracker struct {
 	mu   sync.Mutex
 	open map[*Root]struct{}
 	idle chan struct{} // closed when nothing is open any more; nil while nobody waits
+	busy chan struct{} // closed when a root opens; nil while nobody waits
 }
 
 // Outstanding is the number of roots with open records.
@@ -66,6 +67,30 @@ func (t *Tracker) add(root *Root) {
 		t.open = map[*Root]struct{}{}
 	}
 	t.open[root] = struct{}{}
+	if t.busy != nil {
+		close(t.busy)
+		t.busy = nil
+	}
+}
+
+// AwaitWork waits until a root is open, or Failures has passed a count. It returns false when the context ends first.
+func (t *Tracker) AwaitWork(ctx context.Context, failures uint64) bool {
+	t.mu.Lock()
+	if len(t.open) > 0 || t.Failures() != failures {
+		t.mu.Unlock()
+		return true
+	}
+	if t.busy == nil {
+		t.busy = make(chan struct{})
+	}
+	busy := t.busy
+	t.mu.Unlock()
+	select {
+	case <-busy:
+		return true
+	case <-ctx.Done():
+		return false
+	}
 }
 
 func (t *Tracker) remove(root *Root) {

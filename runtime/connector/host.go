@@ -2,6 +2,7 @@ package connector
 
 import (
 	"net/netip"
+	"net/url"
 	"strings"
 )
 
@@ -12,4 +13,16 @@ func IsLoopback(host string) bool {
 	}
 	address, err := netip.ParseAddr(strings.Trim(host, "[]"))
 	return err == nil && (address.IsLoopback() || address.IsUnspecified())
+}
+
+// CanonicalPath returns one spelling for all percent-encodings of a path. An encoded slash stays encoded.
+func CanonicalPath(path string) string {
+	segments := strings.Split(path, "/")
+	for i, segment := range segments {
+		if plain, err := url.PathUnescape(segment); err == nil {
+			segment = plain
+		}
+		segments[i] = url.PathEscape(segment)
+	}
+	return strings.Join(segments, "/")
 }

@@ -76,13 +76,17 @@ func (d *Domain) channelTasksOf(env *node.Environment, l *layout, present channe
 //
 // Invariant: a relay never lacks a consumer of its revision, because it would acknowledge rows without it. So new
 // tasks attach before old channel tasks leave, and other nodes learn of the revision in between. That makes a failover
-// safe without a pause.
+// safe without a pause. The rows of the old ones go on, oldest first, before a watermark barrier can pass them by.
 func (d *Domain) run(tasks []*node.Task) {
 	s := d.snapshot.Load()
-	tasks = slices.Concat(tasks, s.channels.without(d.running))
+	tasks = slices.Concat(tasks, s.channels.without(d.running.channels))
+	d.finishInlets(s)
+	d.passToConsumers(s, tasks)
 	for _, task := range tasks {
 		task.Attach()
 	}
+	d.passToOwners(s)
+	s.link()
 	if s.Revision.Mode == revision.BuildModeRunning {
 		d.route(s)
 		for _, inlet := range s.channels.inlets {
@@ -92,19 +96,22 @@ func (d *Domain) run(tasks []*node.Task) {
 		d.config.Peers.port.Install(s.Revision.Domain, message.Stamp{Source: s.Revision.SourceDigest, Revision: s.Revision.ClusterRevision})
 		d.copyStates(s)
 	}
-	for _, task := range d.running.without(s.channels) {
+	for _, task := range d.running.channels.without(s.channels) {
 		task.Stop(ack.ErrStopped)
 	}
-	d.running = s.channels
+	d.running = s
 	for _, task := range tasks {
 		task.Start()
 	}
 }
 
+// link tells the tasks what lies upstream and downstream of them.
+func (s *Snapshot) link() { node.Link(slices.Concat(s.Tasks, s.channels.all())) }
+
 // route lets the producers of every relay reach its owner.
 func (d *Domain) route(s *Snapshot) {
 	for name, r := range s.Relays {
-		outlet := s.channels.outlets[forward.Channel{Domain: s.Revision.Domain, Relay: name, Role: message.RoleProduced, Peer: s.layout.owners[name]}]
+		outlet := s.outlet(name, message.RoleProduced, s.layout.owners[name])
 		switch {
 		case s.layout.owns(name):
 			r.Route(nil)
@@ -114,6 +121,11 @@ func (d *Domain) route(s *Snapshot) {
 			r.Route(nowhere{})
 		}
 	}
+}
+
+// outlet returns that of a relay to a node; nil for none.
+func (s *Snapshot) outlet(relay string, role message.Role, peer string) *node.Outlet {
+	return s.channels.outlets[forward.Channel{Domain: s.Revision.Domain, Relay: relay, Role: role, Peer: peer}]
 }
 
 // nowhere stands for the way to the owner of a relay that has no producer on this node.
@@ -161,7 +173,7 @@ func (d *Domain) all() []*node.Task {
 // withdraw stops the admission of all batches from other nodes.
 func (d *Domain) withdraw(ctx context.Context) {
 	d.config.Peers.port.Withdraw(d.revision.Domain)
-	for _, inlet := range slices.AppendSeq(slices.Collect(maps.Values(d.remoteSubscriptions.channels().inlets)), maps.Values(d.running.inlets)) {
+	for _, inlet := range slices.AppendSeq(slices.Collect(maps.Values(d.remoteSubscriptions.channels().inlets)), maps.Values(d.running.channels.inlets)) {
 		_ = inlet.Receiver.Shut(ctx) // it is shut also when the wait ends
 	}
 }

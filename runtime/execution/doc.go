@@ -23,7 +23,7 @@
 // other hosts have channels of their own (remote_subscriptions.go).
 //
 // A drain must empty the graph of all hosts. They run the same phases and wait at a pause.Barrier (drain.go). A failover only
-// adds tasks to the hosts that live, so it pauses nothing.
+// adds tasks to the hosts that live, so it pauses nothing. The rows that waited for the lost node go to the new owners (failover.go).
 //
 // The package plans nothing and reads no Model: a revision states every decision. Main types:
 // Host, Domain, Snapshot.

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -37,7 +36,7 @@ type Domain struct {
 	snapshot atomic.Pointer[Snapshot]
 	steps    steps
 
-	running             channelTasks // those that are started
+	running             *Snapshot // whose tasks were started last
 	remoteSubscriptions remoteSubscriptions
 	draining            atomic.Pointer[pause.Barrier] // nil while no drain runs
 	paused              *entityPause                  // the latest one; nil before the first
@@ -45,6 +44,7 @@ type Domain struct {
 	cancel              context.CancelFunc
 	upkeep              sync.WaitGroup
 	rescan              chan struct{} // branches may have been declared
+	sourcesRead         chan struct{} // a task has read a remote watermark
 	watches             []func()      // what ends the watched series
 	failures            *report.Tally // what the steps report to under Config.Gather
 }
@@ -65,6 +65,7 @@ type Snapshot struct {
 	// inMemory counts the rows in the state of steps, and leftOnDisk those of steps that have another owner now.
 	inMemory   map[nodestate.Place]int
 	leftOnDisk map[revision.Identity]int
+	emptied    holdings.Emptied
 
 	env              *node.Environment
 	layout           *layout
@@ -86,14 +87,18 @@ func (s *Snapshot) Ingestor(name string) *node.Ingestor {
 // Offline builds a revision outside of any host. Nothing of it runs: the caller steps its tasks.
 func Offline(ctx context.Context, desired *revision.ExecutionRevision, config Config) (*Domain, error) {
 	config.Peers, config.replayed = noPeers(config.Node), true
-	return build(ctx, &config, desired, config.holdings(desired.Domain), subscriptions.NewList(config.Metrics))
+	d, err := build(ctx, &config, desired, config.holdings(desired.Domain), subscriptions.NewList(config.Metrics))
+	if err == nil {
+		d.Snapshot().link()
+	}
+	return d, err
 }
 
 // build binds a revision. Nothing runs yet; with an error everything opened is closed again.
 func build(ctx context.Context, config *Config, desired *revision.ExecutionRevision, held *holdings.Holdings, viewers *subscriptions.List) (*Domain, error) {
 	d := &Domain{
 		config: config, revision: desired, clock: held.Clock(desired.Clock, config.Wall), tracker: newTracker(config, desired.Domain), held: held,
-		steps: steps{}, rescan: make(chan struct{}, 1),
+		steps: steps{}, running: &Snapshot{}, rescan: make(chan struct{}, 1), sourcesRead: make(chan struct{}, 1),
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
 	d.remoteSubscriptions.port, d.remoteSubscriptions.outlets, d.remoteSubscriptions.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
@@ -168,6 +173,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 // publishSnapshot brings the holdings to a revision, and replaces the routing state with one pointer operation.
 func (d *Domain) publishSnapshot(env *node.Environment) {
 	d.held.Prune(env.Revision, d.layout.runs)
+	d.held.FollowStore(env.Revision, d.layout.runs)
 	d.held.FollowOwners(env, d.layout.placed, d.layout.runs)
 	s := &Snapshot{
 		Host: env.Host, Revision: env.Revision, summaries: d.held.Summaries(), Relays: map[string]*relay.Relay{}, Branches: map[string]*branch.Registry{},
@@ -183,9 +189,8 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 		s.Lookups[env.Revision.HashMaps[i].Name] = env.Lookups[i]
 	}
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
-	s.channels, s.remoteWatermarks = d.channelTasksOf(env, s.layout, previous.channels), s.followSources(previous.remoteWatermarks)
-	node.Link(slices.Concat(s.Tasks, s.channels.all()))
-	s.inMemory, s.leftOnDisk = d.held.Rows(), d.held.LeftOnDisk()
+	s.channels, s.remoteWatermarks = d.channelTasksOf(env, s.layout, previous.channels), s.followSources(previous.remoteWatermarks, d.noteReading)
+	s.inMemory, s.leftOnDisk, s.emptied = d.held.Rows(), d.held.LeftOnDisk(), d.held.Emptied()
 	d.snapshot.Store(s)
 	d.watch(previous, s)
 }
@@ -222,18 +227,10 @@ const (
 )
 
 // keepAlive reports progress for what the domain holds: as long as the process runs, no row of an
-// open attempt is lost. It also tells the tasks when records have failed.
+// open attempt is lost. It also tells the tasks when records have failed. It rests while no record is open.
 func (d *Domain) keepAlive(ctx context.Context) {
-	ticker := time.NewTicker(aliveCadence)
-	defer ticker.Stop()
-	reviewed := uint64(0)
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-ticker.C:
-			d.tracker.Alive()
-		}
+	for reviewed := uint64(0); d.tracker.AwaitWork(ctx, reviewed) && clock.Sleep(ctx, aliveCadence); {
+		d.tracker.Alive()
 		if failures := d.tracker.Failures(); failures != reviewed {
 			reviewed = failures
 			for _, task := range d.snapshot.Load().Tasks {

@@ -25,8 +25,8 @@ import (
 
 // Endpoints is the intake of the node's listeners.
 type Endpoints interface {
-	// Prepare reads what the listeners present for a revision, running or passive, and changes
-	// nothing. install presents it in place of what was presented for the domain and cannot fail.
+	// Prepare reads what the listeners present for a revision, running or passive. Endpoints that
+	// were unknown answer 503 from then on; nothing else changes. install presents it in place of what was presented for the domain and cannot fail.
 	Prepare(desired *revision.ExecutionRevision) (install func(), err error)
 	// Replace publishes the complete set of routes of a running domain; a nil revision withdraws
 	// them.
@@ -95,6 +95,9 @@ type slot struct {
 	current *Domain       // nil until the first revision is applied
 	held    *holdings.Holdings
 	force   forced // of the revision that is being applied
+	// users counts those that hold the slot, and removed tells that its domain is gone. The lock of the host guards both.
+	users   int
+	removed bool
 
 	subscriptions *subscriptions.List
 }
@@ -121,6 +124,7 @@ func NewHost(config Config) *Host {
 	return h
 }
 
+// slot returns that of a domain, which the caller holds until leave.
 func (h *Host) slot(domain string) *slot {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -130,13 +134,25 @@ func (h *Host) slot(domain string) *slot {
 			subscriptions: subscriptions.NewList(h.config.Metrics),
 		}
 	}
-	return h.slots[domain]
+	s := h.slots[domain]
+	s.users, s.removed = s.users+1, false
+	return s
+}
+
+// leave gives a slot back. The last holder forgets that of a removed domain.
+func (h *Host) leave(s *slot) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	if s.users--; s.users == 0 && s.removed {
+		delete(h.slots, s.domain)
+	}
 }
 
 // change runs a change of a domain in its turn. A closed host applies nothing any more and may cut a change
 // short: the call then ends with its context, so that nobody takes the change for one that failed.
 func (h *Host) change(ctx context.Context, domain string, run func(context.Context, *slot) error) error {
 	s := h.slot(domain)
+	defer h.leave(s)
 	select {
 	case s.turn <- struct{}{}:
 	case <-ctx.Done():
@@ -300,6 +316,9 @@ func (h *Host) teardown(ctx context.Context, barrier pause.Barrier, s *slot) Out
 	outcome := h.end(ctx, barrier, s, true)
 	s.subscriptions.Close()
 	s.held.Remove()
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	s.removed = s.users == 1 // Another holder may be installing a namesake.
 	return outcome
 }
 
@@ -387,7 +406,16 @@ func (h *Host) Claim(domain string, born, now uint64) error {
 	if h.config.Store == nil {
 		return nil
 	}
+	s := h.slot(domain)
+	defer h.leave(s)
+	s.held.Claimed(!h.config.Store.Knows(domain))
 	return h.config.Store.Claim(domain, born, now)
+}
+
+// Announce lets the endpoints of a domain that is not installed ask their senders to come back. The revision needs
+// nothing else.
+func (h *Host) Announce(endpoints *revision.ExecutionRevision) {
+	_, _ = h.config.Endpoints.Prepare(endpoints) // Without certificates and steps nothing can be refused.
 }
 
 // Forget removes the saved state and offsets of steps of a domain that is not installed.

@@ -31,6 +31,9 @@ type Inspection struct {
 	Traffic []holdings.Traffic
 	// Queued counts batches in the inboxes, Pending rows in the route buffers.
 	Queued, Pending int
+	// Waiting counts the rows that the step has yet to pass on. States are the relays that some of them may wait for.
+	Waiting int
+	States  []node.StateWait
 	// Retained counts the rows in the state of the step, also in a stopped domain, and Late the late rows of windows.
 	Retained int
 	Late     int64
@@ -47,6 +50,7 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	}
 	inspection.Running = s.Revision.Mode == revision.BuildModeRunning
 	inspection.Queued, inspection.Pending = found.task.Queued(), found.task.Pending()
+	inspection.Waiting, inspection.States = found.task.Waiting(), found.task.StateWaits()
 	inspection.Late, inspection.Watermark = found.task.Late(), found.task.Watermark()
 	inspection.Readiness, inspection.Notices = found.readiness(), found.task.Notices()
 	inspection.MessageErrors, inspection.GeneralErrors = found.task.Errors()
@@ -56,12 +60,12 @@ func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
 	return inspection, true
 }
 
-// Retained returns the number of rows in the state of a step.
+// Retained returns the number of rows in the state of a step, or that it has left on the disk here.
 func (s *Snapshot) Retained(identity revision.Identity) int {
 	if found, running := s.byID[identity]; running {
 		return found.task.Retains()
 	}
-	return s.inMemory[holdings.PlaceOf(s.Revision.Domain, identity)]
+	return s.inMemory[holdings.PlaceOf(s.Revision.Domain, identity)] + s.leftOnDisk[identity]
 }
 
 // State returns the materialized rows of a relay, in the order of their branches, with sensitive columns

@@ -48,6 +48,13 @@ func (d *Domain) watch(previous, s *Snapshot) {
 		// Nothing runs, so that relays and acknowledgements have nothing to show.
 		forgetDomain(d.config, domain)
 	}
+	if len(s.leftOnDisk)+len(previous.leftOnDisk) > 0 {
+		stranded := 0
+		for _, rows := range s.leftOnDisk {
+			stranded += rows
+		}
+		d.config.Metrics.StrandedRows.With(metric.DomainLabels{Domain: domain}).Set(float64(stranded))
+	}
 	for name, registry := range s.Branches {
 		d.watches = append(d.watches, d.config.Metrics.BranchInstances.Watch(
 			metric.BranchLabels{Domain: domain, Branch: name, PhysicalNodeID: d.config.Node}, number(registry.Len)))
@@ -57,6 +64,10 @@ func (d *Domain) watch(previous, s *Snapshot) {
 			labels := metric.QueueLabels{Queue: queue.Kind, Domain: domain, Owner: queue.Owner}
 			d.watches = append(d.watches, d.config.Metrics.QueueLength.Watch(labels, number(queue.Length)),
 				d.config.Metrics.QueueCapacity.Watch(labels, number(queue.Capacity)))
+		}
+		for _, wait := range task.StateWaits() {
+			labels := metric.StateLabels{Domain: domain, TargetKind: task.Identity().Kind.String(), Target: task.Identity().Name, Relay: wait.Relay}
+			d.watches = append(d.watches, d.config.Metrics.RowsWaitingForState.Watch(labels, number(wait.Rows)))
 		}
 	}
 	// A watch that was replaced above stays.

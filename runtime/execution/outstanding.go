@@ -38,10 +38,10 @@ func (d *Domain) outstanding() *outstanding {
 			o.processors += pending
 		}
 	}
-	for c, outlet := range d.running.outlets {
+	for c, outlet := range d.running.channels.outlets {
 		o.relayBuffers += outlet.Task.Queued()
 		if waited, reason := outlet.Sender.Waiting(); waited > 0 {
-			fmt.Fprintf(&o.publishing, ", relay '%s' to node '%s': waiting for %s", c.Relay, c.Peer, reason)
+			fmt.Fprintf(&o.publishing, ", relay '%s' to node '%s': %s", c.Relay, c.Peer, reason)
 		}
 	}
 	for i := range d.revision.Nodes {
@@ -72,12 +72,23 @@ func (d *Domain) late(whole bool, cause error) error {
 	o := d.outstanding()
 	if !whole {
 		detail := fmt.Sprintf("relay_buffers=%d, node_work_items=%d%s", o.relayBuffers, o.rows(), o.publishing.String())
-		return (&failure.EntityDrainTimeout{Domain: d.revision.Domain, Detail: detail}).WithCause(cause)
+		advice := d.advice("if a sink is down for good, replace it with ALTER EMITTER ... FORCE; force all emitters that are stuck in one transaction")
+		return (&failure.EntityDrainTimeout{Domain: d.revision.Domain, Detail: detail, Advice: advice}).WithCause(cause)
 	}
 	detail := fmt.Sprintf("ingestors=%d, generators=%d, acknowledgements=%d, emitter_buffers=%d, relay_buffers=%d, node_work_items=%d",
 		o.ingestors, o.generators, o.acknowledgement, o.emitterBuffers, o.relayBuffers, o.processors)
 	return (&failure.DrainTimeout{
 		Domain: d.revision.Domain, Node: d.config.Node, Outstanding: uint64(o.items()), Detail: detail,
-		Emitters: o.publishing.String(),
+		Emitters: o.publishing.String(), Advice: d.advice("if a sink is down for good, first replace it with ALTER EMITTER ... FORCE"),
 	}).WithCause(cause)
+}
+
+// advice names another node of the domain that does not answer. Only without one is a sink the likely cause.
+func (d *Domain) advice(aboutSinks string) string {
+	for _, other := range d.snapshot.Load().layout.others() {
+		if d.config.Peers.port.Node(other).Silent {
+			return fmt.Sprintf("node '%s' does not answer node '%s'; try again when it does, or when it is lost and its steps have other owners", other, d.config.Node)
+		}
+	}
+	return aboutSinks
 }

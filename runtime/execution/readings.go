@@ -26,7 +26,7 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 		local, _ := s.Inspect(identity)
 		reading := message.NodeReading{
 			Kind: uint8(identity.Kind), Name: identity.Name, MessageErrors: local.MessageErrors, GeneralErrors: local.GeneralErrors,
-			Retained: uint64(local.Retained), Pressed: local.Pressed,
+			Retained: uint64(local.Retained), Pressed: local.Pressed, Waiting: uint64(local.Waiting),
 		}
 		for _, t := range local.Traffic {
 			flow, err := t.Flow.Save().Encode()
@@ -35,7 +35,7 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 			}
 			reading.Edges = append(reading.Edges, message.EdgeReading{Relay: t.Relay, Sent: t.Sent, Flow: flow})
 		}
-		if reading.Edges != nil || reading.Pressed || reading.MessageErrors+reading.GeneralErrors+reading.Retained > 0 {
+		if reading.Edges != nil || reading.Pressed || reading.MessageErrors+reading.GeneralErrors+reading.Retained+reading.Waiting > 0 {
 			list = append(list, reading)
 		}
 	}
@@ -49,7 +49,7 @@ func (i *Inspection) Add(identity revision.Identity, host string, readings []mes
 			continue
 		}
 		i.MessageErrors, i.GeneralErrors = i.MessageErrors+r.MessageErrors, i.GeneralErrors+r.GeneralErrors
-		i.Retained, i.Pressed = i.Retained+int(r.Retained), i.Pressed || r.Pressed
+		i.Retained, i.Waiting, i.Pressed = i.Retained+int(r.Retained), i.Waiting+int(r.Waiting), i.Pressed || r.Pressed
 		for _, edge := range r.Edges {
 			saved, err := checkpoint.DecodeFlow(edge.Flow)
 			if err != nil {
@@ -84,7 +84,8 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 // recentGap is how long a gap stays among the troubles.
 const recentGap = time.Hour
 
-// Troubles returns what holds a domain up on this node, and the rows that steps have left on its disk.
+// Troubles returns what holds a domain up on this node, the rows that steps have left on its disk, and
+// the state that its disk has lost.
 func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	d := h.Domain(domain)
 	if d == nil {
@@ -105,6 +106,11 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 				add(report.Name(identity), "warns: "+notice.Text)
 			}
 		}
+		for _, wait := range found.task.StateWaits() {
+			if rows := wait.Rows(); rows > 0 {
+				add(report.Name(identity), fmt.Sprintf("has %d row(s) that wait for the state of relay '%s'", rows, wait.Relay))
+			}
+		}
 	}
 	if lasted := h.pauses.Draining(domain); lasted >= longWait {
 		add("a change", "has waited "+lasted.Round(time.Second).String()+" for rows to leave")
@@ -114,5 +120,13 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 			add(report.Name(identity), fmt.Sprintf("has left %d retained row(s) on the disk; it has another owner now", rows))
 		}
 	}
+	for _, identity := range s.emptied.Steps {
+		if time.Since(s.emptied.At) < emptiedNotice {
+			add(report.Name(identity), "began without its state at "+s.emptied.At.UTC().Format(time.RFC3339)+", because the store had nothing of the domain")
+		}
+	}
 	return list
 }
+
+// emptiedNotice is how long the status tells of steps that have lost their state with the store.
+const emptiedNotice = 24 * time.Hour

@@ -18,7 +18,7 @@ import (
 type remoteWatermarks map[string]map[string]*watermark.Remote
 
 // followSources tells the tasks of a snapshot their sources on all nodes, and returns the remote watermarks among those.
-func (s *Snapshot) followSources(present remoteWatermarks) remoteWatermarks {
+func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWatermarks {
 	next := remoteWatermarks{}
 	for _, f := range s.layout.flows {
 		found, runs := s.byID[f.identity]
@@ -29,7 +29,7 @@ func (s *Snapshot) followSources(present remoteWatermarks) remoteWatermarks {
 		for _, ingestor := range s.layout.ingestorsBefore(f) {
 			for _, host := range s.layout.hosts[ingestor] {
 				if local, runs := s.byID[ingestor]; host != s.layout.self {
-					sources = append(sources, node.Source{Name: ingestor.Name, Progress: next.take(present, host, ingestor.Name)})
+					sources = append(sources, node.Source{Name: ingestor.Name, Progress: next.take(present, host, ingestor.Name, read)})
 				} else if runs {
 					sources = append(sources, node.Source{Name: ingestor.Name, Progress: local.task.Progress()})
 				}
@@ -41,29 +41,74 @@ func (s *Snapshot) followSources(present remoteWatermarks) remoteWatermarks {
 }
 
 // take returns the remote watermark of a source, which is the present one if there is one.
-func (m remoteWatermarks) take(present remoteWatermarks, host, ingestor string) *watermark.Remote {
+func (m remoteWatermarks) take(present remoteWatermarks, host, ingestor string, read func()) *watermark.Remote {
 	if m[host] == nil {
 		m[host] = map[string]*watermark.Remote{}
 	}
 	if m[host][ingestor] == nil {
 		m[host][ingestor] = present[host][ingestor]
 		if m[host][ingestor] == nil {
-			m[host][ingestor] = watermark.NewRemote(ingestor)
+			m[host][ingestor] = watermark.NewRemote(ingestor, read)
 		}
 	}
 	return m[host][ingestor]
 }
 
-// watchSources keeps the remote watermarks up to date.
+// restAfter is the number of rounds without a reading after which the other nodes are not asked any more.
+const restAfter = 8
+
+// noteReading tells watchSources that a task has read a remote watermark.
+func (d *Domain) noteReading() {
+	select {
+	case d.sourcesRead <- struct{}{}:
+	default:
+	}
+}
+
+// watchSources keeps the remote watermarks up to date. It rests while no task reads them or retains a row that waits
+// for them, so that an idle domain sends nothing.
 func (d *Domain) watchSources(ctx context.Context) {
-	for running := true; running; running = clock.Sleep(ctx, node.RemoteInterval) {
+	for unread := 0; ctx.Err() == nil; unread++ {
+		if unread >= restAfter && !d.snapshot.Load().awaitsSources() {
+			if unread = 0; !d.rest(ctx) {
+				return
+			}
+		}
 		s := d.snapshot.Load()
 		var round sync.WaitGroup
 		for host, of := range s.remoteWatermarks {
 			round.Go(func() { d.askSources(ctx, s.Revision.Domain, host, of) })
 		}
 		round.Wait()
+		clock.Sleep(ctx, node.RemoteInterval)
+		select {
+		case <-d.sourcesRead:
+			unread = 0
+		default:
+		}
 	}
+}
+
+// awaitsSources reports whether a task holds rows whose time depends on the progress of other nodes.
+func (s *Snapshot) awaitsSources() bool {
+	return len(s.remoteWatermarks) > 0 && slices.ContainsFunc(s.Tasks, func(t *node.Task) bool {
+		return s.layout.needs[t.Identity()] != 0 && t.Retains() > 0
+	})
+}
+
+// rest waits for the next reading. It returns false when the context ends first.
+func (d *Domain) rest(ctx context.Context) bool {
+	select {
+	case <-d.sourcesRead:
+	case <-ctx.Done():
+		return false
+	}
+	for _, of := range d.snapshot.Load().remoteWatermarks {
+		for _, remote := range of {
+			remote.Wake(d.clock.Now())
+		}
+	}
+	return true
 }
 
 func (d *Domain) askSources(ctx context.Context, domain, host string, of map[string]*watermark.Remote) {

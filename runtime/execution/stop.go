@@ -18,7 +18,7 @@ import (
 )
 
 // stop closes the intake, drains and ends every task. It returns the number of source groups that
-// were still open; their records have been acknowledged negatively. Subscribers get what is
+// were still awaited; their records have been acknowledged negatively. Subscribers get what is
 // drained, unless they stall. A rebuild keeps the retained rows that no source delivers again,
 // and such rows of forced emitters.
 func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.Duration, reason error, force forced) int {
@@ -43,7 +43,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 		d.snapshot.Load().open(name)
 	}
 	d.drainForGood(drain, barrier)
-	abandoned := d.tracker.Outstanding()
+	failed := d.tracker.Failures()
 	d.closeIntakes(true)
 	if d.cancel != nil {
 		d.cancel()
@@ -53,7 +53,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	defer d.failures.Flush()
 	d.subscriptions.Finish(drain, reason)
 	d.remoteSubscriptions.close()
-	tasks := slices.Concat(d.snapshot.Load().Tasks, d.running.all())
+	tasks := slices.Concat(d.snapshot.Load().Tasks, d.running.channels.all())
 	node.Halt(tasks)
 	if rebuilt {
 		d.held.KeepRows(tasks)
@@ -68,7 +68,7 @@ func (d *Domain) stop(ctx context.Context, barrier pause.Barrier, timeout time.D
 	d.steps.closeSinks(drain, force)
 	d.tracker.Abandon(ack.ErrStopped)
 	forgetDomain(d.config, d.revision.Domain)
-	return abandoned
+	return int(d.tracker.Failures() - failed)
 }
 
 // drainForGood empties a graph whose intakes are closed. Afterwards nothing comes from other nodes.

@@ -16,7 +16,9 @@ const watchLimit = 5 * time.Second
 func (h *Host) Subscribe(request subscriptions.Request, to subscriptions.Subscriber) (*subscriptions.Subscription, error) {
 	ctx, cancel := context.WithTimeout(h.overdue, watchLimit)
 	defer cancel()
-	return h.slot(request.Domain).subscriptions.Add(request, to, h.config.Peers.port.Watch(ctx, request.Domain, request.Relay))
+	s := h.slot(request.Domain)
+	defer h.leave(s)
+	return s.subscriptions.Add(request, to, h.config.Peers.port.Watch(ctx, request.Domain, request.Relay))
 }
 
 // moveSubscriptions brings the subscriptions to the present snapshot.

@@ -16,6 +16,7 @@
 //
 // A Receiver that has ended takes that memory with it. A batch whose body it may have had is indeterminate: its rows
 // fail, and nothing repeats it but its source. A node that stops in order therefore finishes its receivers first.
+// A Sender that is stopped keeps the rows that it has not sent and that no source awaits, for the next owner.
 //
 // # Revisions
 //

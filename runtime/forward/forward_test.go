@@ -82,7 +82,7 @@ func TestCancelledBatchIsNeverAdmitted(t *testing.T) {
 		defer cancel()
 		on := send(ctx, s, rowsOf(1, 2))
 		require.ErrorIs(w, on.wait(), failure.CodeExecutionStopped)
-		require.Equal(w, 2, on.lost)
+		require.Equal(w, []any{0, []int64{1, 2}}, []any{on.lost, idsOf(s.Unsent()[0])})
 		require.Zero(w, e.tracker.Outstanding())
 		e.Open()
 		require.NoError(w, send(w.Context(), s, rowsOf(3)).wait())

@@ -127,6 +127,9 @@ func produce(w *world, s *Sender, batches []*batch.Batch, random *rand.Rand, har
 		ctx, cancel := context.WithTimeout(w.Context(), limit)
 		_, _ = s.Send(ctx, b, true) // the rows tell
 		cancel()
+		for _, unsent := range s.Unsent() { // like refused rows, they must never have been admitted
+			unsent.Acks.Resolve(&failure.DeliveryRefused{})
+		}
 		if harsh && random.IntN(20) == 0 {
 			s = s.port.NewSender(s.channel, s.shape, s.skipsWait)
 		}

@@ -15,6 +15,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/operation"
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
@@ -40,6 +41,7 @@ type Sender struct {
 	// trouble is why the last offer did not reach a receiver; nil if it did.
 	trouble error
 	buffer  bytes.Buffer
+	unsent  []*batch.Batch
 	// place is for an awaited batch beyond mostAwaited.
 	place chan struct{}
 
@@ -92,23 +94,62 @@ func (s *Sender) Waiting() (time.Duration, string) {
 // Send takes over a batch and returns once the peer has admitted it. With positions, state behind the channel can tell
 // a repeated row. With an error the shares that were not admitted have failed, and lost counts those of their rows
 // that no source delivers again.
+//
+// The end of the context loses no such row that the peer has certainly not got. It stays open, in Unsent.
 func (s *Sender) Send(ctx context.Context, b *batch.Batch, positions bool) (lost int, err error) {
 	s.since.Store(new(time.Now()))
 	defer s.since.Store(nil)
 	for _, piece := range pieces(b) {
-		unawaited := piece.Acks.Unawaited(piece.Rows)
-		if err != nil {
-			piece.Acks.Resolve(err) // it must not overtake the repetition of the piece before
-		} else if err = s.send(ctx, piece, positions); err == nil {
-			continue
+		// After a failure no piece is sent: it must not overtake the repetition of the one before.
+		rest, doubtful := piece, false
+		if err == nil {
+			rest, err = s.send(ctx, piece, positions)
+			doubtful = errors.Is(err, failure.CodeDeliveryIndeterminate)
 		}
-		lost += unawaited
+		if err == nil {
+			rest.Acks.Resolve(nil)
+		} else if rest = Unawaited(rest, err); ctx.Err() == nil || doubtful {
+			lost += rest.Rows
+			rest.Acks.Resolve(err)
+		} else if rest.Rows > 0 {
+			s.unsent = append(s.unsent, rest)
+		}
 	}
 	return lost, err
 }
 
-// send delivers one piece and settles the shares that the peer will not report on.
-func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) error {
+// Unsent takes the rows that Send has kept, in order. The caller settles them.
+func (s *Sender) Unsent() (batches []*batch.Batch) {
+	batches, s.unsent = s.unsent, nil
+	return batches
+}
+
+// Unawaited fails the rows of a batch that their sources deliver again, and returns the others with their shares.
+func Unawaited(b *batch.Batch, err error) *batch.Batch {
+	return without(b, func(share ack.Share) { share.Resolve(err) })
+}
+
+// without takes the awaited rows out of a batch, and passes their shares to a function.
+func without(b *batch.Batch, use func(ack.Share)) *batch.Batch {
+	if b.Acks.Unobserved() {
+		return b
+	}
+	var kept []int32
+	for row := range b.Rows {
+		if b.Acks.Row(row).Awaited() {
+			use(b.Acks.Remove(row))
+		} else {
+			kept = append(kept, int32(row))
+		}
+	}
+	if kept == nil {
+		return &batch.Batch{}
+	}
+	return b.Take(kept)
+}
+
+// send delivers one piece. It returns the rows whose shares are open, and on which the peer will not report.
+func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) (rest *batch.Batch, _ error) {
 	s.sequence++
 	offer := &message.Offer{Channel: s.channel.Message(), Sender: s.id, Sequence: s.sequence}
 	t := s.shape.tableOf(b)
@@ -124,29 +165,18 @@ func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) error
 		offer.Registration, err = s.register(ctx, shares)
 	}
 	if err != nil {
-		b.Acks.Resolve(err)
-		return err
+		return b, err
 	}
 	if err = s.deliver(ctx, offer); err == nil {
 		s.rows.Add(float64(b.Rows))
 		s.bytes.Add(float64(s.buffer.Len()))
 	}
-	s.conclude(b, offer.Registration, len(shares), err)
-	return err
-}
-
-// conclude settles the rows that end with the admission of their batch, or with its failure.
-func (s *Sender) conclude(b *batch.Batch, registration uint64, awaited int, err error) {
-	if registration == 0 {
-		b.Acks.Resolve(err)
-		return
+	if offer.Registration == 0 {
+		return b, err
 	}
-	for row := 0; awaited < b.Rows && row < b.Rows; row++ {
-		if share := b.Acks.Row(row); !share.Awaited() {
-			share.Resolve(err)
-		}
-	}
-	s.port.awaited.conclude(registration, s.epoch, err)
+	rest = without(b, func(ack.Share) {}) // They are registered.
+	s.port.awaited.conclude(offer.Registration, s.epoch, err)
+	return rest, err
 }
 
 // deliver offers the body until its fate is known.

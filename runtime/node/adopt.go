@@ -59,7 +59,7 @@ func (t *Task) Inherit(from *Task) {
 		return
 	}
 	for _, p := range from.states.release() {
-		source := from.inputs[p.Tag].relay
+		source := from.inputs[p.Tag.input].relay
 		input := slices.IndexFunc(t.inputs, func(in *input) bool { return in.relay == source })
 		if input < 0 {
 			from.giveUp(p.Batch, ack.ErrStopped)

@@ -26,8 +26,8 @@ import (
 type dependencies struct {
 	task *Task
 	list []dependency
-	// parked are the batches that wait, tagged with their input.
-	parked    flush.Backlog[int]
+	// parked are the batches that wait, tagged with where they come from and what they lack.
+	parked    flush.Backlog[parking]
 	accounted int64 // bytes of parked
 	// watches are those of the states that rows may wait for.
 	watches []*relay.Watch
@@ -45,10 +45,15 @@ type dependency struct {
 	absent revision.StateAbsence
 	// constant is the row that stands for missing state; DEFAULT only.
 	constant []arrow.Array
+	// waiting counts the parked rows for which this is the first state that is missing.
+	waiting *atomic.Int64
 }
 
-// parked is a batch that waited for state, tagged with its input.
-type parked = flush.Part[int]
+// parking is the input of a batch that waits, and the dependency that it waits for.
+type parking struct{ input, lacks int }
+
+// parked is a batch that waited for state.
+type parked = flush.Part[parking]
 
 // binding is what a batch found of the dependencies.
 type binding struct {
@@ -94,12 +99,12 @@ func (d *dependencies) read(keys batch.Keys) (*binding, error) {
 }
 
 // verdict is what happens to the rows of a branch.
-type verdict uint8
+type verdict int
 
 const (
 	bind verdict = iota
 	skip
-	wait
+	wait // for the first dependency; wait+1 is for the second, and so on
 )
 
 // judge decides about a branch of the batch: the first dependency without state decides.
@@ -110,7 +115,7 @@ func (d *dependencies) judge(bound *binding, ordinal int) verdict {
 		}
 		switch d.list[i].absent {
 		case revision.StateAbsenceWait:
-			return wait
+			return wait + verdict(i)
 		case revision.StateAbsenceSkip:
 			return skip
 		case revision.StateAbsenceDefault:
@@ -198,23 +203,25 @@ func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 		return
 	}
 	verdicts := make([]verdict, max(len(b.Keys.Table), 1))
-	counts := [3]int{}
+	binds := true
 	for ordinal := range verdicts {
 		verdicts[ordinal] = d.judge(bound, ordinal)
-		if d.parked.Has(keyAt(b.Keys, ordinal)) {
-			verdicts[ordinal] = wait // behind those that came earlier
+		if earlier, waits := d.parked.Last(keyAt(b.Keys, ordinal)); waits {
+			verdicts[ordinal] = wait + verdict(earlier.lacks) // behind those that came earlier
 		}
-		counts[verdicts[ordinal]]++
+		binds = binds && verdicts[ordinal] == bind
 	}
-	if counts[bind] == len(verdicts) {
+	if binds {
 		d.pass(ctx, input, b, bound, b.Keys, nil)
 		return
 	}
 	keys := b.Keys
 	selections := divide(b, verdicts)
-	parts := b.Split(selections[bind], selections[skip], selections[wait])
+	parts := b.Split(selections...)
 	parts[skip].Acks.Resolve(nil)
-	d.park(input, d.task.withoutAbandoned(parts[wait]))
+	for lacks, part := range parts[wait:] {
+		d.park(parking{input, lacks}, d.task.withoutAbandoned(part))
+	}
 	d.pass(ctx, input, parts[bind], bound, keys, selections[bind])
 }
 
@@ -226,7 +233,8 @@ func keyAt(keys batch.Keys, ordinal int) *branch.Key {
 }
 
 // divide lists the rows of each verdict.
-func divide(b *batch.Batch, verdicts []verdict) (selections [3][]int32) {
+func divide(b *batch.Batch, verdicts []verdict) [][]int32 {
+	selections := make([][]int32, max(wait, slices.Max(verdicts)+1))
 	for i := range selections {
 		selections[i] = []int32{} // nil would select all
 	}
@@ -301,7 +309,7 @@ func (b *builder) dependencies(plans []revision.StateDependency) {
 		plan := &plans[i]
 		shape := b.env.Schema(b.env.Revision.Relays[plan.Relay].Schema)
 		b.state.Fields = append(b.state.Fields, shape.Fields...)
-		made := dependency{relay: b.env.Relays[plan.Relay], absent: plan.Absent}
+		made := dependency{relay: b.env.Relays[plan.Relay], absent: plan.Absent, waiting: new(atomic.Int64)}
 		if plan.Default != nil {
 			made.constant = b.constant(plan.Default, shape)
 		}

@@ -3,13 +3,14 @@ package node
 import (
 	"context"
 
+	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 )
 
 // park keeps rows until a state changes. During a drain they fail instead; see Draining.
-func (d *dependencies) park(input int, b *batch.Batch) {
+func (d *dependencies) park(at parking, b *batch.Batch) {
 	switch {
 	case b.Rows == 0:
 	case !d.task.in(Draining):
@@ -23,11 +24,44 @@ func (d *dependencies) park(input int, b *batch.Batch) {
 	if b.Rows == 0 {
 		return
 	}
-	d.parked.Add(b, input)
+	d.list[at.lacks].waiting.Add(int64(b.Rows))
+	d.parked.Add(b, at)
 	d.account()
 	if !d.uncounted {
-		d.task.inputs[input].consumer.Inbox.Hold(b.Keys)
+		d.task.inputs[at.input].consumer.Inbox.Hold(b.Keys)
 	}
+}
+
+// StateWait is a materialized relay that the rows of a task may wait for.
+type StateWait struct {
+	Relay string
+	// Rows returns how many do now. It is safe for concurrent use.
+	Rows func() int
+}
+
+// StateWaits lists the dependencies of a task with REQUIRED WAIT.
+func (t *Task) StateWaits() (list []StateWait) {
+	if t.states == nil {
+		return nil
+	}
+	for _, each := range t.states.list {
+		if each.absent == revision.StateAbsenceWait {
+			list = append(list, StateWait{each.relay.Name, func() int { return int(each.waiting.Load()) }})
+		}
+	}
+	return list
+}
+
+// Waiting returns the rows that a task has yet to pass on: in its inboxes and buffers, or for want of state.
+func (t *Task) Waiting() int {
+	rows := t.Pending()
+	for _, in := range t.inputs {
+		rows += in.consumer.Inbox.Rows()
+	}
+	for _, wait := range t.StateWaits() {
+		rows += wait.Rows()
+	}
+	return rows
 }
 
 // count lets what waits count as queued, or not: publishers that wait for room must get on during a pause,
@@ -37,9 +71,9 @@ func (d *dependencies) count(on bool) {
 		return
 	}
 	d.uncounted = !on
-	for key, input := range d.parked.Groups {
+	for key, at := range d.parked.Groups {
 		keys := batch.Keys{Table: []*branch.Key{key}}
-		if inbox := d.task.inputs[input].consumer.Inbox; on {
+		if inbox := d.task.inputs[at.input].consumer.Inbox; on {
 			inbox.Hold(keys)
 		} else {
 			inbox.Release(keys)
@@ -62,9 +96,10 @@ func (d *dependencies) take(keys []*branch.Key) []parked { return d.uncount(d.pa
 // uncount gives back the room of batches that wait no more.
 func (d *dependencies) uncount(list []parked) []parked {
 	d.account()
-	if !d.uncounted {
-		for _, p := range list {
-			d.task.inputs[p.Tag].consumer.Inbox.Release(p.Keys)
+	for _, p := range list {
+		d.list[p.Tag.lacks].waiting.Add(-int64(p.Rows))
+		if !d.uncounted {
+			d.task.inputs[p.Tag.input].consumer.Inbox.Release(p.Keys)
 		}
 	}
 	return list
@@ -103,7 +138,7 @@ func (d *dependencies) retry(ctx context.Context) {
 		return
 	}
 	for _, p := range d.take(fresh) {
-		d.task.resume(ctx, p.Tag, p.Batch)
+		d.task.resume(ctx, p.Tag.input, p.Batch)
 	}
 }
 

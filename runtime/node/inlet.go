@@ -30,16 +30,16 @@ type Inlet struct {
 	// copied is the state that has got the rows of the owner, or is getting them.
 	copied *relay.State
 
-	// life bounds the questions that the inlet asks the other node.
+	// life bounds the questions that the inlet asks the other node, and its waits for room.
 	life   context.Context
-	end    context.CancelFunc
+	end    context.CancelCauseFunc
 	asking sync.WaitGroup
 }
 
 // NewInlet makes the inlet of a channel into a relay, whose rows have a shape.
 func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *relay.Relay, shape forward.Shape) *Inlet {
 	i := &Inlet{Task: newChannelTask(env, c), port: port, into: into, shape: shape}
-	i.life, i.end = context.WithCancel(context.Background())
+	i.life, i.end = context.WithCancelCause(context.Background())
 	queue := relay.New(into.Name, into.Schema, 1)
 	consumer := &relay.Consumer{Inbox: relay.NewInbox(queue.Capacity, i.Task.notify), Attached: true}
 	i.Task.work, i.Task.source, i.Task.inputs = i, i, []*input{{relay: queue, consumer: consumer}}
@@ -57,16 +57,30 @@ func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *rel
 	return i
 }
 
+func (i *Inlet) start() {
+	halt := i.Task.cancel
+	i.Task.cancel = func() {
+		halt()
+		i.end(nil)
+	}
+}
+
+// Finish admits nothing more, and gives the relay what was admitted. It waits for no room, so no consumer holds it up.
+func (i *Inlet) Finish() {
+	i.Receiver.Close()
+	i.end(relay.ErrNoWait)
+	_ = i.Task.Flush(context.Background()) // A task that has ended holds nothing.
+}
+
 func (i *Inlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
 	rows, acks := b.Rows, b.Acks
-	if err := i.into.FanOut(ctx, b); err != nil {
+	if err := i.into.FanOut(i.life, b); err != nil {
 		i.Task.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }
 
 func (i *Inlet) stop(error) {
 	i.Receiver.Close()
-	i.end()
 	i.asking.Wait()
 }
 

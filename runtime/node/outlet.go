@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -10,6 +11,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/forward"
 	"nervix/runtime/relay"
@@ -28,6 +30,8 @@ type Outlet struct {
 	// produced is the relay whose producers publish into the inbox; nil for an outlet of the owner.
 	produced *relay.Relay
 	failing  bool
+	// started tells that the graph is linked, so that a barrier finds all that feeds the outlet.
+	started atomic.Bool
 
 	mu     sync.Mutex
 	probes map[uint64]*asked
@@ -101,7 +105,70 @@ func (o *Outlet) countLost(rows int) {
 	}
 }
 
-func (o *Outlet) stop(error) { o.Sender.Close() }
+func (o *Outlet) start() { o.started.Store(true) }
+
+func (o *Outlet) stop(err error) {
+	for _, b := range o.Sender.Unsent() {
+		o.countLost(b.Rows)
+		o.Task.lost += b.Rows
+		b.Acks.Resolve(err)
+	}
+	o.Sender.Close()
+}
+
+// PassToOwner halts an outlet to the former owner of a relay. What it has not sent goes to the outlet that leads to the
+// new owner, or without one into the relay itself. That outlet and the consumers of the relay are attached.
+func (o *Outlet) PassToOwner(next *Outlet) {
+	if next == nil {
+		o.redirect(o.produced)
+	} else {
+		o.redirect(next.Task.inputs[0].relay)
+	}
+}
+
+// PassToConsumers halts an outlet to the former owner of some consumers. What it has not sent goes to their successors,
+// which take its place at the relay. They are not attached yet.
+func (o *Outlet) PassToConsumers(successors []*Task) {
+	own := o.Task.inputs[0]
+	only := relay.New(own.relay.Name, own.relay.Schema, 1)
+	var consumers []*relay.Consumer
+	for _, t := range successors {
+		t.open()
+		for _, in := range t.inputs {
+			if in.relay == own.relay {
+				consumers = append(consumers, in.consumer)
+			}
+		}
+	}
+	only.Replace(nil, consumers...)
+	o.redirect(only)
+	own.relay.Replace(own.consumer, consumers...)
+}
+
+func (o *Outlet) redirect(to *relay.Relay) {
+	Halt([]*Task{o.Task})
+	o.Task.inputs[0].consumer.Inbox.Redirect(successor{o, to}, o.Sender.Unsent())
+}
+
+// successor takes the rows of an outlet that has ended. Those that a source awaits fail: the former owner may have
+// taken earlier ones, and these must not overtake their repetition.
+type successor struct {
+	of *Outlet
+	to *relay.Relay
+}
+
+// Publish implements relay.Publisher.
+func (s successor) Publish(ctx context.Context, b *batch.Batch) error {
+	if b = forward.Unawaited(b, ack.ErrStopped); b.Rows == 0 {
+		return nil
+	}
+	rows := b.Rows
+	err := s.to.Inherit(ctx, b)
+	if err != nil {
+		s.of.countLost(rows)
+	}
+	return err
+}
 
 const (
 	// probeWait is how long the answer to a probe waits for its barrier.
@@ -113,6 +180,9 @@ const (
 // Probe sends a barrier through all that feeds the outlet. It returns what the barrier has learnt once the rows before
 // it are admitted on the other node. Until then it returns nil, and is called again with the same number.
 func (o *Outlet) Probe(ctx context.Context, number uint64, known message.Barrier) *message.Barrier {
+	if !o.started.Load() {
+		return nil
+	}
 	b := o.barrierOf(number, known)
 	select {
 	case <-b.done:

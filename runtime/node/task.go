@@ -79,6 +79,7 @@ type Task struct {
 	worked   int // what was taken from the backlog so far
 
 	accounts accounts
+	opened   bool
 
 	notify   chan struct{}
 	requests chan request
@@ -130,10 +131,18 @@ func (t *Task) Identity() revision.Identity { return t.identity }
 // Attach makes the task a consumer of its inputs: what is published from now on is kept for it. All tasks
 // of a graph are attached before the first one runs, because a relay without consumers acknowledges rows at once.
 func (t *Task) Attach() {
-	t.openAccounts()
-	t.namePaths()
+	t.open()
 	for _, in := range t.inputs {
 		in.relay.Attach(in.consumer)
+	}
+}
+
+// open makes the inboxes ready for batches, once.
+func (t *Task) open() {
+	if !t.opened {
+		t.opened = true
+		t.openAccounts()
+		t.namePaths()
 	}
 }
 

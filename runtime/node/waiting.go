@@ -33,7 +33,7 @@ func (t *Task) TakeWaiting() *Waiting {
 	}
 	if t.states != nil {
 		for _, p := range t.states.release() {
-			keep(&r.parked, p.Tag, p.Batch)
+			keep(&r.parked, p.Tag.input, p.Batch)
 		}
 	}
 	if e, is := t.work.(*emitter); is {

@@ -2,6 +2,7 @@ package relay
 
 import (
 	"context"
+	"errors"
 	"math"
 	"sync"
 
@@ -14,6 +15,10 @@ import (
 
 // ErrClosed reports a batch that met an inbox whose consumer has ended.
 var ErrClosed error = &failure.ConsumerEnded{}
+
+// ErrNoWait is a cause for the end of a context. With it a batch enters a full inbox, instead of failing. It is for
+// rows that only change queues, so that memory stays as bounded as it was.
+var ErrNoWait = errors.New("the batch does not wait for room")
 
 // Inbox is one consumer's queue on one relay. Per concrete branch it holds at most the relay's
 // capacity of batches. Any goroutine may put; one consumer takes. A channel would not do, because the bound
@@ -34,6 +39,9 @@ type Inbox struct {
 	// they were queued.
 	holds  map[*branch.Key]int
 	closed bool
+	// sealed keeps batches out while Redirect moves the queue, and successor gets them afterwards.
+	sealed    bool
+	successor Publisher
 	// bytes is what Account was told in sum.
 	bytes int64
 	// space is closed and forgotten when a batch leaves; nil while no publisher waits.
@@ -55,13 +63,18 @@ func NewInbox(capacity func() int, notify chan<- struct{}) *Inbox {
 
 // Put appends a batch, waiting while one of its branches is at capacity.
 func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
-	for {
+	for forced := false; ; {
 		i.mu.Lock()
+		if successor := i.successor; successor != nil {
+			i.mu.Unlock()
+			_ = successor.Publish(ctx, b) // It has taken the shares over.
+			return nil
+		}
 		if i.closed {
 			i.mu.Unlock()
 			return ErrClosed
 		}
-		if i.admits(b) {
+		if forced || i.admits(b) {
 			i.append(b)
 			i.mu.Unlock()
 			i.wake()
@@ -75,9 +88,31 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 		select {
 		case <-space:
 		case <-ctx.Done():
-			return ctx.Err()
+			if forced = context.Cause(ctx) == ErrNoWait; !forced {
+				return ctx.Err()
+			}
 		}
 	}
+}
+
+// Redirect gives a successor some batches, then those of the queue, and from then on all that are put. It waits for no
+// room. The consumer has ended, and the successor settles and counts what it does not take.
+func (i *Inbox) Redirect(successor Publisher, first []*batch.Batch) {
+	i.mu.Lock()
+	i.sealed = true
+	i.mu.Unlock()
+	for b := i.Take(); b != nil; b = i.Take() {
+		first = append(first, b)
+	}
+	now, cancel := context.WithCancelCause(context.Background())
+	cancel(ErrNoWait)
+	for _, b := range first {
+		_ = successor.Publish(now, b)
+	}
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.successor = successor
+	i.signal()
 }
 
 // Publish implements Publisher.
@@ -113,6 +148,9 @@ const (
 const Unbounded = math.MaxInt
 
 func (i *Inbox) admits(b *batch.Batch) bool {
+	if i.sealed {
+		return false
+	}
 	keys, capacity := b.Keys, i.capacity()
 	if capacity == Unbounded {
 		return true
@@ -258,6 +296,16 @@ func (i *Inbox) Len() int {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return len(i.queue) - i.head
+}
+
+// Rows is the number of rows in the queued batches.
+func (i *Inbox) Rows() (rows int) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	for _, b := range i.queue[i.head:] {
+		rows += b.Rows
+	}
+	return rows
 }
 
 // Close refuses further batches and returns those that were queued; the caller settles them.

@@ -102,20 +102,23 @@ func (r *Relay) Route(owner Publisher) {
 // Gate returns the admission gate.
 func (r *Relay) Gate() *Gate { return &r.gate }
 
-// Attach adds a consumer; it receives the batches published from now on.
-func (r *Relay) Attach(consumer *Consumer) {
-	r.change.Lock()
-	defer r.change.Unlock()
-	list := append(slices.Clone(*r.consumers.Load()), consumer)
-	r.consumers.Store(&list)
-}
+// Attach adds a consumer, unless the relay has it; it receives the batches published from now on.
+func (r *Relay) Attach(consumer *Consumer) { r.Replace(nil, consumer) }
 
 // Detach removes a consumer. Batches already on their way may still reach its inbox, which must
 // therefore be closed after the call.
-func (r *Relay) Detach(consumer *Consumer) {
+func (r *Relay) Detach(consumer *Consumer) { r.Replace(consumer) }
+
+// Replace is Detach and Attach in one step: each batch goes to the former consumer or to the others.
+func (r *Relay) Replace(former *Consumer, others ...*Consumer) {
 	r.change.Lock()
 	defer r.change.Unlock()
-	list := slices.DeleteFunc(slices.Clone(*r.consumers.Load()), func(c *Consumer) bool { return c == consumer })
+	list := slices.DeleteFunc(slices.Clone(*r.consumers.Load()), func(c *Consumer) bool { return c == former })
+	for _, consumer := range others {
+		if !slices.Contains(list, consumer) {
+			list = append(list, consumer)
+		}
+	}
 	r.consumers.Store(&list)
 }
 
@@ -159,6 +162,13 @@ func (r *Relay) Publish(ctx context.Context, b *batch.Batch) error {
 // FanOut is Publish for a batch that another cluster node has sent. It never waits at the gate: a pause would wait
 // for that batch in turn. The pause stops the admission of such batches instead.
 func (r *Relay) FanOut(ctx context.Context, b *batch.Batch) error {
+	return r.fanOut(ctx, b, r.owner.Load() == nil)
+}
+
+// Inherit is FanOut for a batch that was on its way to the former owner. This node is the next one, whatever the Route.
+func (r *Relay) Inherit(ctx context.Context, b *batch.Batch) error { return r.fanOut(ctx, b, true) }
+
+func (r *Relay) fanOut(ctx context.Context, b *batch.Batch, owns bool) error {
 	if state := r.state.Load(); state != nil {
 		state.update(b)
 		state.awaitSave(b)
@@ -166,7 +176,7 @@ func (r *Relay) FanOut(ctx context.Context, b *batch.Batch) error {
 	if b.Size == 0 {
 		b.Size = columnar.Bytes(b.Columns)
 	}
-	if r.owner.Load() == nil {
+	if owns {
 		r.count(b)
 	}
 	consumers := *r.consumers.Load()

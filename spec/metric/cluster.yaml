@@ -16,4 +16,4 @@ families:
   - {name: forward_wait_seconds, type: watched, label_set: Channel, doc: "How long the batch on its way has waited for its admission; 0 without one"}
   - {name: forward_awaited_batches, type: watched, doc: "Batches whose rows other cluster nodes have yet to settle"}
   - {name: stranded_rows, type: gauge, label_set: Domain, doc: "Retained rows on this cluster node's disk whose node of the graph has another owner now"}
-  - {name: failovers_total, type: counter, label_set: Domain, doc: "Nodes of a graph that this cluster node, as the leader, gave to another owner"}
+  - {name: failovers_total, type: counter, label_set: Domain, doc: "Nodes of a graph that this cluster node, as the leader, gave to another owner, or began anew because its store was emptied"}

@@ -44,6 +44,7 @@ label_sets:
   - {name: Eviction, labels: [domain, branch, physical_node_id, reason], doc: "Evictions of one branch declaration by reason."}
   - {name: Subscription, labels: [domain, relay], doc: "Subscriptions of one relay."}
   - {name: Target, labels: [domain, target_kind, target], doc: "One node of a domain."}
+  - {name: State, labels: [domain, target_kind, target, relay], doc: "One step and a materialized relay that it reads."}
   - {name: MessageError, labels: [domain, target_kind, target, operation, policy], doc: "Message errors of one node."}
   - {name: IngestError, labels: [domain, target_kind, target, stage], doc: "General failures of one ingestor."}
   - {name: Hold, labels: [domain, target_kind, target, hold], doc: "One ingestor and what holds it."}

@@ -355,9 +355,10 @@ structs:
       - {name: Name, type: string, doc: Its name.}
       - {name: MessageErrors, type: u64, doc: Since its start.}
       - {name: GeneralErrors, type: u64, doc: Since its start.}
-      - {name: Retained, type: u64, doc: The rows in its state.}
+      - {name: Retained, type: u64, doc: "The rows in its state, or those that it has left on the disk of a former owner."}
       - {name: Pressed, type: bool, doc: Memory pressure pauses it.}
       - {name: Edges, type: "[]EdgeReading", doc: Its traffic.}
+      - {name: Waiting, type: u64, doc: "The rows that it has not passed on yet, those in its state aside. 0 from and for a node of release 2."}
   - name: Wait
     doc: A batch that waits for its admission on another node, or for room on this one.
     fields:
@@ -387,7 +388,7 @@ structs:
       - {name: Waits, type: "[]Wait", doc: What waits between the cluster nodes.}
       - {name: Viewers, type: "[]Viewer", doc: The slow subscriptions.}
       - {name: Absent, type: string, doc: Why the domain is not up there; empty when it is.}
-      - {name: Troubles, type: "[]Trouble", doc: "Failing connections, long pauses and stranded rows; only when no domain was named."}
+      - {name: Troubles, type: "[]Trouble", doc: "Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells them only when no domain was named."}
   - name: Notice
     doc: A runtime event for sessions.
     fields:

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -15,12 +16,14 @@ import (
 	"nervix/cmd/nervix-cli/runner"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
+	wire "nervix/generated/session"
 )
 
 const aboutApply = `Apply brings a domain to what a file describes. It creates and replaces models, and drops
 those that the file does not have. It shows the difference with what it pauses and which
 state it discards, asks, and commits one transaction. It refuses if the domain has changed
-in between. Applying a file twice changes nothing.
+in between. Applying a file twice changes nothing. At the end it prints the warnings of the
+domain, such as a broker that refuses connections.
 
 The domain is the one that the file creates or uses, or else that of --domain. The file -
 is standard input. Without a terminal nothing is changed unless --yes is given.
@@ -79,8 +82,12 @@ func (r *applying) apply(ctx context.Context, session *apply.Session, file *appl
 	if err := session.Preview(ctx, plan); err != nil && (!r.dryRun || !errors.Is(err, failure.CodePermissionDenied)) {
 		return err
 	}
-	if err := r.printer.Difference(plan.Difference); err != nil || r.dryRun || len(plan.Difference.Changes) == 0 {
+	if err := r.printer.Difference(plan.Difference); err != nil || r.dryRun {
 		return err
+	}
+	if len(plan.Difference.Changes) == 0 {
+		r.warn(ctx, session, file.Domain)
+		return nil
 	}
 	if err := r.confirm(ctx, file.Domain); err != nil {
 		return err
@@ -88,7 +95,18 @@ func (r *applying) apply(ctx context.Context, session *apply.Session, file *appl
 	if err := session.Commit(ctx, plan); err != nil {
 		return err
 	}
-	return r.printer.Applied(plan.Difference)
+	if err := r.printer.Applied(plan.Difference); err != nil {
+		return err
+	}
+	r.warn(ctx, session, file.Domain)
+	return nil
+}
+
+// warn prints the warnings of a domain, which may be applied and do no work.
+func (r *applying) warn(ctx context.Context, session *apply.Session, domain string) {
+	for _, text := range session.Warnings(ctx, domain) {
+		r.printer.Notice(wire.Notice{Severity: wire.SeverityWarning, UnixNanos: time.Now().UnixNano(), Domain: domain, Text: text})
+	}
 }
 
 // confirm returns nil when the changes are wanted.

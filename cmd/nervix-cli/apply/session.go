@@ -111,6 +111,26 @@ func (s *Session) commit(ctx context.Context, p *Plan) error {
 	return problemOf("", result, err)
 }
 
+// Warnings returns what holds a domain up now, such as a broker that refuses connections. A domain that cannot be
+// described has none: what was applied stays applied.
+func (s *Session) Warnings(ctx context.Context, domain string) (warnings []string) {
+	if s.use(ctx, domain) != nil {
+		return nil
+	}
+	described, err := s.run(ctx, &statement.DescribeDomain{})
+	if err != nil {
+		return nil
+	}
+	for _, line := range described.Lines {
+		if name, text, _ := strings.Cut(line, ": "); strings.HasPrefix(name, "warning ") {
+			warnings = append(warnings, text)
+		} else if strings.HasPrefix(name, "not up") {
+			warnings = append(warnings, "domain '"+domain+"' is "+line)
+		}
+	}
+	return warnings
+}
+
 func (s *Session) prepare(ctx context.Context, p *Plan) error {
 	if len(p.preparations) == 0 {
 		return nil

@@ -95,7 +95,8 @@ func (d *Distributor) answer(q *message.ContentQuestion) []message.ContentStatus
 		return statuses
 	}
 	for i, c := range q.Contents {
-		if statuses[i].Ready = d.config.Store.Ready(c.Root); !statuses[i].Ready && q.Awaited != 0 {
+		// After Ready, Has reads no file. One that has vanished is fetched again at the next look.
+		if statuses[i].Ready = d.config.Store.Ready(c.Root) && d.config.Store.Has(c.Root); !statuses[i].Ready && q.Awaited != 0 {
 			statuses[i].Fault = d.urge(c.Root, q.Awaited)
 		}
 	}

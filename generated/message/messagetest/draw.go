@@ -870,6 +870,7 @@ func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
 		Edges: canonicaltest.List(t, "Edges", 0, max(0, min(3, depth)), func() message.EdgeReading {
 			return *DrawEdgeReading(t, depth-1)
 		}),
+		Waiting: rapid.Uint64().Draw(t, "Waiting"),
 	}
 }
 

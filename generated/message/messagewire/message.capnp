@@ -597,11 +597,14 @@ struct NodeReading {
   generalErrors @3 :UInt64;
   # Since its start.
   retained @4 :UInt64;
-  # The rows in its state.
+  # The rows in its state, or those that it has left on the disk of a former owner.
   pressed @5 :Bool;
   # Memory pressure pauses it.
   edges @6 :List(EdgeReading);
   # Its traffic.
+  waiting @7 :UInt64;
+  # The rows that it has not passed on yet, those in its state aside. 0 from and for a node of
+  # release 2.
 }
 
 struct Wait {
@@ -653,7 +656,8 @@ struct Readings {
   absent @3 :Text;
   # Why the domain is not up there; empty when it is.
   troubles @4 :List(Trouble);
-  # Failing connections, long pauses and stranded rows; only when no domain was named.
+  # Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells them only
+  # when no domain was named.
 }
 
 struct Notice {

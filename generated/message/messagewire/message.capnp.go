@@ -4937,12 +4937,12 @@ type NodeReading capnp.Struct
 const NodeReading_TypeID = 0xbf6f453623c33575
 
 func NewNodeReading(s *capnp.Segment) (NodeReading, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 2})
 	return NodeReading(st), err
 }
 
 func NewRootNodeReading(s *capnp.Segment) (NodeReading, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 2})
 	return NodeReading(st), err
 }
 
@@ -5054,13 +5054,20 @@ func (s NodeReading) NewEdges(n int32) (EdgeReading_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s NodeReading) Waiting() uint64 {
+	return capnp.Struct(s).Uint64(32)
+}
+
+func (s NodeReading) SetWaiting(v uint64) {
+	capnp.Struct(s).SetUint64(32, v)
+}
 
 // NodeReading_List is a list of NodeReading.
 type NodeReading_List = capnp.StructList[NodeReading]
 
 // NewNodeReading creates a new list of NodeReading.
 func NewNodeReading_List(s *capnp.Segment, sz int32) (NodeReading_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 2}, sz)
 	return capnp.StructList[NodeReading](l), err
 }
 

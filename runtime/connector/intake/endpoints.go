@@ -25,7 +25,7 @@ type Endpoints struct {
 // Prepare implements execution.Endpoints. It fails with failure.SecureListenerOff or like
 // certificate.Load.
 func (e Endpoints) Prepare(desired *revision.ExecutionRevision) (install func(), err error) {
-	e.Table.Announce(desired.Domain, routesOf(desired))
+	e.Table.Announce(desired.Domain, routesOf(desired), desired.Mode == revision.BuildModeRunning)
 	present, err := e.loadCertificates(desired)
 	if err != nil {
 		return nil, err

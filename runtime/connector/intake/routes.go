@@ -3,9 +3,7 @@ package intake
 import (
 	"cmp"
 	"maps"
-	"net/url"
 	"slices"
-	"strings"
 
 	"nervix/runtime/connector"
 )
@@ -14,18 +12,25 @@ import (
 type routes struct {
 	// exact holds the paths as they are declared, spelled by their canonical spelling.
 	exact, spelled map[target]*entry
-	// hosts holds the declared host names, as targets without a path.
-	hosts map[target]bool
+	// hosts holds the declared host names, as targets without a path, with the domains that declare them.
+	hosts map[target][]string
 	// loopbacks are the declared names of this machine, in order.
 	loopbacks []string
+}
+
+// declare notes that a domain has an endpoint on the host of a target.
+func (r *routes) declare(domain string, at target) {
+	if at.path = ""; !slices.Contains(r.hosts[at], domain) {
+		r.hosts[at] = append(r.hosts[at], domain)
+	}
 }
 
 // index completes the routes from exact and hosts.
 func (r *routes) index() {
 	r.spelled = make(map[target]*entry, len(r.exact))
 	for _, key := range slices.SortedFunc(maps.Keys(r.exact), func(a, b target) int { return cmp.Compare(a.path, b.path) }) {
-		r.spelled[target{key.host, canonicalPath(key.path), key.secure}] = r.exact[key]
-		r.hosts[target{host: key.host, secure: key.secure}] = true
+		r.spelled[target{key.host, connector.CanonicalPath(key.path), key.secure}] = r.exact[key]
+		r.declare(r.exact[key].domain, key)
 	}
 	for key := range r.hosts {
 		if connector.IsLoopback(key.host) {
@@ -36,38 +41,29 @@ func (r *routes) index() {
 }
 
 func (r *routes) find(host, path string, secure bool) *entry {
-	if found := r.exact[target{host, path, secure}]; found != nil {
+	if found := r.at(host, path, secure); found != nil || !connector.IsLoopback(host) {
 		return found
 	}
-	for _, name := range r.meant(host, secure) {
-		if found := r.exact[target{name, path, secure}]; found != nil {
-			return found
-		}
-		if found := r.spelled[target{name, canonicalPath(path), secure}]; found != nil {
+	for _, name := range r.loopbacks {
+		if found := r.at(name, path, secure); found != nil && r.standsFor(host, name, secure, found.domain) {
 			return found
 		}
 	}
 	return nil
 }
 
-// meant returns the host names that a name stands for. A loopback name that nobody declared stands for the others.
-func (r *routes) meant(host string, secure bool) []string {
-	if !r.hosts[target{host: host, secure: secure}] && connector.IsLoopback(host) {
-		return r.loopbacks
+// at returns the entry of a declared host for a path in any spelling.
+func (r *routes) at(host, path string, secure bool) *entry {
+	if found := r.exact[target{host, path, secure}]; found != nil {
+		return found
 	}
-	return []string{host}
+	return r.spelled[target{host, connector.CanonicalPath(path), secure}]
 }
 
-// canonicalPath returns one spelling for all percent-encodings of a path. An encoded slash stays encoded.
-func canonicalPath(path string) string {
-	segments := strings.Split(path, "/")
-	for i, segment := range segments {
-		if plain, err := url.PathUnescape(segment); err == nil {
-			segment = plain
-		}
-		segments[i] = url.PathEscape(segment)
-	}
-	return strings.Join(segments, "/")
+// standsFor reports whether a request for one loopback name reaches the endpoints that a domain has on another. Only
+// the domain itself ends that, by declaring the name: no other can turn its senders away.
+func (r *routes) standsFor(host, declared string, secure bool, domain string) bool {
+	return connector.IsLoopback(host) && connector.IsLoopback(declared) && !slices.Contains(r.hosts[target{host: host, secure: secure}], domain)
 }
 
 // hostsOf returns the first host names that a listener serves.
@@ -77,9 +73,8 @@ func (r *routes) hostsOf(secure bool) []string {
 
 // pathsOf returns the first paths of a host, as a URL spells them.
 func (r *routes) pathsOf(host string, secure bool) []string {
-	names := r.meant(host, secure)
 	return r.list(func(key target) (string, bool) {
-		return key.path, key.secure == secure && slices.Contains(names, key.host)
+		return key.path, key.secure == secure && (key.host == host || r.standsFor(host, key.host, secure, r.spelled[key].domain))
 	})
 }
 

@@ -20,6 +20,22 @@ func TestUndeclaredLoopbackNamesStandForTheOthers(t *testing.T) {
 	}
 }
 
+func TestAnotherDomainTurnsNoSendersAway(t *testing.T) {
+	table := NewTable(0)
+	table.Define("shop", []Route{{Hosts: []string{"localhost"}, Path: "/in"}})
+	table.Define("other", []Route{{Hosts: []string{"127.0.0.1"}, Path: "/elsewhere"}})
+	require.NotNil(t, table.find("127.0.0.1:8080", "/in", false))
+	require.Equal(t, []string{"/elsewhere", "/in"}, table.current.Load().pathsOf("127.0.0.1", false))
+}
+
+func TestDomainThatIsNotUpIsNotCalledStopped(t *testing.T) {
+	table, routes := NewTable(0), []Route{{Hosts: []string{"h"}, Path: "/in"}}
+	for _, started := range []bool{false, true, false} {
+		table.Announce("d", routes, started)
+		require.Equal(t, map[bool]error{false: errDomainStopped, true: errDomainNotUp}[started], table.find("h", "/in", false).reason())
+	}
+}
+
 func TestPathsMatchInEverySpelling(t *testing.T) {
 	for declared, sent := range map[string]string{"/ä": "/%c3%a4", "/a b": "/a%20b", "/%C3%A4": "/%c3%A4", "/5%": "/5%25", "/a?b": "/a%3Fb", "/a:b": "/a%3Ab"} {
 		table := NewTable(0)

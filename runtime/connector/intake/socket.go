@@ -243,7 +243,7 @@ func (c *stream) seat() error {
 
 // serves reports whether an entry still is the endpoint of the socket.
 func (c *stream) serves(e *entry) bool {
-	return e != nil && !e.stopped && (len(e.sources) == 0 || e.sources[0].sockets && e.sources[0].domain == c.domain)
+	return e != nil && e.idle == nil && (len(e.sources) == 0 || e.sources[0].sockets && e.sources[0].domain == c.domain)
 }
 
 // until returns the entry of the socket when it meets a condition, or when the context ends.

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -40,6 +41,8 @@ type target struct {
 
 // domain is what one domain contributes to the table.
 type domain struct {
+	name     string
+	started  bool    // the last revision that was announced is to run
 	defined  []Route // by the installed revision, running or not
 	declared []Route // by the running revision
 	bound    []*Source
@@ -47,19 +50,15 @@ type domain struct {
 
 // entry is a known host and path. Sources may be missing while they are exchanged.
 type entry struct {
+	domain   string
 	sources  []*Source
-	declared bool // by a revision of a domain
-	missing  bool // a declared ingestor has no source
-	stopped  bool // the domain does not run
+	declared bool  // by a revision of a domain
+	missing  bool  // a declared ingestor has no source
+	idle     error // why the domain does not run; nil while it does
 }
 
 // reason returns why a declared entry takes no records.
-func (e *entry) reason() error {
-	if e.stopped {
-		return errDomainStopped
-	}
-	return errStopped
-}
+func (e *entry) reason() error { return cmp.Or(e.idle, errStopped) }
 
 // DefaultConcurrent is the number of requests that one source handles at a time; more of them wait.
 const DefaultConcurrent = 1024
@@ -98,10 +97,11 @@ func (t *Table) Define(name string, routes []Route) {
 	t.update(name, func(d *domain) { d.defined = slices.Clone(routes) })
 }
 
-// Announce is Define for a domain without endpoints. If its first installation fails, senders keep their records.
-func (t *Table) Announce(name string, routes []Route) {
+// Announce is Define for a domain without endpoints. If its first installation fails, senders keep their records. Started
+// tells them that a domain which does not run has failed.
+func (t *Table) Announce(name string, routes []Route, started bool) {
 	t.update(name, func(d *domain) {
-		if len(d.defined) == 0 {
+		if d.started = started; len(d.defined) == 0 {
 			d.defined = slices.Clone(routes)
 		}
 	})
@@ -123,14 +123,14 @@ func (t *Table) update(name string, change func(*domain)) {
 	defer t.change.Unlock()
 	d := t.domains[name]
 	if d == nil {
-		d = &domain{}
+		d = &domain{name: name}
 		t.domains[name] = d
 	}
 	change(d)
 	if len(d.defined) == 0 && len(d.declared) == 0 && len(d.bound) == 0 {
 		delete(t.domains, name)
 	}
-	next := &routes{exact: map[target]*entry{}, hosts: map[target]bool{}}
+	next := &routes{exact: map[target]*entry{}, hosts: map[target][]string{}}
 	for _, name := range slices.Sorted(maps.Keys(t.domains)) {
 		t.domains[name].add(next.exact)
 	}
@@ -181,7 +181,7 @@ func (d *domain) add(to map[target]*entry) {
 	at := func(host, path string, secure bool) *entry {
 		key := target{host, path, secure}
 		if to[key] == nil {
-			to[key] = &entry{}
+			to[key] = &entry{domain: d.name}
 		}
 		return to[key]
 	}
@@ -203,11 +203,15 @@ func (d *domain) add(to map[target]*entry) {
 }
 
 func (d *domain) addDefined(to *routes) {
+	idle := errDomainStopped
+	if d.started {
+		idle = errDomainNotUp
+	}
 	for _, route := range d.defined {
 		for _, host := range route.Hosts {
-			to.hosts[target{host: host, secure: route.Secure}] = true
+			to.declare(d.name, target{host: host, secure: route.Secure})
 			if key := (target{host, route.Path, route.Secure}); len(d.declared) == 0 && to.exact[key] == nil {
-				to.exact[key] = &entry{declared: true, missing: true, stopped: true}
+				to.exact[key] = &entry{domain: d.name, declared: true, missing: true, idle: idle}
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/node"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 )
@@ -56,8 +57,16 @@ func (h *Holdings) report(err error) {
 	h.config.Reporter.Report(event)
 }
 
-// Remove forgets everything of a domain that is gone, in memory and on disk.
+// Remove forgets everything of a domain that is gone, in memory and on disk. Its retained rows count as discarded.
 func (h *Holdings) Remove() {
+	for place, e := range h.entries {
+		if _, retains := e.(stopped); retains {
+			h.discard(place)
+		}
+	}
+	for step, rows := range h.failovers.left {
+		h.lost(step, node.Size{Rows: rows})
+	}
 	h.Close()
 	if h.config.Store != nil {
 		h.report(h.config.Store.PurgeDomain(h.config.Domain))

@@ -2,14 +2,15 @@ package holdings
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
 	"nervix/generated/driver"
-	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
 	"nervix/runtime/report"
+	"nervix/runtime/store/nodestate"
 )
 
 // failovers tells people what the changes of owners have done to the state on this node.
@@ -21,6 +22,8 @@ type failovers struct {
 	counts map[revision.Identity]uint64
 	// left has the steps that this node has owned, with the retained rows on its disk. A map is never changed.
 	left map[revision.Identity]int
+	// meanings are the fingerprints under which those rows were counted.
+	meanings map[revision.Identity]nodestate.Fingerprint
 }
 
 // LeftOnDisk returns the retained rows of the steps that have another owner now. The map never changes.
@@ -30,38 +33,43 @@ func (h *Holdings) hasOwned(step *revision.Node) bool {
 	return slices.Contains(step.Placement.Former, h.config.Node)
 }
 
-// FollowOwners lets go of the state of the placed steps that run elsewhere now, and reports what has moved.
+// FollowOwners lets go of the state of the placed steps that run elsewhere now, and reports what has moved. Rows
+// that a step has left here are counted as discarded when the step is dropped or changes its meaning.
 func (h *Holdings) FollowOwners(env *node.Environment, placed []revision.Node, runs Runs) {
-	next, total := failovers{map[revision.Identity]uint64{}, map[revision.Identity]int{}}, 0
-	blank := h.failovers.counts == nil && env.Revision.Mode == revision.BuildModeRunning && h.blank()
+	next := failovers{map[revision.Identity]uint64{}, map[revision.Identity]int{}, map[revision.Identity]nodestate.Fingerprint{}}
+	ended := maps.Clone(h.failovers.left)
 	for i := range placed {
 		step := &placed[i]
 		next.counts[step.Identity] = step.Placement.Failovers
 		switch count, known := h.failovers.counts[step.Identity]; {
 		case !runs(step.Identity):
 			if h.hasOwned(step) {
-				next.left[step.Identity] = h.rowsLeft(env, step)
-				total += next.left[step.Identity]
+				next.left[step.Identity], next.meanings[step.Identity] = h.rowsLeft(env, step), fingerprintOf(step.State)
 			}
 			h.take(PlaceOf(h.config.Domain, step.Identity))
-		case !hasState(env.Revision, step):
-		case blank:
-			h.warn(step.Identity, 0, fmt.Sprintf("node '%s' has nothing of the domain on its disk, so it begins there without its state", h.config.Node))
-		case known && count < step.Placement.Failovers:
+		case known && count < step.Placement.Failovers && hasState(env.Revision, step):
 			h.tellArrival(step)
 		}
+		if h.keepsLeft(step) {
+			delete(ended, step.Identity)
+		}
 	}
-	if len(next.left)+len(h.failovers.left) > 0 {
-		env.Metrics.StrandedRows.With(metric.DomainLabels{Domain: h.config.Domain}).Set(float64(total))
+	for step, rows := range ended {
+		h.lost(step, node.Size{Rows: max(0, rows-next.left[step])})
 	}
 	h.failovers = next
 }
 
+// keepsLeft reports whether a step has left rows here that mean the same to it as before.
+func (h *Holdings) keepsLeft(step *revision.Node) bool {
+	meaning, known := h.failovers.meanings[step.Identity]
+	return known && h.hasOwned(step) && meaning.Equal(fingerprintOf(step.State))
+}
+
 // rowsLeft returns the retained rows that this node has of a step that it has lost, and reports them once.
-func (h *Holdings) rowsLeft(env *node.Environment, step *revision.Node) int {
-	rows, known := h.failovers.left[step.Identity]
-	if known {
-		return rows
+func (h *Holdings) rowsLeft(env *node.Environment, step *revision.Node) (rows int) {
+	if h.keepsLeft(step) {
+		return h.failovers.left[step.Identity]
 	}
 	if state := h.stateOf(env, step); state != nil {
 		rows = state.Size().Rows
@@ -81,15 +89,6 @@ func hasState(desired *revision.ExecutionRevision, step *revision.Node) bool {
 		return driver.UseSource(ingestor.Source).OwnsOffsets
 	}
 	return node.NewRestoring(desired, step) != nil
-}
-
-// blank reports whether the store has never seen the domain, as after the loss of a disk.
-func (h *Holdings) blank() bool {
-	if h.config.Store == nil {
-		return false
-	}
-	places, err := h.config.Store.Places(h.config.Domain)
-	return err == nil && len(places) == 0
 }
 
 // tellArrival reports that a step with state has failed over to this node.

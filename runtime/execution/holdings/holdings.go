@@ -2,6 +2,7 @@ package holdings
 
 import (
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"nervix/generated/metric"
@@ -33,6 +34,8 @@ type Holdings struct {
 	entries       map[nodestate.Place]entry
 	checkpointers map[nodestate.Place]*nodestate.Checkpointer
 	failovers     failovers
+	emptied       Emptied
+	claimed       atomic.Pointer[bool]
 	clock         *clock.Paced // of the current START; nil unless the domain is paced
 }
 
@@ -158,7 +161,7 @@ func (h *Holdings) Close() {
 		h.take(place)
 		h.discard(place)
 	}
-	h.failovers, h.clock = failovers{}, nil
+	h.failovers, h.emptied, h.clock = failovers{}, Emptied{}, nil
 }
 
 // Clock returns the clock of a paced domain, and the same one for as long as its mapping stands. Others run on the wall.

@@ -53,8 +53,13 @@ func (l *Backlog[Tag]) Bytes() int64 { return l.bytes }
 // Empty reports whether no row waits.
 func (l *Backlog[Tag]) Empty() bool { return len(l.latest) == 0 }
 
-// Has reports whether rows of a branch wait.
-func (l *Backlog[Tag]) Has(key *branch.Key) bool { return l.latest[key] != nil }
+// Last returns the tag of the last batch in which rows of a branch wait; false when none do.
+func (l *Backlog[Tag]) Last(key *branch.Key) (tag Tag, waits bool) {
+	if g := l.latest[key]; g != nil {
+		return g.chunk.Tag, true
+	}
+	return tag, false
+}
 
 // Add appends a batch that has rows.
 func (l *Backlog[Tag]) Add(b *batch.Batch, tag Tag) {

@@ -80,13 +80,18 @@ func (s *Store) Keep(keeping Config) *Checkpointer {
 
 func (k *Checkpointer) run(ctx context.Context) {
 	defer close(k.ended)
-	ticker := time.NewTicker(k.Interval)
+	// All checkpointers tick at the same instants, so that idle ones wake the process once and not once each.
+	ticker := time.NewTicker(k.Interval - time.Duration(time.Now().UnixNano())%k.Interval)
 	defer ticker.Stop()
-	for {
+	for aligned := false; ; {
 		select {
 		case <-ctx.Done():
 			return
 		case <-ticker.C:
+			if !aligned {
+				aligned = true
+				ticker.Reset(k.Interval)
+			}
 		case <-k.Part.Urgent():
 		}
 		_ = k.Save(ctx) // reported; the next write is complete

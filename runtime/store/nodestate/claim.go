@@ -29,6 +29,12 @@ func (s *Store) Claim(domain string, born, now uint64) error {
 	return written("the claim of domain '"+domain+"'", batch.Commit())
 }
 
+// Knows reports whether a domain of that name has claimed its places. A store that cannot be read counts as knowing.
+func (s *Store) Knows(domain string) bool {
+	claim, err := s.db.Get(domainKey(spaceClaims, domain))
+	return claim != nil || err != nil
+}
+
 // Release forgets every domain for which gone reports true. Its second argument is a cluster revision at which the
 // owner of the state existed. It fails with failure.StoreRead or failure.StoreWrite.
 func (s *Store) Release(gone func(domain string, claimed uint64) bool) error {

@@ -218,3 +218,42 @@ func TestLargestCommandIsReplicated(t *testing.T) {
 		require.ErrorIs(w, err, failure.CodeProposalTooLarge)
 	})
 }
+
+func TestNodeThatReachesNoOtherIsUnavailable(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		c.mute.Store(true)
+		c.toAll(w.Reset)
+		took := w.until("the leader to give c up", func() bool { return !a.sees(c).Available })
+		require.InDelta(w, 13*time.Second, took, float64(3*time.Second))
+		require.True(w, c.running.Load().Isolated())
+		require.False(w, a.running.Load().Isolated() || b.running.Load().Isolated())
+		c.mute.Store(false)
+		w.until("its return", func() bool { return a.sees(c).Available })
+	})
+}
+
+func TestNodesThatWereAllApartFindTogether(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		a.toAll(w.Cut)
+		b.toAll(w.Cut)
+		time.Sleep(time.Minute)
+		require.True(w, a.running.Load().Isolated() && b.running.Load().Isolated() && c.running.Load().Isolated())
+		a.toAll(w.Heal)
+		b.toAll(w.Heal)
+		w.until("their return", func() bool { return a.sees(b).Available && b.sees(c).Available && c.sees(a).Available })
+	})
+}
+
+func TestGenerationCountsProcesses(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		for _, m := range w.machines {
+			for _, p := range m.running.Load().Peers() {
+				require.EqualValues(w, 1, p.Generation, "%s of %s", m.name, p.Node)
+			}
+		}
+		c.crash()
+		c.start()
+		w.agree(a, b, c)
+		require.Equal(w, []uint64{2, 2}, []uint64{a.sees(c).Generation, b.sees(c).Generation})
+	})
+}

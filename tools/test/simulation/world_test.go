@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"log/slog"
+	"net"
 	"slices"
 	"strings"
 	"sync"
@@ -42,6 +43,8 @@ type machine struct {
 	disk       *vfs.MemFS
 	state      *journal
 	running    atomic.Pointer[process]
+	// mute keeps it from opening connections.
+	mute atomic.Bool
 }
 
 type process struct {
@@ -135,7 +138,7 @@ func (m *machine) start() {
 	require.NoError(m.w, err)
 	credentials, err := interconnect.NewCredentials(m.identity(), m.bundle(), nil)
 	require.NoError(m.w, err)
-	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: host.Dial})
+	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: m.dial})
 	require.NoError(m.w, err)
 	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Seeds: m.seeds, Found: m.found, Logger: log, Consensus: consensus.Config{
 		Self: consensus.Member{Node: m.name, Address: m.identity().Endpoint}, Dir: "/consensus", FS: m.disk, StateMachine: m.state,
@@ -149,6 +152,14 @@ func (m *machine) start() {
 	require.NoError(m.w, err)
 	hub.Start()
 	m.running.Store(&process{c, hub, m.state})
+}
+
+func (m *machine) dial(ctx context.Context, network, endpoint string) (net.Conn, error) {
+	if m.mute.Load() {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
+	return m.w.Host(m.host).Dial(ctx, network, endpoint)
 }
 
 // crash ends the process. The disk keeps only what was synced before.

@@ -1,0 +1,73 @@
+package holdings
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+)
+
+// Emptied are the steps that began without their state because the store had nothing of their domain.
+type Emptied struct {
+	// Steps is never changed.
+	Steps []revision.Identity
+	At    time.Time
+	// start is the run of the domain in which they were counted; 0 before.
+	start uint64
+}
+
+// Emptied returns those steps, until the domain is started anew.
+func (h *Holdings) Emptied() Emptied { return h.emptied }
+
+// Claimed tells that the next revision is the first of its domain in this process, and whether the domain is new to the
+// store. It is safe for concurrent use.
+func (h *Holdings) Claimed(isNew bool) { h.claimed.Store(&isNew) }
+
+// FollowStore reports the steps whose state was lost with the store. It counts them as failovers once the domain runs:
+// a stopped one has no series.
+func (h *Holdings) FollowStore(desired *revision.ExecutionRevision, runs Runs) {
+	e := &h.emptied
+	var stateful []revision.Identity
+	isNew := h.claimed.Swap(nil)
+	// A store of release 1 has places and no claims, and an early crash leaves a claim and no places.
+	first := isNew != nil && desired.StartVersion > 0 && h.reviewStore(desired) && *isNew
+	for i := range desired.Nodes {
+		if step := &desired.Nodes[i]; (first || slices.Contains(e.Steps, step.Identity)) && runs(step.Identity) && hasState(desired, step) {
+			stateful = append(stateful, step.Identity)
+		}
+	}
+	if e.Steps = stateful; first {
+		e.At, e.start = time.Now(), 0
+		for _, step := range stateful {
+			h.warn(step, 0, fmt.Sprintf("node '%s' has nothing of the domain on its disk, so it begins there without its state", h.config.Node))
+		}
+	}
+	switch {
+	case len(e.Steps) == 0 || desired.Mode != revision.BuildModeRunning:
+	case e.start == 0:
+		e.start = desired.StartVersion
+		h.config.Metrics.FailoversTotal.With(metric.DomainLabels{Domain: h.config.Domain}).Add(float64(len(e.Steps)))
+	case e.start != desired.StartVersion:
+		e.Steps = nil
+	}
+}
+
+// reviewStore reports the state of steps that were dropped while this process did not run. Without their definitions
+// its rows cannot be counted. It returns whether the store has no place of the domain.
+func (h *Holdings) reviewStore(desired *revision.ExecutionRevision) (blank bool) {
+	if h.config.Store == nil {
+		return false
+	}
+	places, err := h.config.Store.Places(h.config.Domain)
+	for _, place := range places {
+		for _, kind := range []revision.NodeKind{revision.NodeKindWindowProcessor, revision.NodeKindCorrelator, revision.NodeKindReorderer} {
+			step := revision.Identity{Kind: kind, Name: place.Name}
+			if PlaceOf(h.config.Domain, step) == place && !slices.ContainsFunc(desired.Nodes, func(n revision.Node) bool { return n.Identity == step }) {
+				h.warn(step, 0, fmt.Sprintf("it was dropped while node '%s' was away; any rows that it retained there are discarded, and not counted", h.config.Node))
+			}
+		}
+	}
+	return err == nil && len(places) == 0
+}
