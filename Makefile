@@ -112,9 +112,9 @@ bench-cluster: build ## Compare the CPU time of records that cross three process
 	$(BIN)/crossing -bin $(BIN) $(BENCHFLAGS)
 
 BENCHTIME ?= 0.2s
-microbench: ## Benchmarks with allocations: every kernel, codec and node; HTTP in, subscription out; an idle hop
+microbench: ## Benchmarks with allocations: every kernel, codec and node; HTTP in, subscription out; an idle hop; check
 	cd tools/bench && go test -run '^$$' -bench . -benchmem .
-	go test -run '^$$' -bench . -benchmem -benchtime $(BENCHTIME) ./runtime/...
+	go test -run '^$$' -bench . -benchmem -benchtime $(BENCHTIME) ./runtime/... ./cmd/nervix-cli/replay
 
 DURATION ?= 1h
 soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-overload -output json'

@@ -138,7 +138,7 @@ func (m *machine) start() {
 	require.NoError(m.w, err)
 	credentials, err := interconnect.NewCredentials(m.identity(), m.bundle(), nil)
 	require.NoError(m.w, err)
-	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: m.dial})
+	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: m.dialer(host)})
 	require.NoError(m.w, err)
 	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Seeds: m.seeds, Found: m.found, Logger: log, Consensus: consensus.Config{
 		Self: consensus.Member{Node: m.name, Address: m.identity().Endpoint}, Dir: "/consensus", FS: m.disk, StateMachine: m.state,
@@ -154,12 +154,14 @@ func (m *machine) start() {
 	m.running.Store(&process{c, hub, m.state})
 }
 
-func (m *machine) dial(ctx context.Context, network, endpoint string) (net.Conn, error) {
-	if m.mute.Load() {
-		<-ctx.Done()
-		return nil, ctx.Err()
+func (m *machine) dialer(host simulation.Host) func(context.Context, string, string) (net.Conn, error) {
+	return func(ctx context.Context, network, endpoint string) (net.Conn, error) {
+		if m.mute.Load() {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		}
+		return host.Dial(ctx, network, endpoint)
 	}
-	return m.w.Host(m.host).Dial(ctx, network, endpoint)
 }
 
 // crash ends the process. The disk keeps only what was synced before.
