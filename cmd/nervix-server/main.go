@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/connectors"
 	"nervix/cmd/duration"
 	"nervix/cmd/manpage"
 	"nervix/controlplane/server"
@@ -126,7 +127,7 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 		os.Exit(insist(signals, settings.ShutdownTimeout+lastGrace))
 	}()
 	node, err := server.Open(ctx, server.Config{
-		Settings: settings, Version: version, Logger: newLogger(settings, log), Connectors: newRegistry, Fatal: exit,
+		Settings: settings, Version: version, Logger: newLogger(settings, log), Connectors: connectors.Registry, Checks: connectors.Checks(), Fatal: exit,
 	})
 	if err != nil {
 		return err

@@ -10,6 +10,7 @@ import (
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/bounds"
+	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"
@@ -23,6 +24,8 @@ import (
 // Domains turns the committed domains into what the host of this node runs. It implements Runtime.
 type Domains struct {
 	*execution.Host
+	// Clients finds what is wrong with stored clients. It is set before the first installation.
+	Clients clientcheck.Checker
 	view    func() *state.View
 	metrics *metric.Families
 	log     *slog.Logger
@@ -40,6 +43,8 @@ type applied struct {
 	created  *uint64
 	schedule *record.DomainSchedule
 	revision *revision.ExecutionRevision
+	// warned has what the log has said about the clients of the schedule.
+	warned map[string]bool
 	// exists tells that the last installation was no removal, and users counts the installations that run or wait. The
 	// lock of Domains guards both.
 	exists bool
@@ -148,6 +153,7 @@ func (ds *Domains) Prepare(ctx context.Context, barrier pause.Barrier, view *sta
 		return outcome.Rebuilt, err
 	}
 	ds.warnOfBounds(committed.Schedule)
+	ds.warnOfClients(d, committed)
 	d.schedule, d.revision = committed.Schedule, desired
 	ds.observe(name, desired)
 	return outcome.Rebuilt, nil
@@ -196,6 +202,24 @@ func (ds *Domains) warnOfBounds(schedule *record.DomainSchedule) {
 	for _, excess := range append(ofModels, ofClock...) {
 		ds.log.Warn("a stored number is beyond its bound; the bound is used in its place", "domain", schedule.Domain, "cause", excess.Error())
 	}
+}
+
+// warnOfClients tells once of each setting that has no effect, or that a new definition could not have.
+func (ds *Domains) warnOfClients(d *applied, committed *state.Domain) {
+	graph, err := committed.Graph()
+	if err != nil {
+		return
+	}
+	warned := map[string]bool{}
+	for _, m := range committed.Schedule.Models {
+		for _, text := range ds.Clients.Stored(graph, m) {
+			if !d.warned[text] && !warned[text] {
+				ds.log.Warn("a stored client does not do what it says", "domain", committed.Schedule.Domain, "cause", text)
+			}
+			warned[text] = true
+		}
+	}
+	d.warned = warned
 }
 
 // plan derives the desired revision and the instructions that lead to it.

@@ -7,11 +7,13 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/bounds"
+	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/runtime/connector"
 )
 
 // MaximumFindings is how many mistakes of one script are reported.
@@ -24,6 +26,8 @@ type Options struct {
 	DeriveQuiesce bool
 	// SyntaxOnly leaves out all that needs the models and domains of the script.
 	SyntaxOnly bool
+	// Connectors judge the clients of sources and sinks. Without them, any address and setting is taken.
+	Connectors connector.Checks
 }
 
 // Finding is one mistake of a script.
@@ -50,10 +54,10 @@ type Checker struct {
 
 	// The script that runs: its text, how many statements were read, the first one that only an
 	// implied domain made possible, what was found.
-	text     string
-	counted  int
-	implied  *entry
-	findings []Finding
+	text               string
+	counted            int
+	implied            *entry
+	findings, warnings []Finding
 	// read are its statements that could be parsed.
 	read []Read
 	// begun is the BEGIN of the open transaction, and unended that of the one in which the last script ended.
@@ -69,7 +73,7 @@ func New(options Options) *Checker {
 func (r *Checker) Clone() *Checker {
 	clone := *r
 	clone.domains, clone.users = map[string]*domain{}, maps.Clone(r.users)
-	clone.subscriptions, clone.findings = maps.Clone(r.subscriptions), nil
+	clone.subscriptions, clone.findings, clone.warnings = maps.Clone(r.subscriptions), nil, nil
 	for name, d := range r.domains {
 		clone.domains[name] = d.clone()
 	}
@@ -115,7 +119,7 @@ type entry struct {
 // domain is judged in an implied one, which the first USE of a domain that nothing creates names.
 // Step is called after every statement with the bytes of the script read so far.
 func (r *Checker) Script(text string, step func(read int)) []Finding {
-	r.text, r.counted, r.implied, r.findings = text, 0, nil, nil
+	r.text, r.counted, r.implied, r.findings, r.warnings = text, 0, nil, nil, nil
 	r.read = nil
 	for piece := range grammar.Each(text) {
 		r.counted++
@@ -144,6 +148,24 @@ type Read struct {
 // Statements returns those of the last script, so that nobody parses it again.
 func (r *Checker) Statements() []Read { return r.read }
 
+// Warnings returns what has no effect in the last script.
+func (r *Checker) Warnings() []Finding { return r.warnings[:min(len(r.warnings), MaximumFindings)] }
+
+// warn notes the settings without effect of a statement that creates a client.
+func (r *Checker) warn(at *entry) {
+	create, is := at.statement.(*statement.CreateModel)
+	if !is {
+		return
+	}
+	var all []error
+	for _, warning := range clientcheck.Warnings(create.Model) {
+		all = append(all, warning)
+	}
+	mistakes := len(r.findings)
+	r.report(at, errors.Join(all...))
+	r.findings, r.warnings = r.findings[:mistakes], append(r.warnings, r.findings[mistakes:]...)
+}
+
 // Unended returns the place of the BEGIN whose transaction the last script has left open.
 func (r *Checker) Unended() (failure.Place, bool) {
 	if r.unended == nil {
@@ -168,6 +190,7 @@ func (r *Checker) piece(piece grammar.Piece) {
 			return
 		}
 		r.read = append(r.read, Read{at.statement, at.number, failure.AtSpan(at.start, at.end)})
+		r.warn(&at)
 		r.statement(&at)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/registry/listing"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
@@ -169,7 +170,10 @@ func (r *Checker) judge(d *domain, run []entry) {
 
 // registry says how the models of a domain are judged.
 func (r *Checker) registry(d *domain) registry.Options {
-	return registry.Options{DeriveQuiesce: r.options.DeriveQuiesce, Intakes: r.foreign(d), Resources: d.resources, Paced: d.paced}
+	return registry.Options{
+		DeriveQuiesce: r.options.DeriveQuiesce, Intakes: r.foreign(d), Resources: d.resources, Paced: d.paced,
+		ContentCheck: clientcheck.Checker{Connectors: r.options.Connectors},
+	}
 }
 
 // changes tells a statement that changes what others made.

@@ -78,8 +78,7 @@ func dropDomain(v *state.View, e *record.Execution) (record.Effect, record.Outco
 func namesSecret(m model.Model) bool {
 	client, is := m.(*model.Client)
 	return is && slices.ContainsFunc(client.Config, func(entry model.ConfigEntry) bool {
-		names, _ := connector.NamesSecret(entry.Value)
-		return names
+		return connector.SecretsOf(entry.Value) != connector.NoSecrets
 	})
 }
 

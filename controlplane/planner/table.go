@@ -125,16 +125,23 @@ func version(m model.ResourceBinding) revision.ResourceVersion {
 func (t *tables) client(name string) uint32 {
 	return t.place(model.KindClient, name, func() uint32 {
 		m := find[*model.Client](t, model.KindClient, name)
-		lowered := revision.Client{Name: m.Name, System: m.Type.String(), Signaling: t.signaling(m.Signaling)}
-		if m.Mount != nil {
-			lowered.Mount = new(version(*m.Mount))
-		}
-		for _, entry := range m.Config {
-			lowered.Settings = append(lowered.Settings, revision.Setting{Key: entry.Key, Value: entry.Value})
-		}
-		t.clients = append(t.clients, lowered)
+		lowered := Client(m)
+		lowered.Signaling = t.signaling(m.Signaling)
+		t.clients = append(t.clients, *lowered)
 		return uint32(len(t.clients) - 1)
 	})
+}
+
+// Client lowers a client without its signaling protocol.
+func Client(m *model.Client) *revision.Client {
+	lowered := &revision.Client{Name: m.Name, System: m.Type.String()}
+	if m.Mount != nil {
+		lowered.Mount = new(version(*m.Mount))
+	}
+	for _, entry := range m.Config {
+		lowered.Settings = append(lowered.Settings, revision.Setting{Key: entry.Key, Value: entry.Value})
+	}
+	return lowered
 }
 
 func (t *tables) endpoint(name string) uint32 {

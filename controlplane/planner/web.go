@@ -32,9 +32,13 @@ func (t *tables) body(codec *contract.Codec) uint32 {
 	})
 }
 
-// lowerBody completes an HTTP sink with what its emitter says about bodies.
+// lowerBody completes an HTTP sink with what its emitter says about requests.
 func lowerBody(m *contract.Emitter, sink *revision.HTTPSink) {
 	sink.MediaType = contract.MediaType(m.Codec)
+	request := m.Model.Sink.(*model.HTTPSink)
+	_, method := request.Method.(*model.StringLiteral)
+	_, path := request.Path.(*model.StringLiteral)
+	sink.Fixed = method && path
 	if batch := m.Model.Batch; batch != nil {
 		sink.MaxMessages, sink.MaxBytes = batch.MaxMessages, batch.MaxSize.Bytes
 	}

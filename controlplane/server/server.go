@@ -41,6 +41,8 @@ type Config struct {
 	Logger  *slog.Logger
 	// Connectors returns the sources and sinks that the program has. Endpoints take their records from the table.
 	Connectors func(*intake.Table) connector.Registry
+	// Checks judge the clients of new sources and sinks.
+	Checks connector.Checks
 	// Fatal ends the process when a database can no longer be written. It must not return.
 	Fatal func(error)
 }
@@ -226,10 +228,11 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Connectors, c.host.Store, c.host.Content = s.program.Connectors(table), s.nodes, content
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
+	s.domains.Clients.Connectors = s.program.Checks
 	s.agent = agent.New(agent.Config{State: s.state, Runtime: s.domains, Crashes: s.crashes, Ready: s.setReady})
 
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
-	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit()}
+	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit(), Clients: s.domains.Clients}
 	c.commands.Password, c.commands.Writable, c.commands.Crashes = password, s.directories.Check, s.crashes
 	c.commands.Metrics, c.commands.Logger = s.metrics, s.log
 	s.commands = command.New(c.commands)

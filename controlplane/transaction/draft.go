@@ -163,7 +163,7 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	case len(r.pausingEntities) > 0:
 		level = model.LevelEntityPause
 	}
-	outcome = modelOutcome(r.base.domain.Name, o)
+	outcome = modelOutcome(r.models.Graph(), o)
 	AddLevel(&outcome, record.StepKindModels, level, moved)
 	members := r.base.in.Members
 	mayGather := len(members.Live)+len(members.Away) > 1 && (len(r.colocating) > 0 || r.base.domain.Placement == model.PlacementPolicyRequireColocation)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/clientcheck"
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -23,7 +24,8 @@ func kindText(kind model.Kind) string {
 }
 
 // modelOutcome returns the result of one model statement.
-func modelOutcome(domain string, o registry.Outcome) record.Outcome {
+func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
+	domain := graph.Domain()
 	text := fmt.Sprintf("stored model '%s' in domain '%s'", o.Key.Name, domain)
 	switch {
 	case o.Key.Kind == model.KindResource:
@@ -43,7 +45,13 @@ func modelOutcome(domain string, o registry.Outcome) record.Outcome {
 	case o.Altered, o.Unchanged:
 		text = fmt.Sprintf("altered %s '%s' in domain '%s'", kindText(o.Key.Kind), o.Key.Name, domain)
 	}
-	return record.Outcome{Lines: []string{text}, AlreadyExisted: o.AlreadyExisted}
+	lines := []string{text}
+	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
+		for _, warning := range clientcheck.Warnings(stored) {
+			lines = append(lines, "warning: "+clientcheck.Text(warning))
+		}
+	}
+	return record.Outcome{Lines: lines, AlreadyExisted: o.AlreadyExisted}
 }
 
 // Summarize tells what a statement does and to what, without any value of it, with the model that it

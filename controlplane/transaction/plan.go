@@ -260,7 +260,7 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 		}
 	}
 	for _, outcome := range candidate.Outcomes {
-		s.plan.Outcomes = append(s.plan.Outcomes, modelOutcome(s.domain.Name, outcome))
+		s.plan.Outcomes = append(s.plan.Outcomes, modelOutcome(candidate.Graph, outcome))
 	}
 	if step.Change.Unchanged() {
 		step.Level, step.Moved, step.graphs = model.LevelDynamic, nil, nil

@@ -94,7 +94,7 @@ func page(c *catalog) []byte {
 	}
 	p.Table([]string{"Sink", "What it is", "Runs", "Client", "Modes", "Codec", "Construction", "Headers"}, rows)
 	p.Heading(2, "Settings of clients")
-	p.Text("CONFIG of a client. Names are compared without regard to case; a required setting is needed when the client is used. In every value, {{ name }} stands for the local directory of the resource version that the client mounts.")
+	p.Text("CONFIG of a client. Names are compared without regard to case; any other name has no effect, and gets a warning. A required setting is needed when the client is used. In every value, {{ name }} stands for the local directory of the resource version that the client mounts.")
 	rows = nil
 	for _, system := range c.Clients {
 		for _, setting := range system.Settings {
@@ -102,10 +102,10 @@ func page(c *catalog) []byte {
 			if setting.Most > 0 {
 				most = strconv.FormatUint(setting.Most, 10)
 			}
-			rows = append(rows, []string{emit.Ticks(system.Type), emit.Ticks(setting.Name), yes(setting.Required), setting.Default, most, setting.Doc})
+			rows = append(rows, []string{emit.Ticks(system.Type), ticks(strings.Fields(setting.Name + " " + setting.Alias)), yes(setting.Required), setting.Default, most, setting.Doc})
 		}
 		if system.Open {
-			rows = append(rows, []string{emit.Ticks(system.Type), "others", "no", "", "", "Accepted, but without effect in this release, unless the name is an alias of a setting above."})
+			rows = append(rows, []string{emit.Ticks(system.Type), "others", "no", "", "", "Passed on to the system."})
 		}
 	}
 	p.Table([]string{"Client", "Setting", "Required", "Default", "At most", "Meaning"}, rows)

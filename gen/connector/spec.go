@@ -42,9 +42,14 @@ type Setting struct {
 	Most     uint64 `yaml:"most"` // 0 unless the value is a number
 	File     bool   `yaml:"file"` // the value names a local file or directory
 	// Credential and URL allow a secret: anywhere in the value, or as the login of a URL.
-	Credential bool   `yaml:"credential"`
-	URL        bool   `yaml:"url"`
-	Doc        string `yaml:"doc"`
+	Credential bool `yaml:"credential"`
+	URL        bool `yaml:"url"`
+	// Query allows a secret as the value of a parameter of the URL.
+	Query bool   `yaml:"query"`
+	Alias string `yaml:"alias"`
+	// Needs is another setting, and then the values of it without which this one has no effect.
+	Needs []string `yaml:"needs"`
+	Doc   string   `yaml:"doc"`
 }
 
 // Form is one form of ON QUIESCE.
@@ -109,6 +114,7 @@ type Source struct {
 
 	Endpoint    string `yaml:"endpoint"` // the field that names an endpoint
 	Backlog     bool   `yaml:"backlog"`
+	Caseless    bool   `yaml:"caseless"`     // names of headers match in any capitals
 	OwnsOffsets string `yaml:"owns_offsets"` // a Go condition on the plan p
 }
 
@@ -135,6 +141,7 @@ func (c *catalog) Running() *catalog {
 	return &catalog{
 		Sources: slices.DeleteFunc(slices.Clone(c.Sources), func(s Source) bool { return !s.Runs }),
 		Sinks:   slices.DeleteFunc(slices.Clone(c.Sinks), func(s Sink) bool { return !s.Runs }),
+		Clients: c.Clients,
 	}
 }
 

@@ -809,6 +809,7 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeKafka, "basic.auth.user.info"}:                 true,
 	{model.ClientTypeKafka, "schema.registry.bearer.auth.token"}:    true,
 	{model.ClientTypeHTTP, "authorization"}:                         true,
+	{model.ClientTypeHTTP, "headers"}:                               true,
 	{model.ClientTypeSentry, "dsn"}:                                 true,
 	{model.ClientTypeNats, "credentials"}:                           true,
 	{model.ClientTypeNats, "nkey"}:                                  true,
@@ -824,6 +825,7 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeClickhouse, "user"}:                            true,
 	{model.ClientTypeClickhouse, "password"}:                        true,
 	{model.ClientTypeWebsockets, "authorization"}:                   true,
+	{model.ClientTypeWebsockets, "headers"}:                         true,
 }
 
 // URLs has the settings whose URLs may have secrets as their login.
@@ -845,4 +847,63 @@ var URLs = map[Setting]bool{
 	{model.ClientTypeMongodb, "addr"}:              true,
 	{model.ClientTypeSyslog, "addr"}:               true,
 	{model.ClientTypeWebsockets, "endpoint"}:       true,
+}
+
+// Queries has the settings whose URLs may have secrets as the values of parameters.
+var Queries = map[Setting]bool{
+	{model.ClientTypeHTTP, "endpoint"}:       true,
+	{model.ClientTypeWebsockets, "endpoint"}: true,
+}
+
+// Names has the settings of each type of client. A type that passes further settings on to its system has no entry.
+var Names = map[model.ClientType][]string{
+	model.ClientTypeKafka:      {"bootstrap.servers", "auto.offset.reset", "security.protocol", "ssl.ca.location", "ssl.ca.pem", "ssl.certificate.location", "ssl.certificate.pem", "ssl.key.location", "ssl.key.pem", "ssl.key.password", "enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm", "sasl.mechanism", "sasl.username", "sasl.password", "request.timeout.ms", "metadata.max.age.ms", "connections.max.idle.ms", "socket.connection.setup.timeout.ms", "session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "fetch.wait.max.ms", "fetch.min.bytes", "fetch.max.bytes", "max.partition.fetch.bytes", "fetch.message.max.bytes", "linger.ms", "queue.buffering.max.ms", "message.timeout.ms", "delivery.timeout.ms", "message.max.bytes", "queue.buffering.max.kbytes", "queue.buffering.max.messages", "client.id", "isolation.level", "partition.assignment.strategy", "acks", "enable.idempotence", "compression.type", "partitioner", "allow.auto.create.topics", "schema.registry.url", "schema.registry.basic.auth.user.info", "basic.auth.user.info", "schema.registry.bearer.auth.token", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory", "use.schema.id", "use.latest.version"},
+	model.ClientTypePulsar:     {"addr", "namespace", "tls_allow_insecure_connection", "tls_hostname_verification_enabled", "tls_ca_file"},
+	model.ClientTypeHTTP:       {"endpoint", "method", "batch_format", "fail_on_status", "retry_on_status", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeSentry:     {"dsn", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypePrometheus: {"addr", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeRabbitmq:   {"addr", "tls_ca_file"},
+	model.ClientTypeRedis:      {"addr", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeMqtt:       {"addr", "client_id", "emitter_client_id", "read_retained", "protocol_version", "keep_alive_seconds", "max_packet_bytes", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeNats:       {"addr", "credentials_file", "credentials", "nkey_file", "nkey", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeZeromq:     {"addr", "bind"},
+	model.ClientTypeSqs:        {"endpoint", "region", "access_key_id", "secret_access_key", "timeout_ms", "tls_ca_file"},
+	model.ClientTypeS3:         {"endpoint", "region", "access_key_id", "secret_access_key", "session_token", "path_style_access", "allow_anonymous"},
+	model.ClientTypeGcs:        {"service_path", "token", "credentials_json", "no_auth", "allow_anonymous"},
+	model.ClientTypeAzureBlob:  {"account_name", "account_key", "sas_token", "tenant_id", "client_id", "client_secret", "authority_host", "connection_string"},
+	model.ClientTypeClickhouse: {"addr", "user", "password", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypePostgres:   {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeMysql:      {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeMongodb:    {"addr", "database", "tls_ca_file"},
+	model.ClientTypeSyslog:     {"protocol", "addr", "max_message_size", "framing", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeWebsockets: {"endpoint", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+}
+
+// Aliases maps other names of settings to those in Names.
+var Aliases = map[Setting]string{
+	{model.ClientTypeKafka, "metadata.broker.list"}:  "bootstrap.servers",
+	{model.ClientTypeKafka, "sasl.mechanisms"}:       "sasl.mechanism",
+	{model.ClientTypeKafka, "request.required.acks"}: "acks",
+	{model.ClientTypeKafka, "compression.codec"}:     "compression.type",
+	{model.ClientTypeGcs, "endpoint"}:                "service_path",
+}
+
+// Need is another setting, with the values of it that give a setting its effect.
+type Need struct {
+	Name   string
+	Values []string
+}
+
+// Needs has the settings whose effect depends on another one.
+var Needs = map[Setting]Need{
+	{model.ClientTypeKafka, "ssl.ca.location"}:          {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.ca.pem"}:               {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.certificate.location"}: {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.certificate.pem"}:      {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.key.location"}:         {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.key.pem"}:              {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.key.password"}:         {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "sasl.mechanism"}:           {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
+	{model.ClientTypeKafka, "sasl.username"}:            {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
+	{model.ClientTypeKafka, "sasl.password"}:            {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
 }

@@ -21,6 +21,31 @@ const (
 	Websockets = "WEBSOCKETS"
 )
 
+// Files has the settings that name a local file or directory, by the System of a client.
+var Files = map[string][]string{
+	"KAFKA":        {"ssl.ca.location", "ssl.certificate.location", "ssl.key.location", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory"},
+	"PULSAR":       {"tls_ca_file"},
+	"HTTP":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"SENTRY":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"PROMETHEUS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"RABBITMQ":     {"tls_ca_file"},
+	"REDIS":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"MQTT":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"NATS":         {"credentials_file", "nkey_file", "tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"ZEROMQ":       {},
+	"SQS":          {"tls_ca_file"},
+	"S3":           {},
+	"GCS":          {},
+	"AZURE_BLOB":   {},
+	"ICEBERG_REST": {},
+	"CLICKHOUSE":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"POSTGRES":     {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"MYSQL":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"MONGODB":      {"tls_ca_file"},
+	"SYSLOG":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"WEBSOCKETS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+}
+
 // Source describes a source that runs.
 type Source struct {
 	Name string
@@ -28,6 +53,8 @@ type Source struct {
 	Modes, Quiesce []string
 	// Headers tells whether records have headers.
 	Headers bool
+	// Caseless tells that their names match in any capitals.
+	Caseless bool
 	// Instanced tells that INSTANCES consumers share the records.
 	Instanced bool
 	// Backlog tells that the system neither delivers again nor waits, so unadmitted records pass to the next source.
@@ -107,7 +134,7 @@ func UseSink(plan revision.Sink) SinkUse { return revision.VisitSink[SinkUse](pl
 type uses struct{}
 
 var hTTPSource = Source{
-	Name: "HTTP", Headers: true, Instanced: false, Backlog: true,
+	Name: "HTTP", Headers: true, Caseless: true, Instanced: false, Backlog: true,
 	Modes:   []string{},
 	Quiesce: []string{"SUSPEND", "OVERFLOW"},
 }
@@ -118,7 +145,7 @@ func (uses) VisitHTTPSource(p *revision.HTTPSource) SourceUse {
 }
 
 var kafkaSource = Source{
-	Name: "KAFKA", Headers: true, Instanced: true, Backlog: false,
+	Name: "KAFKA", Headers: true, Caseless: false, Instanced: true, Backlog: false,
 	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 	Quiesce: []string{"SUSPEND"},
 }
@@ -129,7 +156,7 @@ func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
 }
 
 var redisSource = Source{
-	Name: "REDIS PUBSUB", Headers: false, Instanced: false, Backlog: true,
+	Name: "REDIS PUBSUB", Headers: false, Caseless: false, Instanced: false, Backlog: true,
 	Modes:   []string{"NO_ACK SEQUENTIAL"},
 	Quiesce: []string{"OVERFLOW", "DROP"},
 }
@@ -140,7 +167,7 @@ func (uses) VisitRedisSource(p *revision.RedisSource) SourceUse {
 }
 
 var natsSource = Source{
-	Name: "NATS", Headers: true, Instanced: true, Backlog: true,
+	Name: "NATS", Headers: true, Caseless: false, Instanced: true, Backlog: true,
 	Modes:   []string{"NO_ACK SEQUENTIAL"},
 	Quiesce: []string{"OVERFLOW", "DROP"},
 }
@@ -151,7 +178,7 @@ func (uses) VisitNatsSource(p *revision.NatsSource) SourceUse {
 }
 
 var mQTTSource = Source{
-	Name: "MQTT", Headers: false, Instanced: true, Backlog: true,
+	Name: "MQTT", Headers: false, Caseless: false, Instanced: true, Backlog: true,
 	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK SEQUENTIAL", "NO_ACK PARALLEL"},
 	Quiesce: []string{"SUSPEND", "OVERFLOW", "DROP"},
 }
@@ -162,7 +189,7 @@ func (uses) VisitMQTTSource(p *revision.MQTTSource) SourceUse {
 }
 
 var endpointSource = Source{
-	Name: "ENDPOINT", Headers: true, Instanced: false, Backlog: false,
+	Name: "ENDPOINT", Headers: true, Caseless: true, Instanced: false, Backlog: false,
 	Modes:   []string{"NO_ACK SEQUENTIAL", "ACK PARALLEL"},
 	Quiesce: []string{"REJECT", "BUFFER"},
 }
@@ -173,7 +200,7 @@ func (uses) VisitEndpointSource(p *revision.EndpointSource) SourceUse {
 }
 
 var websocketsSource = Source{
-	Name: "WEBSOCKETS", Headers: false, Instanced: false, Backlog: true,
+	Name: "WEBSOCKETS", Headers: false, Caseless: false, Instanced: false, Backlog: true,
 	Modes:   []string{"NO_ACK SEQUENTIAL"},
 	Quiesce: []string{"OVERFLOW", "DROP"},
 }

@@ -551,7 +551,7 @@ func (f *MisplacedSecret) Class() Class {
 
 // Hint advises what to do.
 func (f *MisplacedSecret) Hint() string {
-	return "a secret is a user, password, token or key; in a URL it stands between :// and @"
+	return "a secret is a user, password, token or key; in a URL it stands between :// and @, or behind the = of a parameter of an endpoint"
 }
 
 // Fields lists the non-sensitive subject fields.

@@ -1223,6 +1223,63 @@ func (f *RowRefused) WithCause(cause error) *RowRefused {
 	return f
 }
 
+// EveryRowRefused reports: a warning: no row gets through, so the fault is probably not that of
+// the rows.
+//
+// Code every_row_refused, class External.
+type EveryRowRefused struct {
+	Rows  uint64
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *EveryRowRefused) Message() string {
+	return "the sink has refused all of the last " + strconv.FormatUint(f.Rows, 10) + " rows"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EveryRowRefused) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives every_row_refused.
+func (f *EveryRowRefused) Code() Code {
+	return CodeEveryRowRefused
+}
+
+// Class gives External.
+func (f *EveryRowRefused) Class() Class {
+	return ClassExternal
+}
+
+// Hint advises what to do.
+func (f *EveryRowRefused) Hint() string {
+	return "they went to ON MESSAGE ERROR; check whether the destination still fits the emitter"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EveryRowRefused) Fields() []Field {
+	return []Field{
+		{"Rows", strconv.FormatUint(f.Rows, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EveryRowRefused) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EveryRowRefused) Is(target error) bool {
+	return target == CodeEveryRowRefused || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EveryRowRefused) WithCause(cause error) *EveryRowRefused {
+	f.cause = cause
+	return f
+}
+
 // Unconfirmed reports: a confirmation did not arrive in time; the message is sent again.
 //
 // Code unconfirmed, class External.

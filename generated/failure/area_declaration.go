@@ -290,6 +290,83 @@ func (f *InvalidWireName) Locate(place Place) {
 	f.Place = place
 }
 
+// SettingWithoutEffect reports: a warning: the client runs as if the setting were absent.
+//
+// Code setting_without_effect, class Validation.
+type SettingWithoutEffect struct {
+	Client     string
+	Setting    string
+	Reason     string
+	Suggestion string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *SettingWithoutEffect) Message() string {
+	return "setting '" + f.Setting + "' of client '" + f.Client + "' has no effect: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *SettingWithoutEffect) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives setting_without_effect.
+func (f *SettingWithoutEffect) Code() Code {
+	return CodeSettingWithoutEffect
+}
+
+// Class gives Validation.
+func (f *SettingWithoutEffect) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *SettingWithoutEffect) Hint() string {
+	if f.Suggestion == "" {
+		return ""
+	}
+	return "did you mean '" + f.Suggestion + "'?"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *SettingWithoutEffect) Fields() []Field {
+	return []Field{
+		{"Client", f.Client},
+		{"Setting", f.Setting},
+		{"Reason", f.Reason},
+		{"Suggestion", f.Suggestion},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *SettingWithoutEffect) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *SettingWithoutEffect) Is(target error) bool {
+	return target == CodeSettingWithoutEffect || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *SettingWithoutEffect) WithCause(cause error) *SettingWithoutEffect {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *SettingWithoutEffect) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *SettingWithoutEffect) Locate(place Place) {
+	f.Place = place
+}
+
 // UnfitClient reports: a source or sink needs something of the settings of its client.
 //
 // Code unfit_client, class Validation.

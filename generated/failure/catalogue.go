@@ -116,6 +116,7 @@ const (
 	CodeSignalingFailed           Code = "signaling_failed"
 	CodeMessageTooLarge           Code = "message_too_large"
 	CodeRowRefused                Code = "row_refused"
+	CodeEveryRowRefused           Code = "every_row_refused"
 	CodeUnconfirmed               Code = "unconfirmed"
 	CodeConnectorMissing          Code = "connector_missing"
 	CodeUnknownSchemaID           Code = "unknown_schema_id"
@@ -143,6 +144,7 @@ const (
 	CodeCodecDirection         Code = "codec_direction"
 	CodeSyslogField            Code = "syslog_field"
 	CodeInvalidWireName        Code = "invalid_wire_name"
+	CodeSettingWithoutEffect   Code = "setting_without_effect"
 	CodeUnfitClient            Code = "unfit_client"
 	CodeUnfitEntity            Code = "unfit_entity"
 	CodeUnfitRequest           Code = "unfit_request"
@@ -532,7 +534,7 @@ func All() []Description {
 			Area:    "access",
 			Class:   ClassValidation,
 			Code:    CodeMisplacedSecret,
-			Hint:    "a secret is a user, password, token or key; in a URL it stands between :// and @",
+			Hint:    "a secret is a user, password, token or key; in a URL it stands between :// and @, or behind the = of a parameter of an endpoint",
 			Meaning: "A client names a secret outside of its credentials.",
 			Message: "setting '{Setting}' of client '{Client}' cannot hold a secret there, because errors may repeat it",
 			Name:    "MisplacedSecret",
@@ -1551,6 +1553,18 @@ func All() []Description {
 		{
 			Area:    "connector",
 			Class:   ClassExternal,
+			Code:    CodeEveryRowRefused,
+			Hint:    "they went to ON MESSAGE ERROR; check whether the destination still fits the emitter",
+			Meaning: "A warning: no row gets through, so the fault is probably not that of the rows.",
+			Message: "the sink has refused all of the last {Rows} rows",
+			Name:    "EveryRowRefused",
+			New: func() Failure {
+				return &EveryRowRefused{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
 			Code:    CodeUnconfirmed,
 			Meaning: "A confirmation did not arrive in time; the message is sent again.",
 			Message: "the sink did not confirm the message within {Waited}",
@@ -1803,6 +1817,18 @@ func All() []Description {
 			Name:    "InvalidWireName",
 			New: func() Failure {
 				return &InvalidWireName{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeSettingWithoutEffect,
+			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "A warning: the client runs as if the setting were absent.",
+			Message: "setting '{Setting}' of client '{Client}' has no effect: {Reason}",
+			Name:    "SettingWithoutEffect",
+			New: func() Failure {
+				return &SettingWithoutEffect{}
 			},
 		},
 		{

@@ -1458,9 +1458,19 @@ func (v *WebsocketsSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *HTTPSink) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 1)
+	if v.Fixed {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *HTTPSink) Encode() ([]byte, error) {
-	return canonical.Encode("HTTPSink", revisionwire.NewRootHTTPSink, v.ToWire)
+	return canonical.Encode("HTTPSink", canonical.Root[revisionwire.HTTPSink](v.WireSize()), v.ToWire)
 }
 
 // DecodeHTTPSink reads canonical bytes and refuses any others with a *canonical.Error.

@@ -757,7 +757,8 @@ func (a *HTTPSink) Equal(b *HTTPSink) bool {
 	return a.Client == b.Client &&
 		a.MediaType == b.MediaType &&
 		a.MaxMessages == b.MaxMessages &&
-		a.MaxBytes == b.MaxBytes
+		a.MaxBytes == b.MaxBytes &&
+		a.Fixed == b.Fixed
 }
 
 // Equal compares all fields deeply.

@@ -715,6 +715,8 @@ type HTTPSink struct {
 	MaxMessages uint64
 	// MaxBytes: Most bytes of the body of a BATCH.
 	MaxBytes uint64
+	// Fixed: Method and path are constants, so no record can be at fault for them.
+	Fixed bool
 }
 
 // EndpointSource: Records posted to an endpoint.

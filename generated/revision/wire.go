@@ -1106,6 +1106,9 @@ func (v *HTTPSink) ToWire(w revisionwire.HTTPSink, e *canonical.Encoder) {
 	e.Text("media_type", v.MediaType, w.SetMediaType)
 	w.SetMaxMessages(v.MaxMessages)
 	w.SetMaxBytes(v.MaxBytes)
+	if v.Fixed {
+		w.SetFixed(v.Fixed)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1114,6 +1117,7 @@ func (v *HTTPSink) FromWire(w revisionwire.HTTPSink, d *canonical.Decoder) {
 	v.MediaType = d.Text("media_type", w.MediaType)
 	v.MaxMessages = w.MaxMessages()
 	v.MaxBytes = w.MaxBytes()
+	v.Fixed = w.Fixed()
 }
 
 // ToWire fills the wire form of the record.
@@ -2048,7 +2052,7 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 	case *RedisSink:
 		canonical.PutVariant(e, w.NewRedisSink, v.ToWire)
 	case *HTTPSink:
-		canonical.PutVariant(e, w.NewHttpSink, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSink), v.ToWire)
 	default:
 		e.Missing()
 	}

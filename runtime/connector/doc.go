@@ -22,7 +22,14 @@
 //   - GroupBounds, AdmitSuspended and AdmitAcknowledged serve a source whose system keeps the records.
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.
-//   - Window bounds the unconfirmed records of a sink.
+//   - Window bounds the unconfirmed records of a sink, and Chunk those of one request.
+//
+// # Whose fault it is
+//
+// A failure is that of the record, of the size of the batch, or of the destination, or it is unknown. Only the first is a
+// RecordError. A full queue, a missing column and a quota are never the record's: an outage would drain the source
+// into the error policy. No list of codes is complete, so an unknown answer is repeated until it is shown to be the
+// record's; package table shows how.
 //
 // # Adding a connector
 //
@@ -31,8 +38,8 @@
 //     spec/model and its rule in spec/nspl.
 //  2. Write a package below this one with a SourceOpener or a SinkOpener. A sink with VALUES gets a Row in
 //     each message; it implements table.Database and leaves the rest to table.NewSink.
-//  3. Add the three methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the
-//     opener in cmd/nervix-server/connectors.go, and the fixture in the tests of package connectortest.
+//  3. Add the four methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the
+//     opener and the Check in cmd/connectors, and the fixture in the tests of package connectortest.
 //  4. Pass the conformance suite: go test ./runtime/connector/connectortest. It runs every mode and every form of
 //     ON QUIESCE that the spec declares. The connector's own tests cover only what is particular to its system.
 package connector

@@ -8,8 +8,10 @@ import (
 
 var (
 	secretVariable = regexp.MustCompile(`^(?i:secret)\s+(\S.*)$`)
-	// login finds the user and password of a URL.
-	login = regexp.MustCompile(`(^|,)\s*\w+://[^/?#@,]*@`)
+	// address finds the start of a URL, login its user and password, and parameter a value in its query.
+	address   = regexp.MustCompile(`^\s*\w+://`)
+	login     = regexp.MustCompile(`(^|,)\s*\w+://[^/?#@,]*@`)
+	parameter = regexp.MustCompile(`=[^&#]*`)
 )
 
 // secretName returns the secret that the variable of a template names; empty for any other variable.
@@ -20,9 +22,23 @@ func secretName(variable string) string {
 	return ""
 }
 
-// NamesSecret reports whether a setting names a secret, and whether it does so only in the logins of URLs.
-func NamesSecret(value string) (names, inLogins bool) {
+// Secrets tells where a setting names secrets. Each value includes the places of those before it.
+type Secrets uint8
+
+// The places of secrets.
+const (
+	NoSecrets Secrets = iota
+	// InLogins: before the @ of a URL.
+	InLogins
+	// InQueries: behind the = of a parameter of a URL.
+	InQueries
+	Anywhere
+)
+
+// SecretsOf finds the secrets of a setting.
+func SecretsOf(value string) Secrets {
 	const mark = "\x00"
+	names := false
 	marked, _ := Expand(value, func(variable string) (string, bool) {
 		if secretName(variable) == "" {
 			return "/", true // a directory
@@ -30,11 +46,20 @@ func NamesSecret(value string) (names, inLogins bool) {
 		names = true
 		return mark, true
 	})
-	return names, names && !strings.Contains(login.ReplaceAllString(marked, ""), mark)
+	place, query, _ := strings.Cut(login.ReplaceAllString(marked, "//"), "?")
+	switch {
+	case !names:
+		return NoSecrets
+	case !strings.Contains(place+query, mark):
+		return InLogins
+	case address.MatchString(marked) && !strings.Contains(place+parameter.ReplaceAllString(query, ""), mark):
+		return InQueries
+	}
+	return Anywhere
 }
 
-// asLogin escapes a secret, so that no part of it becomes a host that errors would name. A colon stays: a secret may
-// hold both user and password.
-func asLogin(secret string) string {
+// inURL escapes a secret, so that no part of it becomes a host that errors would name, or a further parameter.
+// A colon stays: a secret may hold both user and password.
+func inURL(secret string) string {
 	return strings.NewReplacer("+", "%20", "%3A", ":").Replace(url.QueryEscape(secret))
 }

@@ -1,9 +1,13 @@
 package connector
 
 import (
+	"crypto/sha256"
+	"fmt"
+	"os"
 	"slices"
 	"strings"
 
+	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/store/content"
@@ -28,16 +32,21 @@ const InstanceTemplate = templateOpen + "instance" + templateClose
 // read, and they read while they are opened, never afterwards. A version that is bound is not dropped
 // before the executions that bind it have ended, and what they hold by then needs no file any more.
 func Instantiate(client *revision.Client, files content.Files) (*revision.Client, error) {
+	return instantiate(client,
+		func(secret string) (string, error) { return files.Secrets.Read(files.Domain, secret) },
+		func() (string, error) { return files.Library.Directory(files.Domain, *client.Mount) })
+}
+
+func instantiate(client *revision.Client, secret func(name string) (string, error), mount func() (string, error)) (*revision.Client, error) {
 	instance := *client
 	instance.Settings = slices.Clone(client.Settings)
 	for i := range instance.Settings {
 		setting := &instance.Settings[i]
 		var missing error
-		_, inLogins := NamesSecret(setting.Value)
 		expanded, fault := Expand(setting.Value, func(name string) (value string, known bool) {
-			if secret := secretName(name); secret != "" {
-				if value, missing = files.Secrets.Read(files.Domain, secret); inLogins {
-					value = asLogin(value)
+			if named := secretName(name); named != "" {
+				if value, missing = secret(named); SecretsOf(setting.Value) != Anywhere {
+					value = inURL(value)
 				}
 				return value, missing == nil
 			}
@@ -47,7 +56,7 @@ func Instantiate(client *revision.Client, files content.Files) (*revision.Client
 			if client.Mount == nil || !strings.EqualFold(name, client.Mount.Resource) {
 				return "", false
 			}
-			value, missing = files.Library.Directory(files.Domain, *client.Mount)
+			value, missing = mount()
 			return value, missing == nil
 		})
 		if fault == unknownVariable {
@@ -62,6 +71,21 @@ func Instantiate(client *revision.Client, files content.Files) (*revision.Client
 		setting.Value = expanded
 	}
 	return &instance, nil
+}
+
+// Version tells apart what an instantiated client stands for at different times: its secrets, and the local files
+// that it names. It changes when one of them is renewed.
+func Version(client *revision.Client) (version [sha256.Size]byte) {
+	if client == nil {
+		return version
+	}
+	all, settings := fmt.Appendf(nil, "%q", client.Settings), SettingsOf(client)
+	for _, name := range driver.Files[client.System] {
+		if info, err := os.Stat(strings.TrimSpace(settings.Get(name))); err == nil {
+			all = fmt.Append(all, name, info.Size(), info.ModTime().UnixNano())
+		}
+	}
+	return sha256.Sum256(all)
 }
 
 // mounted tells which template would have been right: the one that was written may be part of a secret.

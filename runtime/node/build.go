@@ -37,6 +37,8 @@ type builder struct {
 	// readsKey is set by every program that reads the branch key, readsMetadata by those that read
 	// METADATA.
 	readsKey, readsMetadata bool
+	// caseless tells that the names of headers match in any capitals.
+	caseless bool
 	// headers tells that rows come with headers; readsHeaders is set by programs that read them.
 	headers, readsHeaders bool
 	err                   error

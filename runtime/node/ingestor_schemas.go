@@ -13,16 +13,17 @@ import (
 // bindSchemas prepares the reading of Confluent headers. Only Kafka clients name schemas.
 func (n *ingestor) bindSchemas(schema *revision.Schema) (err error) {
 	var client *revision.Client
-	var late func() (*revision.Client, error)
+	var again func() (*revision.Client, error)
 	env := n.task.env
 	if use := driver.UseSource(n.plan.Source); use.Name == driver.Kafka && use.Client != nil {
-		if client, err = env.instantiate(use.Client); err != nil {
+		again = func() (*revision.Client, error) { return env.instantiate(use.Client) }
+		if client, err = again(); err != nil {
 			// The source tells the failure and tries again. Its records need the schemas then.
-			client, late = &env.Revision.Clients[*use.Client], func() (*revision.Client, error) { return env.instantiate(use.Client) }
+			client = &env.Revision.Clients[*use.Client]
 		}
 	}
 	if n.schemas, err = confluent.New(client, n.codec, schema, env.files()); err == nil {
-		n.schemas.Late = late
+		n.schemas.Instantiate = again
 	}
 	return err
 }

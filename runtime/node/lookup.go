@@ -38,7 +38,7 @@ func (l *Lookup) Count(keys int) {
 
 // library returns the hash maps of the domain, and headers where rows have them, to programs.
 func (b *builder) library() program.Library {
-	made := program.Library{HashMaps: make([]program.HashMap, len(b.env.Lookups)), Headers: b.headers}
+	made := program.Library{HashMaps: make([]program.HashMap, len(b.env.Lookups)), Headers: b.headers, Caseless: b.caseless}
 	for i, l := range b.env.Lookups {
 		made.HashMaps[i] = program.HashMap{Table: l.Table, Count: l.Count}
 	}

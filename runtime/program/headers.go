@@ -2,6 +2,7 @@ package program
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -14,7 +15,14 @@ import (
 )
 
 // headerRead is what the two header functions share: the name to look for in every row.
-type headerRead struct{ name uint32 }
+type headerRead struct {
+	name     uint32
+	caseless bool
+}
+
+func (h headerRead) matches(name string, wanted []byte) bool {
+	return name == string(wanted) || h.caseless && len(name) == len(wanted) && strings.EqualFold(name, bytesAsString(wanted))
+}
 
 // headerRead compiles a call; frames without headers cannot run the program.
 func (f functions) headerRead(id function.ID, a []term) (headerRead, error) {
@@ -22,7 +30,7 @@ func (f functions) headerRead(id function.ID, a []term) (headerRead, error) {
 		return headerRead{}, fmt.Errorf("%s of rows without headers", id)
 	}
 	f.compiler.program.headers = true
-	return headerRead{a[0].register}, nil
+	return headerRead{a[0].register, f.compiler.library.Caseless}, nil
 }
 
 func (f functions) ReadHeader(a []term) (term, error) {
@@ -49,7 +57,7 @@ func (s *firstHeader) run(m *Machine, to *vector) *vector {
 		if !names.isNull(row) {
 			wanted := name.at(row)
 			for _, field := range m.frame.Headers.Of(row) {
-				if field.Name == string(wanted) {
+				if s.matches(field.Name, wanted) {
 					value, found = field.Value, true
 					break
 				}
@@ -79,7 +87,7 @@ func (s *allHeaders) run(m *Machine, to *vector) *vector {
 		if !names.isNull(row) {
 			wanted := name.at(row)
 			for _, field := range m.frame.Headers.Of(row) {
-				if field.Name != string(wanted) {
+				if !s.matches(field.Name, wanted) {
 					continue
 				}
 				if !m.spend(&m.computed, len(field.Value)+4) {

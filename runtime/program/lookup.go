@@ -25,6 +25,8 @@ type Library struct {
 	HashMaps []HashMap
 	// Headers tells that frames have the headers of their records.
 	Headers bool
+	// Caseless tells that their names match in any capitals.
+	Caseless bool
 }
 
 // lookUp gives a field of the records that a hash map has for a column of keys.

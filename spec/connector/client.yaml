@@ -2,30 +2,38 @@
 # required setting is needed when the client is used. In every value, {{ name }} stands for the local
 # directory of the resource version that the client mounts under that name. A numeric setting has its
 # largest value in `most`. One that names a local file or directory has `file`.
-# {{ secret name }} may stand in a `credential` and in the login of a `url`; connectors never print those.
+# {{ secret name }} may stand in a `credential`, in the login of a `url`, and as a value in its `query`; connectors never print those.
+# `alias` is another name. `needs` is a further setting, and then the values of it without which this one has no effect.
+# A client that is `open` passes further settings on to its system.
 groups:
   - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
   - {name: authority, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}]}
+  - name: request
+    settings:
+      - {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}
+      - {name: headers, credential: true, doc: "Further headers of each request, one 'Name: value' on each line."}
+  - name: table
+    settings:
+      - {name: missing_partition, default: fail, doc: "What becomes of a row that no partition takes: fail, or wait until one does."}
   - {name: timeout, settings: [{name: timeout_ms, most: 2147483647, doc: Longest call in milliseconds.}]}
 clients:
   - type: KAFKA
-    open: true
     settings:
-      - {name: bootstrap.servers, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
+      - {name: bootstrap.servers, alias: metadata.broker.list, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: auto.offset.reset, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
-      - {name: ssl.ca.location, file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
-      - {name: ssl.ca.pem, credential: true, doc: Certificates of trusted authorities as text.}
-      - {name: ssl.certificate.location, file: true, doc: File with the own certificate; only with a key.}
-      - {name: ssl.certificate.pem, credential: true, doc: Own certificate as text.}
-      - {name: ssl.key.location, file: true, doc: File with the key of the own certificate.}
-      - {name: ssl.key.pem, credential: true, doc: Key of the own certificate as text.}
-      - {name: ssl.key.password, credential: true, doc: Password of an encrypted PKCS 8 key.}
+      - {name: ssl.ca.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
+      - {name: ssl.ca.pem, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Certificates of trusted authorities as text.}
+      - {name: ssl.certificate.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: File with the own certificate; only with a key.}
+      - {name: ssl.certificate.pem, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Own certificate as text.}
+      - {name: ssl.key.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: File with the key of the own certificate.}
+      - {name: ssl.key.pem, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Key of the own certificate as text.}
+      - {name: ssl.key.password, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Password of an encrypted PKCS 8 key.}
       - {name: enable.ssl.certificate.verification, default: "true", doc: "false accepts any certificate."}
       - {name: ssl.endpoint.identification.algorithm, default: https, doc: "https checks the host name of the certificate, none does not."}
-      - {name: sasl.mechanism, doc: "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; also sasl.mechanisms. Needed for sasl_plaintext and sasl_ssl."}
-      - {name: sasl.username, credential: true, doc: User of the mechanism.}
-      - {name: sasl.password, credential: true, doc: Password of the mechanism.}
+      - {name: sasl.mechanism, alias: sasl.mechanisms, needs: [security.protocol, sasl_plaintext, sasl_ssl], doc: "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512. Needed for sasl_plaintext and sasl_ssl."}
+      - {name: sasl.username, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: User of the mechanism.}
+      - {name: sasl.password, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: Password of the mechanism.}
       - {name: request.timeout.ms, most: 2147483647, doc: Longest wait of a broker for its replicas.}
       - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; at least 5 s and at most an hour are used.}
       - {name: connections.max.idle.ms, most: 2147483647, doc: "Idle time that closes a connection; 15 minutes for 0, and at most."}
@@ -48,9 +56,9 @@ clients:
       - {name: client.id, doc: Name of the client at the brokers.}
       - {name: isolation.level, doc: read_committed or read_uncommitted.}
       - {name: partition.assignment.strategy, doc: "cooperative-sticky, range or roundrobin; several with commas between."}
-      - {name: acks, doc: "Replicas that confirm a record: all, 1 or 0. Without it, all."}
+      - {name: acks, alias: request.required.acks, doc: "Replicas that confirm a record: all, 1 or 0. Without it, all."}
       - {name: enable.idempotence, doc: "On unless it is false, or acks is not all."}
-      - {name: compression.type, default: none, doc: "none, gzip, snappy, lz4 or zstd."}
+      - {name: compression.type, alias: compression.codec, default: none, doc: "none, gzip, snappy, lz4 or zstd."}
       - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
       - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
       - {name: schema.registry.url, url: true, doc: "Addresses of a Confluent schema registry, with commas between."}
@@ -64,7 +72,14 @@ clients:
       - {name: use.schema.id, doc: "Emitters write the Confluent header with this id."}
       - {name: use.latest.version, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
-  - {type: HTTP, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: "Polled URL of a source, origin of a sink."}, {name: method, default: GET, doc: Method of a poll.}, {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}, {name: batch_format, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}, {name: fail_on_status, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}]}
+  - type: HTTP
+    groups: [request, timeout, tls]
+    settings:
+      - {name: endpoint, url: true, query: true, required: true, doc: "Polled URL of a source, origin of a sink."}
+      - {name: method, default: GET, doc: Method of a poll.}
+      - {name: batch_format, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
+      - {name: fail_on_status, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
+      - {name: retry_on_status, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: Address and key of the project.}]}
   - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
   - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
@@ -90,12 +105,12 @@ clients:
   - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
   - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}
   - {type: S3, settings: [{name: endpoint, url: true, doc: URL of the service.}, {name: region, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of a session.}, {name: path_style_access, doc: Buckets in the path.}, {name: allow_anonymous, doc: Send no credentials.}]}
-  - {type: GCS, settings: [{name: service_path, doc: "URL of the service; also endpoint."}, {name: token, credential: true, doc: Access token.}, {name: credentials_json, credential: true, doc: Service account.}, {name: no_auth, doc: Send no credentials.}, {name: allow_anonymous, doc: Send no credentials.}]}
+  - {type: GCS, settings: [{name: service_path, alias: endpoint, doc: URL of the service.}, {name: token, credential: true, doc: Access token.}, {name: credentials_json, credential: true, doc: Service account.}, {name: no_auth, doc: Send no credentials.}, {name: allow_anonymous, doc: Send no credentials.}]}
   - {type: AZURE_BLOB, settings: [{name: account_name, doc: Account.}, {name: account_key, credential: true, doc: Key of the account.}, {name: sas_token, credential: true, doc: Shared access signature.}, {name: tenant_id, doc: Tenant.}, {name: client_id, doc: Application.}, {name: client_secret, doc: Secret of the application.}, {name: authority_host, doc: Host of the authority.}, {name: connection_string, doc: All of it in one text.}]}
   - {type: ICEBERG_REST, open: true, settings: [{name: uri, required: true, doc: URL of the catalogue.}, {name: warehouse, doc: "Warehouse; further properties go to the catalogue."}]}
   - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database.}]}
-  - {type: POSTGRES, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
-  - {type: MYSQL, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?require_ssl=true or TLS files make TLS obligatory."}]}
+  - {type: POSTGRES, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
+  - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
   - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
-  - {type: WEBSOCKETS, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: "URL, ws:// or wss://."}, {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}]}
+  - {type: WEBSOCKETS, groups: [request, timeout, tls], settings: [{name: endpoint, url: true, query: true, required: true, doc: "URL, ws:// or wss://."}]}

@@ -2,6 +2,7 @@
 #   runs          the server has a driver, and revision.Source has a variant of the same name
 #   endpoint      records arrive at the intake listener, through the endpoint in this field
 #   backlog       the system neither delivers again nor waits, so unadmitted records pass to the next source
+#   caseless      names of headers match in any capitals
 #   owns_offsets  a Go condition on the plan p under which the domain stores the positions
 quiesce:
   - {name: SUSPEND, form: SUSPEND, doc: The source stops reading; the system keeps what arrives.}
@@ -19,6 +20,7 @@ sources:
     entities: [HTTP_POLL]
     quiesce: [SUSPEND, OVERFLOW]
     headers: true
+    caseless: true
     codec: true
     placed: true
   - variant: PrometheusSource
@@ -140,6 +142,7 @@ sources:
     mode: {offered: [NO_ACK SEQUENTIAL, ACK PARALLEL]}
     quiesce: [REJECT, BUFFER]
     headers: true
+    caseless: true
     codec: true
   - variant: WebsocketsSource
     name: WEBSOCKETS

@@ -257,6 +257,7 @@ structs:
       - {name: MediaType, type: string, doc: Of one record; empty for WITHOUT BODY.}
       - {name: MaxMessages, type: u64, doc: Most records of a request; 0 without BATCH.}
       - {name: MaxBytes, type: u64, doc: Most bytes of the body of a BATCH.}
+      - {name: Fixed, type: bool, doc: "Method and path are constants, so no record can be at fault for them."}
   - name: EndpointSource
     doc: Records posted to an endpoint.
     fields: [{name: Endpoint, type: u32, doc: Index in Endpoints.}]

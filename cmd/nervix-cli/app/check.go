@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"nervix/cmd/connectors"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/replay"
 	"nervix/controlplane/check"
@@ -26,7 +27,8 @@ reported twice. Resources have as many versions as the script uploads.
 In a script without mistakes, a part that this release does not run is a mistake if the
 script has a START, and else a warning on standard error. So is content of a resource that
 does not load. With --run both are mistakes, and the whole script is built as run would.
-A script that ends inside a transaction gets a warning.
+A script that ends inside a transaction gets a warning, and so does a setting of a client
+that has no effect. A setting that can never work is a mistake of the step that uses it.
 
 Exit codes: 0 all files are valid, 1 there are mistakes, 2 a file cannot be read or the
 command line is wrong.`
@@ -72,7 +74,7 @@ func (a *application) checkCommand() *cobra.Command {
 
 // run checks all files and goes on after mistakes.
 func (c *checking) run(ctx context.Context, files []string) error {
-	base := check.New(check.Options{DeriveQuiesce: c.derive, SyntaxOnly: c.syntax})
+	base := check.New(check.Options{DeriveQuiesce: c.derive, SyntaxOnly: c.syntax, Connectors: connectors.Checks()})
 	for _, file := range c.catalogue {
 		if err := c.file(base, file, nil); err != nil {
 			return err
@@ -104,6 +106,11 @@ func (c *checking) file(r *check.Checker, file string, further func(text string)
 	bar := c.reading(file, len(text))
 	found := r.Script(text, bar.to)
 	bar.end()
+	if further != nil {
+		for _, warning := range r.Warnings() {
+			c.printer.Warning(named(file), text, warning.Failure)
+		}
+	}
 	if begin, unended := r.Unended(); unended && len(found) == 0 {
 		// It is no mistake, because a further file of the same session may end the transaction.
 		warning := failure.Project(&failure.InputEndsInTransaction{Input: "the script"})[0]

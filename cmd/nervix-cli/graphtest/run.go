@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -188,9 +189,10 @@ func (r *run) step(ctx context.Context, step *Step) error {
 				return err
 			}
 			defer end()
-			feeds = append(feeds, entry.Feed(cut, func(err error) {
+			feed := entry.Feed(cut, func(err error) {
 				r.failures = append(r.failures, replay.Failure{In: where, Rows: 1, Projection: failure.Project(err)[0]})
-			}))
+			})
+			feeds = append(feeds, r.withHeaders(feed, step))
 		}
 	}
 	if len(feeds) > 0 {
@@ -199,6 +201,25 @@ func (r *run) step(ctx context.Context, step *Step) error {
 		}
 	}
 	return r.compare(&step.Out)
+}
+
+// withHeaders gives all records of a feed the headers of their step.
+func (r *run) withHeaders(feed offline.Feed, step *Step) offline.Feed {
+	given := step.Headers
+	if given == nil {
+		given = r.test.Headers
+	}
+	var list []connector.Header
+	for _, name := range slices.Sorted(maps.Keys(given)) {
+		list = append(list, connector.Header{Name: name, Value: given[name]})
+	}
+	next := feed.Next
+	feed.Next = func() (connector.Payloads, bool, error) {
+		payloads, idle, err := next()
+		payloads.Headers = [][]connector.Header{list}
+		return payloads, idle, err
+	}
+	return feed
 }
 
 // pass moves the clock as a step says, and reports whether it says anything.

@@ -31,23 +31,26 @@ type Suite struct {
 
 // Test is one run of the graph. In comes before the steps, and Out is compared after the end of the input.
 type Test struct {
-	Name    string    `yaml:"name"`
-	Node    string    `yaml:"node"`
-	Time    string    `yaml:"time"`
-	In      yaml.Node `yaml:"in"`
-	Steps   []Step    `yaml:"steps"`
-	Out     yaml.Node `yaml:"out"`
-	Errors  []string  `yaml:"errors"`
-	Ignore  []string  `yaml:"ignore"`
-	Ordered bool      `yaml:"ordered"`
+	Name    string            `yaml:"name"`
+	Node    string            `yaml:"node"`
+	Time    string            `yaml:"time"`
+	Headers map[string]string `yaml:"headers"`
+	In      yaml.Node         `yaml:"in"`
+	Steps   []Step            `yaml:"steps"`
+	Out     yaml.Node         `yaml:"out"`
+	Errors  []string          `yaml:"errors"`
+	Ignore  []string          `yaml:"ignore"`
+	Ordered bool              `yaml:"ordered"`
 }
 
 // Step moves the clock, feeds rows and compares what has come out, in this order.
 type Step struct {
 	At    yaml.Node `yaml:"at"`
 	After yaml.Node `yaml:"after"`
-	In    yaml.Node `yaml:"in"`
-	Out   yaml.Node `yaml:"out"`
+	// Headers are those of every record of In. Without any, it has those of the test.
+	Headers map[string]string `yaml:"headers"`
+	In      yaml.Node         `yaml:"in"`
+	Out     yaml.Node         `yaml:"out"`
 }
 
 var (
@@ -136,8 +139,8 @@ var (
 	locatedReason = regexp.MustCompile(`line (\d+): (.*)`)
 	unknownKey    = regexp.MustCompile(`^field (.*) not found in type graphtest\.(\w+)`)
 	keys          = map[string]string{
-		"Suite": "a file has graph and tests", "Step": "a step has at, after, in and out",
-		"Test": "a test has name, node, time, in, steps, out, errors, ignore and ordered",
+		"Suite": "a file has graph and tests", "Step": "a step has at, after, headers, in and out",
+		"Test": "a test has name, node, time, headers, in, steps, out, errors, ignore and ordered",
 	}
 )
 

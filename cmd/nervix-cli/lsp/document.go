@@ -1,6 +1,7 @@
 package lsp
 
 import (
+	"slices"
 	"sort"
 	"strings"
 	"unicode/utf8"
@@ -39,14 +40,18 @@ func (d *document) judge(c *catalogue) {
 	d.index = newIndex(d.uri, d.text)
 }
 
-// diagnostics returns the mistakes of the document.
+// diagnostics returns the mistakes and the warnings of the document.
 func (d *document) diagnostics(c *catalogue) []diagnostic {
 	d.judge(c)
-	list := make([]diagnostic, len(d.findings))
-	for i, f := range d.findings {
+	all := slices.Concat(d.findings, d.after.Warnings())
+	list := make([]diagnostic, len(all))
+	for i, f := range all {
 		list[i] = diagnostic{
 			Range: d.span(f.Failure.Place.Start, f.Failure.Place.End), Severity: severityError,
 			Code: string(f.Failure.Code), Source: "nspl", Message: explain(f.Failure),
+		}
+		if i >= len(d.findings) {
+			list[i].Severity = severityWarning
 		}
 	}
 	return list

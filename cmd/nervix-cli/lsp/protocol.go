@@ -66,8 +66,11 @@ type diagnostic struct {
 	Message  string `json:"message"`
 }
 
-// severityError marks every diagnostic: a statement with one is refused.
-const severityError = 1
+// A statement with an error is refused, and one with a warning is taken.
+const (
+	severityError   = 1
+	severityWarning = 2
+)
 
 type textEdit struct {
 	Range   span   `json:"range"`

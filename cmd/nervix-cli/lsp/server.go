@@ -7,6 +7,7 @@ import (
 	"io"
 	"slices"
 
+	"nervix/cmd/connectors"
 	"nervix/controlplane/check"
 )
 
@@ -41,7 +42,7 @@ type Server struct {
 // New makes a server.
 func New(options Options) *Server {
 	s := &Server{options: options, documents: map[string]*document{}}
-	s.catalogue = newCatalogue(check.Options{DeriveQuiesce: options.DeriveQuiesce}, options.Catalogue)
+	s.catalogue = newCatalogue(check.Options{DeriveQuiesce: options.DeriveQuiesce, Connectors: connectors.Checks()}, options.Catalogue)
 	return s
 }
 

@@ -69,10 +69,10 @@ func (r *resolver) VisitSignalingProtocol(m *model.SignalingProtocol) Contract {
 	if len(m.Steps) > 0 {
 		last = at("", "steps", len(m.Steps)-1)
 	}
-	if !sends {
+	if !sends && !waits {
 		r.report.Add(last, &failure.MissingPart{Part: "SEND JAQ"})
 	}
-	if !waits {
+	if !waits && len(m.Fail) > 0 { // only a stage that waits shows frames to the guards
 		r.report.Add(last, &failure.MissingPart{Part: "WAIT JAQ"})
 	}
 	r.positive("timeout", "TIMEOUT", m.Timeout.Nanoseconds)

@@ -10,6 +10,7 @@ import (
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -38,7 +39,8 @@ type Checks struct {
 	Root    func(domain string, version model.ResourceBinding) []byte
 	Folders Folders
 	// Memory is the memory limit of the node; 0 when it is not known.
-	Memory int64
+	Memory  int64
+	Clients clientcheck.Checker
 
 	mu sync.Mutex
 	// passed are identities of definitions whose content is good. Content never changes, and the
@@ -56,8 +58,10 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 			report.Add(outside.Where().Path, outside)
 		}
 		if report.Count() == 0 {
-			secrets(m, report)
+			c.Clients.Check(base, graph, m, report)
 		}
+	case *model.Ingestor, *model.Emitter:
+		c.Clients.Check(base, graph, m, report)
 	case *model.HashMap:
 		// Loading compiles the codec without limits. One that is refused has its own violation.
 		ofCodec := &violation.Report{Key: model.Key{Kind: model.KindCodec, Name: m.Codec}}

@@ -1256,6 +1256,7 @@ func DrawHTTPSink(t *rapid.T, _ int) *revision.HTTPSink {
 		MediaType:   canonicaltest.Text().Draw(t, "MediaType"),
 		MaxMessages: rapid.Uint64().Draw(t, "MaxMessages"),
 		MaxBytes:    rapid.Uint64().Draw(t, "MaxBytes"),
+		Fixed:       rapid.Bool().Draw(t, "Fixed"),
 	}
 }
 

@@ -1006,6 +1006,8 @@ struct HTTPSink {
   # Most records of a request; 0 without BATCH.
   maxBytes @3 :UInt64;
   # Most bytes of the body of a BATCH.
+  fixed @4 :Bool;
+  # Method and path are constants, so no record can be at fault for them.
 }
 
 struct EndpointSource {

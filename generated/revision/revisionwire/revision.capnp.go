@@ -8010,6 +8010,14 @@ func (s HTTPSink) SetMaxBytes(v uint64) {
 	capnp.Struct(s).SetUint64(16, v)
 }
 
+func (s HTTPSink) Fixed() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s HTTPSink) SetFixed(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
 // HTTPSink_List is a list of HTTPSink.
 type HTTPSink_List = capnp.StructList[HTTPSink]
 

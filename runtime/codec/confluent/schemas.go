@@ -45,8 +45,8 @@ func split(payload []byte) (id uint32, rest []byte, ok bool) {
 
 // Schemas binds the schemas that a client names to one codec. It is safe for concurrent use.
 type Schemas struct {
-	// Late instantiates a client whose secrets were missing when New was called; nil for any other.
-	Late func() (*revision.Client, error)
+	// Instantiate returns the client with the secrets of the present; nil takes the client of New.
+	Instantiate func() (*revision.Client, error)
 
 	client   string
 	settings connector.Settings
@@ -136,8 +136,8 @@ func (s *Schemas) fetch(ctx context.Context, id uint32) (err error) {
 	}
 	if s.catalog == nil {
 		settings := s.settings
-		if s.Late != nil {
-			client, err := s.Late()
+		if s.Instantiate != nil {
+			client, err := s.Instantiate()
 			if err != nil {
 				return err
 			}
@@ -157,7 +157,9 @@ func (s *Schemas) fetch(ctx context.Context, id uint32) (err error) {
 		s.unknown[id] = time.Now()
 		return nil
 	}
-	if err == nil {
+	if err != nil {
+		s.catalog = nil // the next try reads the secrets again
+	} else {
 		s.bound.Store(id, s.bind(found, func(written *avro.Schema) (*avro.Resolution, error) { return avro.Resolve(written, s.record) }))
 	}
 	return err

@@ -5,6 +5,7 @@ import (
 	"crypto/x509"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"nervix/runtime/connector"
@@ -28,14 +29,11 @@ var Standard = Names{
 
 // Given reports whether a client has any of the settings but a password.
 func Given(settings connector.Settings, names Names) bool {
-	for _, name := range []string{
-		names.AuthoritiesFile, names.Authorities, names.CertificateFile, names.Certificate, names.KeyFile, names.Key, names.ChecksName,
-	} {
-		if part(settings, name) != "" {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(names.parts(), func(name string) bool { return part(settings, name) != "" })
+}
+
+func (n Names) parts() []string {
+	return []string{n.AuthoritiesFile, n.Authorities, n.CertificateFile, n.Certificate, n.KeyFile, n.Key, n.ChecksName}
 }
 
 // part returns the value of a setting; blank means absent.
@@ -50,6 +48,10 @@ func part(settings connector.Settings, name string) string {
 // system. It fails with failure.ConnectorSetting.
 func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	if slices.ContainsFunc(names.parts(), func(name string) bool { return strings.Contains(part(settings, name), connector.Unread) }) ||
+		strings.Contains(part(settings, names.Password), connector.Unread) {
+		return config, nil // the client is only checked
+	}
 	authorities, from, err := trusted(settings, names)
 	if err != nil {
 		return nil, err

@@ -38,20 +38,40 @@ func (r *request) standAside() {
 	}
 }
 
-// sit takes a slot at every source. It is false when one has stopped or the client went away.
+// sit takes a slot at every source. Where one with BUFFER has stopped since it was found, the request waits for its
+// successor. It is false when the request cannot reach all ingestors of its endpoint, or the client went away.
 func (r *request) sit(sources []*Source) bool {
 	for _, source := range sources {
 		if !source.enter(r.ctx) {
-			return false
+			if !source.buffers() || r.ctx.Err() != nil {
+				return false
+			}
+			source = r.enterSuccessor(source)
 		}
-		r.sources = append(r.sources, slot{Source: source})
+		if source != nil {
+			r.sources = append(r.sources, slot{Source: source})
+		}
 	}
 	for i := range r.sources {
-		if !r.attend(i) {
+		if !r.attend(i) && !r.sources[i].buffers() { // else the first offer moves on
 			return false
 		}
 	}
-	return true
+	return len(r.sources) == len(sources) || r.allSlotsTaken()
+}
+
+// enterSuccessor takes a slot at the source that replaces a stopped one; nil when there is none in time.
+func (r *request) enterSuccessor(stopped *Source) *Source {
+	ctx, cancel := context.WithTimeout(r.ctx, r.server.table.exchange)
+	defer cancel()
+	for ctx.Err() == nil {
+		next := r.server.table.successor(ctx, stopped)
+		if next == nil || next.enter(ctx) {
+			return next
+		}
+		stopped = next
+	}
+	return nil
 }
 
 // abort ends the request, also in the middle of a read.
@@ -86,25 +106,16 @@ func (r *request) end() {
 // ingestor is removed. move is false when the request cannot reach all ingestors of its endpoint any more.
 func (r *request) move(i int, err error) bool {
 	stopped := r.sources[i].Source
-	if !errors.Is(err, errStopped) || stopped.quiesce.Mode != revision.QuiesceModeBuffer && !r.admitted {
+	if !errors.Is(err, errStopped) || !stopped.buffers() && !r.admitted {
 		return false
 	}
 	r.standAside()
 	stopped.leave()
-	ctx, cancel := context.WithTimeout(r.ctx, r.server.table.exchange)
-	defer cancel()
-	for {
-		next := r.server.table.successor(ctx, stopped)
-		if next == nil {
-			r.sources = slices.Delete(r.sources, i, i+1)
-			return r.allSlotsTaken()
-		}
-		if next.enter(ctx) {
-			r.sources[i].Source = next
-			return true
-		}
-		stopped = next
+	if r.sources[i].Source = r.enterSuccessor(stopped); r.sources[i].Source != nil {
+		return true
 	}
+	r.sources = slices.Delete(r.sources, i, i+1)
+	return r.allSlotsTaken()
 }
 
 // allSlotsTaken reports whether the endpoint is open and the request has a slot at each of its ingestors.
@@ -118,7 +129,7 @@ func (r *request) allSlotsTaken() bool {
 // awaitRoom delays the request while the buffer of a held source is full.
 func (r *request) awaitRoom(s *Source) error {
 	held := s.held.Load()
-	if s.quiesce.Mode != revision.QuiesceModeBuffer || held.Over() || s.buffered.Load() < int64(s.quiesce.MaxBytes) {
+	if !s.buffers() || held.Over() || s.buffered.Load() < int64(s.quiesce.MaxBytes) {
 		return nil
 	}
 	r.standAside()

@@ -178,6 +178,8 @@ var errDomainStopped = errors.New("the domain is stopped")
 // errDomainNotUp tells that the endpoint belongs to a domain that is started, and is being installed or could not be.
 var errDomainNotUp = errors.New("the domain is not up; DESCRIBE DOMAIN tells why")
 
+func (s *Source) buffers() bool { return s.quiesce.Mode == revision.QuiesceModeBuffer }
+
 // turnsAway reports whether the source is known to refuse requests at present.
 func (s *Source) turnsAway() bool {
 	return s.quiesce.Mode == revision.QuiesceModeReject && !s.held.Load().Over()

@@ -46,6 +46,8 @@ type domain struct {
 	defined  []Route // by the installed revision, running or not
 	declared []Route // by the running revision
 	bound    []*Source
+	// awaited tells until when requests wait for the successor of each ingestor with BUFFER that has no source.
+	awaited map[string]time.Time
 }
 
 // entry is a known host and path. Sources may be missing while they are exchanged.
@@ -55,6 +57,8 @@ type entry struct {
 	declared bool  // by a revision of a domain
 	missing  bool  // a declared ingestor has no source
 	idle     error // why the domain does not run; nil while it does
+	// awaited is until when requests wait for a missing source, because its ingestor has BUFFER.
+	awaited time.Time
 }
 
 // reason returns why a declared entry takes no records.
@@ -86,7 +90,7 @@ func (t *Table) Measure(metrics *metric.Families) { t.metrics = metrics }
 func (t *Table) Replace(name string, routes []Route) {
 	t.update(name, func(d *domain) {
 		if d.declared = slices.Clone(routes); len(routes) == 0 {
-			d.bound = nil // the sources end one by one, and the last must not accept alone
+			d.bound, d.awaited = nil, nil // the sources end one by one, and the last must not accept alone
 		}
 	})
 }
@@ -108,12 +112,23 @@ func (t *Table) Announce(name string, routes []Route, started bool) {
 }
 
 func (t *Table) bind(source *Source) {
-	t.update(source.domain, func(d *domain) { d.bound = append(slices.Clone(d.bound), source) })
+	t.update(source.domain, func(d *domain) {
+		d.bound = append(slices.Clone(d.bound), source)
+		delete(d.awaited, source.ingestor)
+	})
 }
 
 func (t *Table) withdraw(source *Source) {
 	t.update(source.domain, func(d *domain) {
 		d.bound = slices.DeleteFunc(slices.Clone(d.bound), func(s *Source) bool { return s == source })
+		now := time.Now()
+		maps.DeleteFunc(d.awaited, func(_ string, until time.Time) bool { return until.Before(now) })
+		if source.buffers() && len(d.declared) > 0 {
+			if d.awaited == nil {
+				d.awaited = map[string]time.Time{}
+			}
+			d.awaited[source.ingestor] = now.Add(t.exchange)
+		}
 	})
 }
 
@@ -196,7 +211,13 @@ func (d *domain) add(to map[target]*entry) {
 			for _, ingestor := range route.Ingestors {
 				e := at(host, route.Path, route.Secure)
 				e.declared = true
-				e.missing = e.missing || !slices.ContainsFunc(e.sources, func(s *Source) bool { return s.ingestor == ingestor })
+				if slices.ContainsFunc(e.sources, func(s *Source) bool { return s.ingestor == ingestor }) {
+					continue
+				}
+				e.missing = true
+				if until := d.awaited[ingestor]; until.After(e.awaited) {
+					e.awaited = until
+				}
 			}
 		}
 	}
@@ -222,30 +243,32 @@ func (t *Table) find(host, path string, secure bool) *entry {
 	return t.current.Load().find(bareHost(host), path, secure)
 }
 
-// await is find for a request. Where only some ingestors are open it waits a moment for the others, so that
-// the senders do not notice when one is added, exchanged or dropped.
+// await is find for a request. It waits for an ingestor with BUFFER that is being exchanged. Where only some ingestors
+// are open it waits a moment for the others, so that the senders do not notice when one is added, exchanged or dropped.
 func (t *Table) await(ctx context.Context, host, path string, secure bool) *entry {
-	if found := t.find(host, path, secure); !found.partial() {
+	if found := t.find(host, path, secure); found == nil || !found.missing {
 		return found
 	}
-	ctx, cancel := context.WithTimeout(ctx, openingTimeout)
-	defer cancel()
-	for {
+	for opening := time.Now().Add(openingTimeout); ; {
 		t.change.Lock()
 		found, changed := t.find(host, path, secure), t.changed
 		t.change.Unlock()
-		if !found.partial() {
+		if found == nil || !found.missing {
 			return found
+		}
+		until := found.awaited
+		if len(found.sources) > 0 && opening.After(until) {
+			until = opening
 		}
 		select {
 		case <-changed:
+		case <-time.After(time.Until(until)):
+			return found
 		case <-ctx.Done():
 			return found
 		}
 	}
 }
-
-func (e *entry) partial() bool { return e != nil && e.missing && len(e.sources) > 0 }
 
 // bareHost removes a port and lowers the case.
 func bareHost(host string) string {

@@ -3,7 +3,6 @@ package kafka
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"testing"
@@ -163,16 +162,4 @@ func TestTheValuesOfLibrdkafkaAreAccepted(t *testing.T) {
 			require.NoError(t, kgo.ValidateOpts(options...), setting)
 		}
 	}
-}
-
-func TestSettingsWithoutEffectAreLoggedOnce(t *testing.T) {
-	var log strings.Builder
-	defer slog.SetDefault(slog.Default())
-	slog.SetDefault(slog.New(slog.NewTextHandler(&log, nil)))
-	clear(ignored.told)
-	for _, name := range []string{"one.thing", "one.thing", "another.thing", "one.thing"} {
-		_, err := clientOptions(client("127.0.0.1:1", name, "1"), producing)
-		require.NoError(t, err)
-	}
-	require.Equal(t, 2, strings.Count(log.String(), "without effect"))
 }

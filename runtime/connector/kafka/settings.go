@@ -2,13 +2,11 @@ package kafka
 
 import (
 	"cmp"
-	"log/slog"
 	"maps"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -121,7 +119,7 @@ func ownWait(value string) ([]kgo.Opt, bool) {
 
 // waitsOf returns linger.ms and message.timeout.ms of a checked client; zero for one that is not given.
 func waitsOf(client *revision.Client) (linger, timeout time.Duration) {
-	values, _ := valuesOf(connector.SettingsOf(client))
+	values := valuesOf(connector.SettingsOf(client))
 	linger, _ = duration(values["linger.ms"])
 	if given, ok := duration(values["message.timeout.ms"]); ok {
 		timeout = cmp.Or(given, forever)
@@ -230,59 +228,29 @@ func compression(value string) ([]kgo.Opt, bool) {
 	return opts(kgo.ProducerBatchCompression(codec)), known
 }
 
-// valuesOf returns the known properties under their main names, and the names of the others.
-func valuesOf(settings connector.Settings) (values map[string]string, unknown []string) {
-	values = maps.Clone(producerDefaults)
+// valuesOf returns the known properties under their main names.
+func valuesOf(settings connector.Settings) map[string]string {
+	values := maps.Clone(producerDefaults)
 	for _, key := range settings.Keys() {
 		name := key
 		if alias, ok := aliases[key]; ok {
 			name = alias
 		}
 		if _, mapped := properties[name]; !mapped && !slices.Contains(slices.Concat(handled, securing, framing), name) {
-			unknown = append(unknown, key)
 			continue
 		}
 		values[name] = strings.TrimSpace(settings.Get(key))
 	}
-	return values, unknown
+	return values
 }
 
-// ignoredSettings remembers what the log has said: a connector is opened anew for each attempt.
-type ignoredSettings struct {
-	mu   sync.Mutex
-	told map[string]bool
-}
-
-// mostTold bounds that memory.
-const mostTold = 4096
-
-var ignored = ignoredSettings{told: map[string]bool{}}
-
-// tell logs the settings of a client that have no effect, once.
-func (s *ignoredSettings) tell(client string, names []string) {
-	slices.Sort(names)
-	line := client + " " + strings.Join(names, " ")
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if len(names) == 0 || s.told[line] {
-		return
-	}
-	if len(s.told) == mostTold {
-		clear(s.told)
-	}
-	s.told[line] = true
-	slog.Info("Kafka client settings without effect", slog.String("client", client), slog.Any("settings", names))
-}
-
-// clientOptions maps the settings of a client for one use. Unknown properties are named in one log
-// line and ignored.
+// clientOptions maps the settings of a client for one use. Unknown properties are ignored.
 func clientOptions(client *revision.Client, use use) ([]kgo.Opt, error) {
 	if client == nil {
 		return nil, &failure.Internal{Detail: "a Kafka connector has no client"}
 	}
 	settings := connector.SettingsOf(client)
-	values, unknown := valuesOf(settings)
-	ignored.tell(client.Name, unknown)
+	values := valuesOf(settings)
 	options, err := connection(settings, values)
 	if err != nil {
 		return nil, err

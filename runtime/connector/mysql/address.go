@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"cmp"
+	"maps"
 	"net"
 	"net/url"
 	"strconv"
@@ -26,7 +27,7 @@ func configure(settings connector.Settings) (*mysql.Config, error) {
 	}
 	options, understood := switches(parsed.RawQuery)
 	if !understood {
-		return nil, settings.Invalid("addr", "has a parameter other than require_ssl, verify_ca or verify_identity with true or false")
+		return nil, settings.Invalid("addr", "has a parameter other than ssl-mode with one of its modes, or require_ssl, verify_ca or verify_identity with true or false")
 	}
 	config := mysql.NewConfig()
 	config.Net, config.Addr = "tcp", net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), "3306"))
@@ -37,6 +38,20 @@ func configure(settings connector.Settings) (*mysql.Config, error) {
 	return config, secure(config, settings, options, parsed.Hostname())
 }
 
+// modes are the ways in which hosts of databases ask for TLS in the addresses that they print, without - and _.
+// Those of ssl-mode mean what they do for MySQL's own client.
+var modes = map[string]map[string]bool{
+	"sslmode=disabled":       {"require_ssl": false},
+	"sslmode=preferred":      {},
+	"sslmode=required":       {"require_ssl": true, "verify_ca": false, "required": true},
+	"sslmode=verifyca":       {"require_ssl": true, "verify_identity": false},
+	"sslmode=verifyidentity": {"require_ssl": true},
+	"sslaccept=strict":       {"require_ssl": true},
+	"ssl=true":               {"require_ssl": true},
+	"tls=true":               {"require_ssl": true},
+	"charset=utf8mb4":        {}, // the session has it anyway
+}
+
 // switches reads the query of an address.
 func switches(query string) (options map[string]bool, understood bool) {
 	given, err := url.ParseQuery(strings.ToLower(query))
@@ -45,6 +60,10 @@ func switches(query string) (options map[string]bool, understood bool) {
 	}
 	options = map[string]bool{}
 	for key, values := range given {
+		if mode, known := modes[strings.NewReplacer("-", "", "_", "").Replace(key+"="+values[len(values)-1])]; known {
+			maps.Copy(options, mode)
+			continue
+		}
 		on, err := strconv.ParseBool(values[len(values)-1])
 		if err != nil || (key != "require_ssl" && key != "verify_ca" && key != "verify_identity") {
 			return nil, false
@@ -68,11 +87,15 @@ func secure(config *mysql.Config, settings connector.Settings, options map[strin
 		return err
 	}
 	config.TLS.ServerName, config.AllowFallbackToPlaintext = host, !wanted
+	// As for MySQL's client, an authority beside ssl-mode=REQUIRED is checked.
+	unchecked := !wanted || off("verify_ca") && !(options["required"] && config.TLS.RootCAs != nil)
 	switch {
-	case !wanted || off("verify_ca"):
+	case unchecked:
 		clienttls.WithoutVerification(config.TLS)
-	case off("verify_identity"):
+	case off("verify_identity") || off("verify_ca"):
 		clienttls.WithoutHostName(config.TLS)
 	}
+	// Logins through IAM, LDAP or PAM send the password itself. Only a server that was checked may ask for it.
+	config.AllowCleartextPasswords = !unchecked
 	return nil
 }

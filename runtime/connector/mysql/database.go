@@ -28,11 +28,12 @@ const (
 	packetOverhead = 16
 )
 
-// session replaces the defaults of the server that would change a value or leave it uncommitted. MySQL would round
-// the end of a day into the next one. MariaDB cuts by itself, and skips the comment for MySQL 8.
+// session replaces the defaults of the server that would change a value or leave it uncommitted.
 const session = "SET NAMES utf8mb4, autocommit = 1, time_zone = '+00:00', " +
-	"sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO'" +
-	" /*!80001 ',TIME_TRUNCATE_FRACTIONAL' */"
+	"sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ZERO_DATE,NO_ZERO_IN_DATE,ERROR_FOR_DIVISION_BY_ZERO'"
+
+// truncating ends session. MySQL would round the end of a day into the next one. MariaDB cuts by itself, and skips the comment.
+var truncating = " /*!80001 ',TIME_TRUNCATE_FRACTIONAL' */"
 
 // connection is what the driver's connections can do.
 type connection interface {
@@ -43,9 +44,10 @@ type connection interface {
 
 // database implements table.Database.
 type database struct {
-	dialer driver.Connector
-	user   string
-	plan   *revision.MySQLSink
+	dialer  driver.Connector
+	user    string
+	plan    *revision.MySQLSink
+	options table.Options
 
 	conn connection
 	// packet is the size of the largest statement that the server takes.
@@ -54,6 +56,8 @@ type database struct {
 	// defined are the columns of the table when its engine was last read on this connection.
 	defined       [][]string
 	transactional bool
+	// stale tells that a statement has failed since, perhaps because the engine has changed.
+	stale bool
 	// abandoned tells that the server may still run a statement whose connection is closed.
 	abandoned bool
 }
@@ -65,7 +69,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 		return nil, &failure.Internal{Detail: "a MySQL sink has another plan or no client"}
 	}
 	settings := connector.SettingsOf(config.Client)
-	checked, err := configure(settings)
+	checked, options, err := read(settings)
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +80,23 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if err != nil {
 		return nil, settings.Unusable("addr", "cannot be used", err)
 	}
-	return table.NewSink(config, plan.MaxBatch, &database{dialer: dialer, user: checked.User, plan: plan, statement: newStatement(plan, config.Columns)})
+	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, statement: newStatement(plan, config.Columns)}
+	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
+}
+
+// Check implements connector.Check.
+func Check(client *revision.Client, _ bool) error {
+	_, _, err := read(connector.SettingsOf(client))
+	return err
+}
+
+func read(settings connector.Settings) (*mysql.Config, table.Options, error) {
+	config, err := configure(settings)
+	if err != nil {
+		return nil, table.Options{}, err
+	}
+	options, err := table.OptionsOf(settings)
+	return config, options, err
 }
 
 func (d *database) Prepare(ctx context.Context) (transactional bool, err error) {
@@ -98,7 +118,11 @@ func (d *database) connect(ctx context.Context) error {
 	if err := d.cancelAbandoned(ctx); err != nil {
 		return err
 	}
-	if _, err := d.conn.ExecContext(ctx, session, nil); err != nil {
+	_, err = d.conn.ExecContext(ctx, session+truncating, nil)
+	if isAnswer(err) { // TiDB calls itself MySQL 8, and has no such mode
+		_, err = d.conn.ExecContext(ctx, session, nil)
+	}
+	if err != nil {
 		return err
 	}
 	limit, err := d.query(ctx, "SELECT @@max_allowed_packet")
@@ -118,7 +142,7 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	if err != nil {
 		return false, err
 	}
-	if slices.EqualFunc(defined, d.defined, slices.Equal) {
+	if !d.stale && slices.EqualFunc(defined, d.defined, slices.Equal) {
 		return d.transactional, nil
 	}
 	for _, row := range defined {
@@ -131,7 +155,7 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	}
 	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions FROM information_schema.tables t JOIN information_schema.engines e "+
 		"ON e.engine = t.engine WHERE t.table_schema = "+within+" AND t.table_name = "+string(appendLiteral(nil, []byte(name))))
-	d.defined, d.transactional = defined, len(engines) == 1 && engines[0][0] == "YES"
+	d.defined, d.stale, d.transactional = defined, false, len(engines) == 1 && engines[0][0] == "YES"
 	return d.transactional, err
 }
 
@@ -168,11 +192,22 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 		return err
 	}
 	if _, err = d.conn.ExecContext(ctx, text, nil); err != nil {
-		d.defined = nil // the engine may have changed
-		d.abandoned = !isAnswer(err)
+		d.stale, d.abandoned = true, !isAnswer(err)
 		return d.judge(err)
 	}
 	return nil
+}
+
+func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32) error {
+	if _, err := d.conn.ExecContext(ctx, "BEGIN", nil); err != nil {
+		return d.trouble(err)
+	}
+	err := d.Insert(ctx, columns, []int32{row})
+	if _, ending := d.conn.ExecContext(ctx, "ROLLBACK", nil); ending != nil {
+		_ = d.conn.Close() // no later statement may run in the transaction
+		return d.trouble(ending)
+	}
+	return err
 }
 
 func (d *database) Held() int { return cap(d.statement.buffer) + cap(d.statement.value) }

@@ -46,6 +46,15 @@ var (
 // harmless are the errors of an INSERT whose messages hold no value: about the table, privileges, locks and the server.
 var harmless = []uint16{1021, 1036, 1053, 1054, 1110, 1114, 1142, 1143, 1146, 1205, 1213, 1290, 1317, 1364, 1792, 1836, 1927}
 
+// passing are the classes of SQLSTATEs about the session and the definitions: connection, transaction state, rollback,
+// privileges and names, interruption. overloads are the errors of a statement that is too much or too slow for the server.
+var (
+	passing   = []string{"08", "25", "40", "42", "70"}
+	overloads = []uint16{1037, 1038, 1041, 1197, 1206, 1969, 3024, 3170}
+)
+
+var generated = regexp.MustCompile(`(?i)(VIRTUAL|STORED|PERSISTENT) GENERATED`)
+
 // What a message says of the place. Values stand before the names that end a message, and messages about
 // constraints have none.
 var (
@@ -54,16 +63,42 @@ var (
 	constraintName = regexp.MustCompile("CONSTRAINT `([^`]*)`|^Check constraint '([^']*)'")
 )
 
-// judge turns the error of an INSERT into the refusal of a row, or into trouble.
+// judge turns the error of an INSERT into the refusal of a row, into trouble, or into an unexplained answer.
 func (d *database) judge(err error) error {
 	e, answered := errors.AsType[*mysql.MySQLError](err)
 	if !answered || slices.Contains(harmless, e.Number) {
 		return d.trouble(err)
 	}
-	if reason := cmp.Or(reasons[e.Number], classReasons[string(e.SQLState[:2])]); reason != "" {
-		return table.Refused(d.plan.Table, fmt.Sprintf("%s (%serror %d)", reason, d.place(e), e.Number))
+	code, class := fmt.Sprint("error ", e.Number), string(e.SQLState[:2])
+	reason := cmp.Or(reasons[e.Number], classReasons[class])
+	unknown := fmt.Errorf("the server refuses the statement (%s, SQLSTATE %s)", code, e.SQLState[:])
+	switch column := d.unwritten(e); {
+	case e.Number == 1526 && d.options.AwaitsPartition:
+		return fmt.Errorf("no partition of table '%s' takes the next row (%s)", d.plan.Table, code)
+	case reason != "" && column != "":
+		// Mostly no row could avoid it, as when AUTO_INCREMENT is at its end. But a trigger may derive the column from the row.
+		return &table.Unexplained{Code: code, Cause: fmt.Errorf("the server refuses column '%s', which VALUES does not name: %s (%s)", column, reason, code)}
+	case reason != "":
+		return table.Refused(d.plan.Table, fmt.Sprintf("%s (%s%s)", reason, d.place(e), code))
+	case slices.Contains(passing, class) || slices.Contains(overloads, e.Number):
+		return unknown
 	}
-	return fmt.Errorf("the server refuses the statement (error %d, SQLSTATE %s)", e.Number, e.SQLState[:])
+	return &table.Unexplained{Code: code, Cause: unknown}
+}
+
+// unwritten names the column of the table that an error is about, if VALUES lacks it and it is not generated; else it is empty.
+func (d *database) unwritten(e *mysql.MySQLError) (name string) {
+	key, column := keyName.FindStringSubmatch(e.Message), columnName.FindStringSubmatch(e.Message)
+	primary := key != nil && (key[1] == "PRIMARY" || strings.HasSuffix(key[1], ".PRIMARY"))
+	for _, defined := range d.defined { // field, type, null, key, default, extra
+		if primary && defined[3] == "PRI" || key == nil && column != nil && strings.EqualFold(defined[0], column[1]+column[2]) {
+			if d.statement.has(defined[0]) || generated.MatchString(defined[5]) {
+				return ""
+			}
+			name = defined[0]
+		}
+	}
+	return name
 }
 
 // place names the column, key or constraint of a refusal; empty when the message does not.

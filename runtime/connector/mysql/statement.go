@@ -87,6 +87,11 @@ func (s *statement) define(name, definition string) {
 	}
 }
 
+// has reports whether VALUES names a column.
+func (s *statement) has(name string) bool {
+	return slices.ContainsFunc(s.columns, func(c column) bool { return strings.EqualFold(c.name, name) })
+}
+
 // write returns the statement of the rows, or the outcome of rows that cannot be written in the room.
 func (s *statement) write(values []arrow.Array, rows []int32, room int) (string, error) {
 	for i := range values {

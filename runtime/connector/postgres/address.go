@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"cmp"
 	"crypto/tls"
 	"maps"
 	"net"
@@ -16,10 +17,10 @@ import (
 )
 
 // defaults are the parameters that addr may have. Each has a value, so that neither the environment of the process
-// nor a file in its home directory supplies one.
+// nor a file in its home directory supplies one. An emitter only writes, so of several hosts it takes one that allows that.
 var defaults = map[string]string{
 	"host": "", "port": "5432", "user": "", "password": "", "dbname": "", "sslmode": "", "connect_timeout": "0",
-	"application_name": "", "options": "", "target_session_attrs": "any", "channel_binding": "prefer",
+	"application_name": "", "options": "", "target_session_attrs": "read-write", "channel_binding": "prefer",
 }
 
 // noFiles keeps the library from reading files. Those of TLS are settings of the client, which may name a mount.
@@ -40,6 +41,12 @@ func configure(settings connector.Settings, name string) (*pgconn.Config, error)
 	given, understood := parameters(address)
 	if !understood {
 		return nil, settings.Invalid("addr", "is neither postgres://user:password@host:5432/database nor host=… user=… dbname=…")
+	}
+	if given["sslrootcert"] == "system" { // as in libpq, which refuses a weaker mode beside it
+		delete(given, "sslrootcert")
+		if given["sslmode"] = cmp.Or(given["sslmode"], "verify-full"); given["sslmode"] != "verify-full" {
+			return nil, settings.Invalid("addr", "has sslrootcert=system, which needs sslmode=verify-full")
+		}
 	}
 	all := maps.Clone(defaults)
 	all["application_name"] = name

@@ -28,6 +28,7 @@ var binaryFormat = []int16{1}
 type database struct {
 	config  *pgconn.Config
 	plan    *revision.PostgresSink
+	options table.Options
 	columns []column
 	// keys are the columns that tell a repeated key; none unless conflicts update.
 	keys []int
@@ -35,10 +36,29 @@ type database struct {
 	conn *pgconn.PgConn
 	// types are the OIDs of the columns for which statement was made on this connection.
 	types, statement string
-	// arrays are the parameters of one statement. They lie in buffer.
+	// arrays are the parameters of one statement. They lie in buffer. nulls tells that the rows of the transaction hold a null.
+	nulls   bool
 	arrays  [][]byte
 	buffer  []byte
 	repeats repeats
+	// unwritten tells for each constraint that was violated since Prepare whether VALUES has no say in it.
+	unwritten map[string]bool
+}
+
+// Check implements connector.Check.
+func Check(client *revision.Client, _ bool) error {
+	_, _, err := read(client, "")
+	return err
+}
+
+func read(client *revision.Client, name string) (*pgconn.Config, table.Options, error) {
+	settings := connector.SettingsOf(client)
+	config, err := configure(settings, name)
+	if err != nil {
+		return nil, table.Options{}, err
+	}
+	options, err := table.OptionsOf(settings)
+	return config, options, err
 }
 
 // Open checks the client and prepares a sink. It does not connect.
@@ -47,21 +67,22 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if !ok || config.Client == nil {
 		return nil, &failure.Internal{Detail: "a PostgreSQL sink has another plan or no client"}
 	}
-	settings, err := configure(connector.SettingsOf(config.Client), "nervix "+config.Domain+"."+config.Emitter)
+	settings, options, err := read(config.Client, "nervix "+config.Domain+"."+config.Emitter)
 	if err != nil {
 		return nil, err
 	}
-	d := &database{config: settings, plan: plan}
+	d := &database{config: settings, plan: plan, options: options, unwritten: map[string]bool{}}
 	for i, field := range config.Columns {
 		d.columns = append(d.columns, column{name: field.Name})
 		if plan.Conflict != nil && plan.Conflict.Update && slices.Contains(plan.Conflict.Columns, field.Name) {
 			d.keys = append(d.keys, i)
 		}
 	}
-	return table.NewSink(config, plan.MaxBatch, d)
+	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 
 func (d *database) Prepare(ctx context.Context) (transactional bool, err error) {
+	clear(d.unwritten)
 	if d.conn == nil {
 		if d.conn, err = pgconn.ConnectConfig(ctx, d.config); err != nil {
 			return false, d.trouble(err)
@@ -81,6 +102,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if len(rows) == 1 {
 		room = rowBytes
 	}
+	d.nulls = false
 	d.repeats.reset(columns, d.columns, d.keys, rows)
 	for first := 0; first < len(rows); {
 		end := d.repeats.next(first)
@@ -104,6 +126,27 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	return err
 }
 
+// Try also checks the deferred constraints, which a rollback would skip.
+func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32) error {
+	d.nulls = false
+	if err := d.fill(columns, []int32{row}, rowBytes); err != nil {
+		return err
+	}
+	var batch pgconn.Batch
+	batch.ExecParams("BEGIN", nil, nil, nil, nil)
+	batch.ExecParams("SET CONSTRAINTS ALL IMMEDIATE", nil, nil, nil, nil)
+	batch.ExecParams(d.statement, d.arrays, nil, binaryFormat, nil)
+	err := d.conn.ExecBatch(ctx, &batch).Close()
+	if ending := d.conn.Exec(ctx, "ROLLBACK").Close(); ending != nil {
+		_ = d.conn.Close(ctx) // no later statement may run in the transaction
+		return d.trouble(ending)
+	}
+	if err != nil {
+		return d.judge(ctx, err, true)
+	}
+	return nil
+}
+
 // fill writes each column of the rows as a text[] in binary form, where elements have lengths and no escapes.
 // An error is the outcome of rows that exceed the room or a column.
 func (d *database) fill(columns []arrow.Array, rows []int32, room int) error {
@@ -115,7 +158,9 @@ func (d *database) fill(columns []arrow.Array, rows []int32, room int) error {
 			to = binary.BigEndian.AppendUint32(to, word)
 		}
 		for _, row := range rows {
-			if to = append(to, 0xff, 0xff, 0xff, 0xff); !nulls.Has(row) {
+			if to = append(to, 0xff, 0xff, 0xff, 0xff); nulls.Has(row) {
+				d.nulls = true
+			} else {
 				at := len(to)
 				to = table.AppendText(to, values, int(row), c.form)
 				if c.longest > 0 && len(to)-at > c.longest {

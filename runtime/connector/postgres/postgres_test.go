@@ -31,6 +31,13 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("keys that only the database knows as equal", s.equalKeys)
 	t.Run("repeated keys share a transaction", s.repeatedKeys)
 	t.Run("trouble of a trigger blames no row", s.triggerTrouble)
+	t.Run("a value fails alone whatever the code", s.unlistedRefusals)
+	t.Run("a fault of the table fails no row", s.faultsOfTheTable)
+	t.Run("a row may wait for its partition", s.missingPartition)
+	t.Run("a chunk that takes too long gets smaller", s.statementTimeout)
+	t.Run("a host that only reads is passed over", s.readOnlyHost)
+	t.Run("a refused login shows its message", s.refusedByAPooler)
+	t.Run("sslrootcert=system", s.systemAuthorities)
 	t.Run("large rows", s.large)
 	t.Run("sslmode", s.sslmode)
 }

@@ -39,57 +39,111 @@ var reasons = map[string]string{
 // resources, locks, operator and system.
 const passing = "08 25 40 53 55 57 58"
 
+// ofDatabase are further SQLSTATEs that an administrator mends: a missing privilege, table, column, function or type,
+// a sequence at its end, and damaged data. A trigger may meet them for only some rows, but those rows are good.
+var ofDatabase = []string{"42501", "42P01", "42703", "42883", "42704", "3F000", "2200H", "XX001", "XX002"}
+
 // raised is the routine behind RAISE of PL/pgSQL, whose code and message are the author's choice.
 const raised = "exec_stmt_raise"
 
-// reason returns why a row is refused; empty when the error is not about a row.
+// reason returns why a row is refused; empty when the code does not tell.
 func reason(e *pgconn.PgError) string {
-	class := e.Code[:min(2, len(e.Code))]
 	switch {
-	case e.SeverityUnlocalized != "ERROR" || strings.Contains(passing, class):
-		return ""
 	case e.Routine == raised:
 		return reasons["P0"]
 	case e.Code == "42501" && e.Routine == "ExecWithCheckOptions":
 		return "it violates a row security policy"
-	case e.Code == "42601" && e.Position == 0 && e.Where == "": // how tsvector and others refuse their input
+	case slices.Contains(ofDatabase, e.Code):
+		return ""
+	case e.Code == "42601" && e.Where == "": // how tsvector and others refuse their input
 		return reasons["22"]
 	}
-	return cmp.Or(reasons[e.Code], reasons[class])
+	return cmp.Or(reasons[e.Code], reasons[class(e)])
 }
 
-// judge turns the error of an insertion into the refusal of a row, or into trouble.
+func class(e *pgconn.PgError) string { return e.Code[:min(2, len(e.Code))] }
+
+// judge turns the error of an insertion into the refusal of a row, into trouble, or into an unexplained answer.
 func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	e, answered := errors.AsType[*pgconn.PgError](err)
-	if !answered {
+	// An error with a position lies in the statement.
+	if !answered || e.SeverityUnlocalized != "ERROR" || strings.Contains(passing, class(e)) || e.Position != 0 {
 		return d.trouble(err)
 	}
 	facts := "SQLSTATE " + e.Code
 	if reason(e) == "" {
-		// An unknown name in a regclass value has the same code as an unknown name in the statement.
-		// The batch is halved until one row is left, and a cast of its values then tells the two apart.
-		if lookup := strings.HasPrefix(e.Code, "42") || e.Code == "3F000"; !lookup || e.Position != 0 {
-			return d.trouble(err)
-		}
-		if alone {
-			column := d.unfit(ctx, e.Code)
-			if column == "" {
-				return d.trouble(err)
-			}
-			facts = column + facts
-		}
-		return table.Refused(d.plan.Table, reasons["22"]+" ("+facts+")")
+		return d.doubt(ctx, e, alone)
 	}
 	switch {
 	case e.Routine == raised:
+	case e.ConstraintName != "" && d.isUnwritten(ctx, e):
+		return fmt.Errorf("every row violates the constraint '%s', because VALUES names none of its columns (%s)", e.ConstraintName, facts)
 	case e.ConstraintName != "":
 		facts = "constraint '" + e.ConstraintName + "', " + facts
+	case e.Code == "23514" && d.options.AwaitsPartition: // a check has a name
+		return fmt.Errorf("no partition of table '%s' takes the next row (%s)", d.plan.Table, facts)
+	case e.Code == "23502" && !d.writes(e):
+		// Mostly no row could avoid it. But a generated column or a trigger may pass on a null of the row.
+		column := cmp.Or(e.ColumnName, "of type "+e.DataTypeName)
+		return &table.Unexplained{Code: facts, Cause: fmt.Errorf("column '%s' must not be null, and VALUES does not name it (%s)", column, facts)}
 	case e.ColumnName != "":
 		facts = "column '" + e.ColumnName + "', " + facts
-	case alone && !strings.HasPrefix(e.Code, "23"):
+	case alone && class(e) != "23":
 		facts = d.unfit(ctx, e.Code) + facts
 	}
 	return table.Refused(d.plan.Table, reason(e)+" ("+facts+")")
+}
+
+// doubt judges an answer whose code does not blame a row. A type may refuse its input with any code, even that of a
+// missing table, as regclass does. So the batch is halved until one row is left, and its values are cast.
+func (d *database) doubt(ctx context.Context, e *pgconn.PgError, alone bool) error {
+	facts := "SQLSTATE " + e.Code
+	if alone {
+		if column := d.unfit(ctx, e.Code); column != "" {
+			return table.Refused(d.plan.Table, reasons["22"]+" ("+column+facts+")")
+		}
+		if slices.Contains(ofDatabase, e.Code) {
+			return d.trouble(e)
+		}
+	}
+	return &table.Unexplained{Code: facts, Cause: d.trouble(e)}
+}
+
+// writes reports whether the null of an error can be one that the row holds.
+func (d *database) writes(e *pgconn.PgError) bool {
+	if e.ColumnName == "" { // a domain refuses it
+		return d.nulls
+	}
+	// With a context, a trigger has met the column in another table.
+	return e.Where == "" && slices.ContainsFunc(d.columns, func(c column) bool { return c.name == e.ColumnName })
+}
+
+// unwrittenQuery tells whether a constraint of a table concerns none of some columns, and nothing derives others from them.
+const unwrittenQuery = `SELECT NOT EXISTS (SELECT FROM pg_catalog.pg_attribute a WHERE a.attrelid = c.conrelid AND a.attnum = ANY (c.conkey)
+    AND (a.attgenerated <> '' OR a.attname::pg_catalog.text = ANY ($4::pg_catalog.text[])))
+  AND 0 <> ALL (COALESCE(c.conkey, '{}'))
+  AND NOT EXISTS (SELECT FROM pg_catalog.pg_trigger t WHERE t.tgrelid = c.conrelid AND NOT t.tgisinternal)
+FROM pg_catalog.pg_constraint c JOIN pg_catalog.pg_class r ON r.oid = c.conrelid JOIN pg_catalog.pg_namespace n ON n.oid = r.relnamespace
+WHERE c.conname = $1 AND r.relname = $2 AND n.nspname = $3`
+
+// isUnwritten reports whether no value of a row can have violated a constraint, such as the key of a default.
+func (d *database) isUnwritten(ctx context.Context, e *pgconn.PgError) bool {
+	// A view may give the columns other names, and a trigger may write to another table.
+	if _, name := table.Split(d.plan.Table); e.TableName != name || e.Where != "" {
+		return false
+	}
+	unwritten, known := d.unwritten[e.ConstraintName]
+	if !known {
+		written := make([]string, len(d.columns))
+		for i := range d.columns {
+			written[i] = `"` + strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(d.columns[i].name) + `"`
+		}
+		values := [][]byte{[]byte(e.ConstraintName), []byte(e.TableName), []byte(e.SchemaName), []byte("{" + strings.Join(written, ",") + "}")}
+		rows := d.conn.ExecParams(ctx, unwrittenQuery, values, nil, nil, nil).Read().Rows
+		unwritten = len(rows) == 1 && string(rows[0][0]) == "t"
+		d.unwritten[e.ConstraintName] = unwritten
+	}
+	return unwritten
 }
 
 // unfit names the column whose type refuses the value of the only row, which the server does not. It is empty when
@@ -110,11 +164,19 @@ func (d *database) unfit(ctx context.Context, code string) string {
 	return "column '" + d.columns[fit].name + "' of type " + d.columns[fit].cast + ", "
 }
 
+func mayShowValue(e *pgconn.PgError) bool {
+	if e.Routine == raised || class(e) == "XX" {
+		return true
+	}
+	return e.Position == 0 && e.Where != "" && !strings.Contains(passing, class(e)) && !slices.Contains(ofDatabase, e.Code)
+}
+
 // trouble words a failure that is not about a row, without the login and without values.
 func (d *database) trouble(err error) error {
 	if e, answered := errors.AsType[*pgconn.PgError](err); answered {
 		message := strings.ReplaceAll(e.Message, quote(d.config.User), `"…"`)
-		if e.Routine == raised || strings.HasPrefix(e.Code, "XX") {
+		// A trigger or a type may repeat a value. While logging in there is none, and the user may have no way to the log.
+		if _, connecting := errors.AsType[*pgconn.ConnectError](err); !connecting && mayShowValue(e) {
 			message = "the server reports an error; its log has the message"
 		}
 		return fmt.Errorf("%s (SQLSTATE %s)", message, e.Code)

@@ -3,6 +3,7 @@ package table
 import (
 	"cmp"
 	"context"
+	"errors"
 	"strconv"
 	"strings"
 	"sync"
@@ -12,6 +13,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/failure"
+	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 )
 
@@ -24,8 +26,10 @@ type Database interface {
 	// of several rows stores none of them; if not, Insert gets one row at a time.
 	Prepare(ctx context.Context) (transactional bool, err error)
 	// Insert stores the rows in order. A *connector.RecordError tells that one of them is at fault, or that
-	// they are too large together. No error shows a value.
+	// they are too large together. An *Unexplained tells that this may be so. No error shows a value.
 	Insert(ctx context.Context, columns []arrow.Array, rows []int32) error
+	// Try is Insert of one row in a transaction that is rolled back.
+	Try(ctx context.Context, columns []arrow.Array, row int32) error
 	// Held returns the bytes of its buffers.
 	Held() int
 	// Disconnect releases the connection and the buffers. It waits no longer than the context.
@@ -48,88 +52,120 @@ func Split(name string) (space, table string) {
 	return "", name
 }
 
-type sink struct {
-	emitter  string
-	maxBatch int
-	timeout  time.Duration
-	held     atomic.Int64
-	unwatch  func()
-
-	mu       sync.Mutex // Publish and Close exclude each other
-	database Database
-	// most is the size of a chunk; 0 until this Publish has read the definition of the table.
-	most int
-	rows []int32
+// Options are the settings that all tables share.
+type Options struct {
+	// Timeout is 0 where the client has no timeout_ms.
+	Timeout time.Duration
+	// AwaitsPartition tells that a row which no partition takes waits instead of failing.
+	AwaitsPartition bool
 }
 
-// NewSink returns the sink of a database. It fails with failure.ConnectorSetting.
-func NewSink(config connector.SinkConfig, maxBatch uint64, database Database) (connector.Sink, error) {
-	s := &sink{
-		emitter: config.Emitter, maxBatch: int(min(max(maxBatch, 1), 1<<30)), database: database,
-		timeout: cmp.Or(time.Duration(config.Delivery.AckTimeout), DefaultTimeout),
-	}
-	settings := connector.SettingsOf(config.Client)
+// OptionsOf reads the settings of a client. It fails with failure.ConnectorSetting.
+func OptionsOf(settings connector.Settings) (o Options, err error) {
 	if text := strings.TrimSpace(settings.Get("timeout_ms")); text != "" {
 		milliseconds, err := strconv.ParseUint(text, 10, 31)
 		if err != nil || milliseconds == 0 {
-			return nil, settings.Invalid("timeout_ms", "must be a number from 1 to 2147483647")
+			return o, settings.Invalid("timeout_ms", "must be a number from 1 to 2147483647")
 		}
-		s.timeout = time.Duration(milliseconds) * time.Millisecond
+		o.Timeout = time.Duration(milliseconds) * time.Millisecond
+	}
+	choice := strings.ToLower(strings.TrimSpace(settings.Get("missing_partition")))
+	if choice != "" && choice != "fail" && choice != "wait" {
+		return o, settings.Invalid("missing_partition", "must be fail or wait")
+	}
+	o.AwaitsPartition = choice == "wait"
+	return o, nil
+}
+
+type sink struct {
+	emitter, table string
+	maxBatch       int
+	timeout        time.Duration
+	held           atomic.Int64
+	unwatch        func()
+
+	mu            sync.Mutex // Publish and Close exclude each other
+	database      Database
+	transactional bool
+	chunk         connector.Chunk
+	rows          []int32
+	// example is a row that was stored, for the experiments of blame; nil before the first.
+	example []arrow.Array
+}
+
+// NewSink returns the sink of a table.
+func NewSink(config connector.SinkConfig, options Options, table string, maxBatch uint64, database Database) connector.Sink {
+	s := &sink{
+		emitter: config.Emitter, table: table, maxBatch: int(min(max(maxBatch, 1), 1<<30)), database: database,
+		timeout: cmp.Or(options.Timeout, time.Duration(config.Delivery.AckTimeout), DefaultTimeout),
 	}
 	s.unwatch = config.Holding.Watch(s.held.Load)
-	return s, nil
+	return s
 }
 
 // Publish writes the rows of the messages chunk by chunk. It reads the definition of the table first, because a
 // server converts the form of an earlier type without an error. A row that races with ALTER TABLE counts as written before it.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	if len(messages) == 0 {
+		return
+	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.rows, s.most = s.rows[:0], 0
+	s.rows = s.rows[:0]
 	for i := range messages {
 		s.rows = append(s.rows, messages[i].Row.Index)
 	}
-	for settled := 0; settled < len(messages); {
-		count, err := s.write(ctx, messages[0].Row.Columns, s.rows[settled:], outcomes[settled:])
-		if settled += count; err != nil {
-			s.disconnect(ctx) // the next connection may reach another server, such as a new primary
-			connector.Fill(outcomes[settled:], (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err))
-			return
+	settled, err := 0, s.prepare(ctx)
+	for err == nil && settled < len(messages) {
+		count := 1
+		if s.transactional {
+			count = s.chunk.Of(min(len(messages)-settled, s.maxBatch))
 		}
+		count, err = s.write(ctx, messages[0].Row.Columns, s.rows[settled:], count, outcomes[settled:])
+		settled += count
+	}
+	if last := settled - 1; last >= 0 && outcomes[last] == nil && messages[last].Row.Size <= largestExample {
+		s.example = columnar.TakeAll(messages[0].Row.Columns, s.rows[last:settled])
+	}
+	if err != nil {
+		s.disconnect(ctx) // the next connection may reach another server, such as a new primary
+		connector.Fill(outcomes[settled:], (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(err))
 	}
 }
 
-// write settles the first rows, at most a chunk, and returns their number.
-func (s *sink) write(ctx context.Context, columns []arrow.Array, rows []int32, outcomes []error) (settled int, err error) {
-	if s.most == 0 {
-		if err := s.prepare(ctx); err != nil {
-			return 0, err
-		}
-	}
-	rows = rows[:min(len(rows), s.most)]
-	err = s.bounded(ctx, func(ctx context.Context) error { return s.database.Insert(ctx, columns, rows) })
+// write tries to settle a count of the first rows, and returns how many it has.
+func (s *sink) write(ctx context.Context, columns []arrow.Array, rows []int32, count int, outcomes []error) (settled int, err error) {
+	err = s.bounded(ctx, func(ctx context.Context) error { return s.database.Insert(ctx, columns, rows[:count]) })
 	s.held.Store(int64(s.database.Held()))
 	switch {
-	case err != nil && !connector.IsRecordError(err):
+	case err == nil:
+		s.chunk.Succeeded(count)
+		clear(outcomes[:count])
+		return count, nil
+	case !isAnswer(err):
+		s.chunk.Failed(count)
 		return 0, err
-	case err == nil || len(rows) == 1:
-		connector.Fill(outcomes[:len(rows)], err)
-		return len(rows), nil
+	case count == 1:
+		if answer, is := errors.AsType[*Unexplained](err); is {
+			err = s.blame(ctx, columns, rows, answer)
+		}
+		if !connector.IsRecordError(err) {
+			return 0, err
+		}
+		outcomes[0] = err
+		return 1, nil
 	}
-	half := len(rows) / 2
-	if settled, err = s.write(ctx, columns, rows[:half], outcomes); err != nil {
+	half := count / 2
+	if settled, err = s.write(ctx, columns, rows, half, outcomes); err != nil {
 		return settled, err
 	}
-	rest, err := s.write(ctx, columns, rows[half:], outcomes[half:])
+	rest, err := s.write(ctx, columns, rows[half:], count-half, outcomes[half:])
 	return half + rest, err
 }
 
 func (s *sink) prepare(ctx context.Context) error {
-	return s.bounded(ctx, func(ctx context.Context) error {
-		transactional, err := s.database.Prepare(ctx)
-		if s.most = 1; transactional {
-			s.most = s.maxBatch
-		}
+	return s.bounded(ctx, func(ctx context.Context) (err error) {
+		s.transactional, err = s.database.Prepare(ctx)
 		return err
 	})
 }

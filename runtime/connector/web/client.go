@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"math"
 	"net"
 	"net/http"
@@ -67,6 +68,9 @@ func newClient(declared *revision.Client, plain, secure string) (*client, error)
 		}
 		c.timeout = time.Duration(count) * time.Millisecond
 	}
+	if err := c.addHeaders(); err != nil {
+		return nil, err
+	}
 	if err := c.authorize(); err != nil {
 		return nil, err
 	}
@@ -83,6 +87,32 @@ func newClient(declared *revision.Client, plain, secure string) (*client, error)
 }
 
 func (c *client) text(setting string) string { return strings.TrimSpace(c.settings.Get(setting)) }
+
+// addHeaders reads the setting headers. They replace those that the client would send by itself.
+func (c *client) addHeaders() error {
+	given, text := http.Header{}, c.text("headers")
+	if len(text) > httprule.MaximumHeaderBytes {
+		return c.settings.Invalid("headers", "must not have more than 32 KiB")
+	}
+	for line := range strings.Lines(text) {
+		if line = strings.TrimSpace(line); line == "" {
+			continue
+		}
+		name, value, found := strings.Cut(line, ":")
+		if !found {
+			return c.settings.Invalid("headers", "must have 'Name: value' on each line")
+		}
+		if fault := httprule.NameFault(name); fault != "" {
+			return c.settings.Invalid("headers", "has a name that "+fault)
+		}
+		if fault := httprule.ValueFault(value); fault != "" {
+			return c.settings.Invalid("headers", "has a value that "+fault)
+		}
+		given.Add(name, strings.TrimSpace(value))
+	}
+	maps.Copy(c.header, given)
+	return nil
+}
 
 // authorize makes the header Authorization of its setting, or else of the login in the endpoint.
 func (c *client) authorize() error {

@@ -2,6 +2,6 @@
 // source that opens a WebSocket.
 //
 // They share the settings of a client (client.go). The sink builds requests (request.go), sends them (link.go) and
-// judges their answers (sink.go). The WebSocket source leaves all but its protocol to package pushed.
+// judges their answers (status.go). The WebSocket source leaves all but its protocol to package pushed.
 // README.md has the defaults and their sources. Package intake is the other direction: it listens.
 package web

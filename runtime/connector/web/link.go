@@ -2,6 +2,7 @@ package web
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -9,12 +10,16 @@ import (
 	"math"
 	"net"
 	"net/http"
+	"net/url"
+	"strings"
 	"time"
 )
 
 const (
 	// skippedBody is how much of an answer is read to keep its connection.
 	skippedBody = 64 << 10
+	// bodyTimeout bounds the wait for that part. The status has settled the records already.
+	bodyTimeout = 250 * time.Millisecond
 	// earlyTimeout bounds the look for an answer to a request that could not be written.
 	earlyTimeout = time.Second
 )
@@ -45,7 +50,9 @@ func (l *link) call(ctx context.Context, request *http.Request) (*http.Response,
 		defer cancel()
 		answer, err := l.transport.RoundTrip(withBody(request).WithContext(ctx))
 		if err == nil {
+			late := time.AfterFunc(bodyTimeout, cancel)
 			skip(answer)
+			late.Stop()
 			_ = answer.Body.Close()
 		}
 		return answer, err
@@ -63,6 +70,13 @@ func (l *link) call(ctx context.Context, request *http.Request) (*http.Response,
 	return l.exchange(ctx, request, deadline)
 }
 
+// address returns the host and the port of a URL, which may leave out that of its scheme.
+func address(of *url.URL) string {
+	return net.JoinHostPort(of.Hostname(), cmp.Or(of.Port(), map[string]string{"http": "80", "https": "443"}[of.Scheme]))
+}
+
+func origin(of *url.URL) string { return of.Scheme + "://" + strings.ToLower(address(of)) }
+
 func isTimeout(err error) bool {
 	failed, is := errors.AsType[net.Error](err)
 	return is && failed.Timeout()
@@ -72,15 +86,11 @@ func (l *link) dial(ctx context.Context, deadline time.Time) (err error) {
 	l.close()
 	ctx, cancel := context.WithDeadline(ctx, deadline)
 	defer cancel()
-	port := l.endpoint.Port()
-	if port == "" {
-		port = map[string]string{"http": "80", "https": "443"}[l.endpoint.Scheme]
-	}
 	dial := (&net.Dialer{}).DialContext
 	if l.endpoint.Scheme == "https" {
 		dial = (&tls.Dialer{Config: l.transport.TLSClientConfig}).DialContext
 	}
-	if l.conn, err = dial(ctx, "tcp", net.JoinHostPort(l.endpoint.Hostname(), port)); err != nil {
+	if l.conn, err = dial(ctx, "tcp", address(l.endpoint)); err != nil {
 		return err
 	}
 	l.bound.R = l.conn
@@ -109,6 +119,9 @@ func (l *link) exchange(ctx context.Context, request *http.Request, deadline tim
 	reusable := false
 	if err == nil {
 		l.bound.N = math.MaxInt64
+		if answer.ContentLength < 0 || answer.ContentLength > int64(l.reader.Buffered()) {
+			_ = conn.SetReadDeadline(time.Now().Add(bodyTimeout))
+		}
 		reusable = sent == nil && !answer.Close && skip(answer) && l.reader.Buffered() == 0
 	}
 	if l.used = time.Now(); !spare() || !reusable {

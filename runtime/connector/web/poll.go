@@ -47,20 +47,34 @@ func OpenPoll(_ context.Context, config connector.SourceConfig) (connector.Sourc
 	if !is {
 		return nil, &failure.Internal{Detail: "an HTTP source has another plan"}
 	}
-	c, err := newClient(config.Client, "http", "https")
+	c, method, err := pollingClient(config.Client)
 	if err != nil {
 		return nil, err
 	}
 	config.Backlog = cmp.Or(config.Backlog, &connector.Backlog{})
 	p := &poller{
-		Status: connector.NewStatus(config.Ingestor), client: c, config: config, method: strings.ToUpper(cmp.Or(c.text("method"), http.MethodGet)),
+		Status: connector.NewStatus(config.Ingestor), client: c, config: config, method: method,
 		every: time.Duration(plan.Every), backoff: connector.NewBackoff(afterFailure),
-	}
-	if fault := httprule.MethodFault(p.method, false); fault != "" {
-		return nil, c.settings.Invalid("method", fault)
 	}
 	p.queue = connector.NewHoldback[record](p, config.Quiesce, 1, config.Backlog)
 	return p, nil
+}
+
+// CheckPoll implements connector.Check.
+func CheckPoll(declared *revision.Client, _ bool) error {
+	_, _, err := pollingClient(declared)
+	return err
+}
+
+func pollingClient(declared *revision.Client) (c *client, method string, err error) {
+	if c, err = newClient(declared, "http", "https"); err != nil {
+		return nil, "", err
+	}
+	method = strings.ToUpper(cmp.Or(c.text("method"), http.MethodGet))
+	if fault := httprule.MethodFault(method, false); fault != "" {
+		return nil, "", c.settings.Invalid("method", fault)
+	}
+	return c, method, nil
 }
 
 // Run polls at once, and then until the context ends.

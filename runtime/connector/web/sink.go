@@ -5,8 +5,8 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"net/url"
 	"slices"
-	"strconv"
 	"strings"
 
 	"nervix/generated/failure"
@@ -14,14 +14,18 @@ import (
 	"nervix/runtime/connector"
 )
 
+// mostRedirects bounds the redirects of one request.
+const mostRedirects = 5
+
 // sink sends one request at a time, so that records arrive in order.
 type sink struct {
 	*link
 	plan    *revision.HTTPSink
 	emitter string
 	framing framing
-	// failing are the statuses of fail_on_status.
-	failing []int
+	chunk   connector.Chunk
+	// failing and repeated are the statuses of fail_on_status and retry_on_status.
+	failing, repeated []int
 }
 
 // OpenSink opens the sink of TO HTTP.
@@ -30,7 +34,22 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if !is {
 		return nil, &failure.Internal{Detail: "an HTTP sink has another plan"}
 	}
-	c, err := newClient(config.Client, "http", "https")
+	s, err := newSink(config.Client, plan)
+	if err != nil {
+		return nil, err
+	}
+	s.emitter = config.Emitter
+	return s, nil
+}
+
+// CheckSink implements connector.Check.
+func CheckSink(declared *revision.Client, _ bool) error {
+	_, err := newSink(declared, &revision.HTTPSink{})
+	return err
+}
+
+func newSink(declared *revision.Client, plan *revision.HTTPSink) (*sink, error) {
+	c, err := newClient(declared, "http", "https")
 	if err != nil {
 		return nil, err
 	}
@@ -38,9 +57,15 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 		return nil, c.settings.Invalid("endpoint", "must end behind host and port for an emitter; PATH gives the rest")
 	}
 	c.transport.DisableCompression = true
-	s, mediaType := &sink{link: newLink(c), plan: plan, emitter: config.Emitter}, plan.MediaType
-	if s.failing, err = failingStatuses(c); err != nil {
+	s, mediaType := &sink{link: newLink(c), plan: plan}, plan.MediaType
+	if s.failing, err = c.statuses("fail_on_status"); err != nil {
 		return nil, err
+	}
+	if s.repeated, err = c.statuses("retry_on_status"); err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(s.repeated, s.fails) {
+		return nil, c.settings.Invalid("retry_on_status", "has a status that fail_on_status has too")
 	}
 	switch format := strings.ToLower(c.text("batch_format")); {
 	case format != "" && format != "lines" && format != "array":
@@ -51,21 +76,10 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	default:
 		s.framing, mediaType = asLines, "application/x-ndjson"
 	}
-	if mediaType != "" {
+	if mediaType != "" && c.header.Get("Content-Type") == "" {
 		c.header.Set("Content-Type", mediaType)
 	}
 	return s, nil
-}
-
-func failingStatuses(c *client) (statuses []int, err error) {
-	for word := range strings.FieldsSeq(strings.ReplaceAll(c.text("fail_on_status"), ",", " ")) {
-		status, err := strconv.Atoi(word)
-		if err != nil || status < 400 || status > 599 {
-			return nil, c.settings.Invalid("fail_on_status", "must be statuses from 400 to 599, with commas between")
-		}
-		statuses = append(statuses, status)
-	}
-	return statuses, nil
 }
 
 // Publish stops at the first request that is to be repeated, so that no later record overtakes it.
@@ -91,7 +105,7 @@ func (s *sink) next(messages []connector.Message) (count int, fits bool) {
 	if s.plan.MaxMessages == 0 {
 		return 1, true
 	}
-	for bytes := 0; count < len(messages) && uint64(count) < s.plan.MaxMessages; count++ {
+	for bytes, most := 0, s.chunk.Of(len(messages)); count < most && uint64(count) < s.plan.MaxMessages; count++ {
 		bytes += len(messages[count].Payload)
 		if uint64(s.framing.size(count+1, bytes)) > s.plan.MaxBytes || !sameRequest(&messages[0], &messages[count]) {
 			break
@@ -109,8 +123,9 @@ func (s *sink) deliver(ctx context.Context, request *http.Request, messages []co
 		connector.Fill(outcomes, err)
 		return err
 	case status/100 == 2:
+		s.chunk.Succeeded(len(messages))
 		clear(outcomes)
-	case len(messages) > 1 && (blamesContent(status) || slices.Contains(s.failing, status)):
+	case len(messages) > 1 && (blamesContent(status) || s.fails(status)):
 		half := len(messages) / 2
 		if err := s.deliver(ctx, request, messages[:half], outcomes[:half]); err != nil {
 			connector.Fill(outcomes[half:], err)
@@ -130,41 +145,47 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 		request.ContentLength = int64(len(body))
 		request.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
 	}
-	answer, err := s.call(ctx, &request)
+	answer, err := s.follow(ctx, &request)
 	if err != nil {
 		if isTimeout(err) {
+			s.chunk.Failed(len(messages))
 			err = &failure.Unconfirmed{Waited: s.timeout}
 		}
 		return 0, s.unavailable(worded(err))
 	}
-	if mayPass(answer.StatusCode) && !slices.Contains(s.failing, answer.StatusCode) {
-		delay, err := unwanted(answer)
-		return 0, &connector.Postponed{Cause: s.unavailable(err), For: delay}
+	if !s.repeats(answer) {
+		return answer.StatusCode, nil
 	}
-	return answer.StatusCode, nil
+	switch answer.StatusCode {
+	case http.StatusMisdirectedRequest: // another connection may reach the right server (RFC 9110, 15.5.20)
+		s.close()
+	case http.StatusRequestTimeout, http.StatusRequestEntityTooLarge, http.StatusInternalServerError, http.StatusBadGateway, http.StatusGatewayTimeout:
+		s.chunk.Failed(len(messages))
+	}
+	delay, err := unwanted(answer)
+	return 0, &connector.Postponed{Cause: s.unavailable(err), For: delay}
+}
+
+// follow makes a call, and the calls that 307 and 308 ask for within the origin. Another origin would get the
+// records and the credentials without anybody having named it.
+func (s *sink) follow(ctx context.Context, request *http.Request) (*http.Response, error) {
+	for left := mostRedirects; ; left-- {
+		answer, err := s.call(ctx, request)
+		if err != nil || left == 0 || answer.StatusCode != http.StatusTemporaryRedirect && answer.StatusCode != http.StatusPermanentRedirect {
+			return answer, err
+		}
+		target, err := request.URL.Parse(answer.Header.Get("Location"))
+		if err != nil || origin(target) != origin(s.endpoint) || target.RequestURI() == request.URL.RequestURI() {
+			return answer, nil
+		}
+		moved := *request
+		moved.URL = &url.URL{Scheme: s.endpoint.Scheme, Host: s.endpoint.Host, Path: target.Path, RawPath: target.RawPath, RawQuery: escape(target.RawQuery)}
+		request = &moved
+	}
 }
 
 func (s *sink) unavailable(cause error) error {
 	return (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(cause)
-}
-
-// mayPass reports whether a status tells of the server or of the login, and not of the record.
-func mayPass(status int) bool {
-	switch status {
-	case http.StatusUnauthorized, http.StatusForbidden, http.StatusProxyAuthRequired,
-		http.StatusRequestTimeout, http.StatusTooEarly, http.StatusTooManyRequests:
-		return true
-	}
-	return status >= http.StatusInternalServerError
-}
-
-// blamesContent reports whether a part of a refused body may be taken.
-func blamesContent(status int) bool {
-	switch status {
-	case http.StatusBadRequest, http.StatusConflict, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
-		return true
-	}
-	return false
 }
 
 // Close has nothing to flush.

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"net/url"
 
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/pushed"
 	"nervix/runtime/net/socket"
@@ -27,6 +28,12 @@ func OpenSocket(_ context.Context, config connector.SourceConfig) (connector.Sou
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: 1, Retry: connector.DefaultRetry, Startup: startupTimeout, Receive: subscriber{c, config.Signaling}.receive,
 	}), nil
+}
+
+// CheckSocket implements connector.Check.
+func CheckSocket(declared *revision.Client, _ bool) error {
+	_, err := newClient(declared, "ws", "wss")
+	return err
 }
 
 // receive reads one socket to its end. It implements pushed.Subscription.

@@ -92,6 +92,13 @@ func TestMatchersTakeTheirFramesInAnyOrder(t *testing.T) {
 	p.leave(`{"id":1,"n":1}`, ``, `b`)
 }
 
+func TestAProtocolThatOnlySendsLosesNoFrame(t *testing.T) {
+	p := connect(t, ofJSON(step{Send: []string{`{watch: "rates"}`}}), ample)
+	p.hear(websocket.MessageText, `{"watch":"rates"}`)
+	p.say("1", "2")
+	p.leave("1", "2")
+}
+
 func TestCapturedStateReachesLaterSteps(t *testing.T) {
 	p := connect(t, ofJSON(
 		step{Matchers: []string{`.challenge`}, Capture: new(`{challenge, token: "old"}`)},

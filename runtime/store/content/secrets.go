@@ -19,6 +19,14 @@ const maximumSecret = 64 << 10
 // secretName leads out of no folder.
 var secretName = regexp.MustCompile(`^\w[\w.-]*$`)
 
+// SecretNameFault tells why no secret can have a name; empty when one can.
+func SecretNameFault(name string) string {
+	if secretName.MatchString(name) {
+		return ""
+	}
+	return "a name has only letters, digits, '_', '.' and '-'"
+}
+
 // Secrets is a directory with a folder for each domain and a file for each of its secrets; empty for none.
 type Secrets string
 
@@ -31,8 +39,8 @@ func (s Secrets) Read(domain, name string) (string, error) {
 	if s == "" {
 		return unavailable("the server has no --secrets-dir")
 	}
-	if !secretName.MatchString(name) {
-		return unavailable("a name has only letters, digits, '_', '.' and '-'")
+	if fault := SecretNameFault(name); fault != "" {
+		return unavailable(fault)
 	}
 	path := filepath.Join(string(s), domain, name)
 	switch info, err := os.Stat(path); {

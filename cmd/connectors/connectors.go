@@ -1,4 +1,4 @@
-package main
+package connectors
 
 import (
 	"nervix/runtime/connector"
@@ -12,10 +12,10 @@ import (
 	"nervix/runtime/connector/web"
 )
 
-// connectors binds every source and sink that spec/connector marks as running to its package.
 type connectors struct{ table *intake.Table }
 
-func newRegistry(table *intake.Table) connector.Registry {
+// Registry returns the openers. Endpoints take their records from a table.
+func Registry(table *intake.Table) connector.Registry {
 	return connector.NewRegistry(connectors{table})
 }
 

@@ -1,0 +1,32 @@
+package connectors
+
+import (
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/mqtt"
+	"nervix/runtime/connector/mysql"
+	"nervix/runtime/connector/nats"
+	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/redis"
+	"nervix/runtime/connector/web"
+)
+
+// Checks returns the checks of settings. They stand apart from the openers, so that the linker leaves those out of the client.
+func Checks() connector.Checks { return connector.NewChecks(checks{}) }
+
+type checks struct{}
+
+func (checks) EndpointSource() connector.Check   { return nil }
+func (checks) HTTPSource() connector.Check       { return web.CheckPoll }
+func (checks) HTTPSink() connector.Check         { return web.CheckSink }
+func (checks) WebsocketsSource() connector.Check { return web.CheckSocket }
+func (checks) KafkaSource() connector.Check      { return kafka.CheckSource }
+func (checks) KafkaSink() connector.Check        { return kafka.CheckSink }
+func (checks) MQTTSource() connector.Check       { return mqtt.Check }
+func (checks) MQTTSink() connector.Check         { return mqtt.Check }
+func (checks) NatsSource() connector.Check       { return nats.Check }
+func (checks) NatsSink() connector.Check         { return nats.Check }
+func (checks) RedisSource() connector.Check      { return redis.Check }
+func (checks) RedisSink() connector.Check        { return redis.Check }
+func (checks) PostgresSink() connector.Check     { return postgres.Check }
+func (checks) MySQLSink() connector.Check        { return mysql.Check }

@@ -1,0 +1,80 @@
+package clientcheck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nervix/generated/connector"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/grammar/near"
+)
+
+// Warnings returns the settings of a client that have no effect, each with its path.
+func Warnings(m model.Model) (warnings []*failure.SettingWithoutEffect) {
+	client, is := m.(*model.Client)
+	if !is {
+		return nil
+	}
+	names, closed := connector.Names[client.Type]
+	last := make(map[string]int, len(client.Config))
+	for i, entry := range client.Config {
+		last[nameOf(client, entry)] = i
+	}
+	for i, entry := range client.Config {
+		name, w := nameOf(client, entry), failure.SettingWithoutEffect{Client: client.Name, Setting: entry.Key}
+		need, needs := connector.Needs[connector.Setting{Client: client.Type, Name: name}]
+		switch {
+		case closed && !slices.Contains(names, name):
+			w.Reason, w.Suggestion = client.Type.Text()+" has no such setting", nearest(name, names)
+		case slices.ContainsFunc(client.Config[i+1:last[name]+1], func(later model.ConfigEntry) bool { return strings.EqualFold(later.Key, entry.Key) }):
+			w.Reason = "it is given again, and the last value counts"
+		case needs && !met(client, last, need):
+			w.Reason = fmt.Sprintf("it needs '%s' to be %s", need.Name, strings.Join(need.Values, " or "))
+		default:
+			continue
+		}
+		w.Place = failure.AtPath(fmt.Sprintf("config[%d]", i))
+		warnings = append(warnings, &w)
+	}
+	return warnings
+}
+
+// Text words a warning on one line.
+func Text(w *failure.SettingWithoutEffect) string {
+	if w.Suggestion == "" {
+		return w.Error()
+	}
+	return w.Error() + "; did you mean '" + w.Suggestion + "'?"
+}
+
+// nameOf returns the name under which the spec lists a setting.
+func nameOf(client *model.Client, entry model.ConfigEntry) string {
+	name := strings.ToLower(entry.Key)
+	return cmp.Or(connector.Aliases[connector.Setting{Client: client.Type, Name: name}], name)
+}
+
+func met(client *model.Client, last map[string]int, need connector.Need) bool {
+	at, given := last[need.Name]
+	return given && slices.Contains(need.Values, strings.ToLower(strings.TrimSpace(client.Config[at].Value)))
+}
+
+// inAddress are settings of other programs whose place is within the address here.
+var inAddress = []string{"host", "port", "user", "username", "password", "database", "dbname", "sslmode", "ssl", "require_ssl", "url", "uri", "address", "dsn"}
+
+// nearest returns the known name that was probably meant; empty for none.
+func nearest(name string, known []string) string {
+	if found := near.Nearest(name, known); found != "" {
+		return found
+	}
+	at := slices.IndexFunc(known, func(k string) bool {
+		return strings.HasPrefix(k, name+"_") || strings.HasPrefix(k, name+".") || strings.HasSuffix(k, "_"+name) ||
+			(k == "addr" || k == "endpoint") && slices.Contains(inAddress, name)
+	})
+	if at < 0 {
+		return ""
+	}
+	return known[at]
+}

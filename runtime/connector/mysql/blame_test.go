@@ -1,0 +1,88 @@
+package mysql
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/mysql/mysqltest"
+	"nervix/runtime/connector/table/tabletest"
+)
+
+func (s subject) unlistedRefusals(t *testing.T) {
+	name := s.Create(t, "k bigint PRIMARY KEY, v text NOT NULL")
+	s.Must(t, "CREATE TRIGGER "+name+" BEFORE INSERT ON "+name+" FOR EACH ROW IF NEW.v = 'private' THEN "+
+		"SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 6000; END IF")
+	s.FailsAlone(t, name, "fine", "private")
+	if mysqltest.IsMySQL() {
+		s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v json, KEY ((CAST(v->>'$.n' AS UNSIGNED)))"), `{"n":1}`, `{"n":"abc"}`)
+		s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v json, KEY ((CAST(v->'$.t' AS UNSIGNED ARRAY)))"), `{"t":[1]}`, `{"t":`+tabletest.List(counting(20000)...)+`}`)
+	}
+}
+
+func counting(count int) (numbers []int) {
+	for i := range count {
+		numbers = append(numbers, i)
+	}
+	return numbers
+}
+
+func (s subject) faultsOfTheTable(t *testing.T) {
+	name := s.Create(t, "id tinyint AUTO_INCREMENT PRIMARY KEY, k bigint UNIQUE, v bigint")
+	require.Contains(t, s.Waits(t, name, "INSERT INTO %s VALUES (127, 0, 0)", "ALTER TABLE %s MODIFY id int AUTO_INCREMENT"), "column 'id'")
+
+	name = s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	spoil := "CREATE TRIGGER %[1]s BEFORE INSERT ON %[1]s FOR EACH ROW SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 6000"
+	require.Contains(t, s.Waits(t, name, spoil, "DROP TRIGGER %s"), "error 6000")
+}
+
+func (s subject) missingPartition(t *testing.T) {
+	name := s.NewName()
+	s.Must(t, "CREATE TABLE "+name+" (k bigint, v bigint) PARTITION BY RANGE (k) (PARTITION low VALUES LESS THAN (10))")
+	require.Contains(t, s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair}).Reasons("[12]", "[1]")[0], "no partition")
+	wait := revision.Setting{Key: "missing_partition", Value: "wait"}
+	require.Contains(t, s.Waits(t, name, "ANALYZE TABLE %s", "ALTER TABLE %s ADD PARTITION (PARTITION high VALUES LESS THAN (20))", wait), "no partition")
+}
+
+// fullCache has a trigger give the answer of a server whose max_binlog_cache_size holds 50 rows.
+func (s subject) fullCache(t *testing.T) {
+	name := s.Create(t, "k bigint, v text")
+	s.Must(t, "CREATE TRIGGER "+name+" BEFORE INSERT ON "+name+" FOR EACH ROW BEGIN "+
+		"SET @count = IF(@began <=> now(6), @count + 1, 1), @began = now(6); "+
+		"IF @count > 50 THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 1197; END IF; END")
+	s.CatchesUp(t, name, 200, "a")
+}
+
+// unknownMode lets the server refuse the mode that only MySQL has, as TiDB does.
+func (s subject) unknownMode(t *testing.T) {
+	defer func(before string) { truncating = before }(truncating)
+	truncating = " ',NO_SUCH_MODE'"
+	sink := s.Open(t, tabletest.Target{Table: s.Create(t, "k bigint, v tinyint"), Columns: tabletest.Pair})
+	require.Equal(t, []string{"", "a number is out of the range of its column (column 'v', error 1264)"}, sink.Reasons("[1,2]", "[1,300]"))
+}
+
+func TestAddressesAsHostsPrintThem(t *testing.T) {
+	for query, want := range map[string]string{
+		"": "optional", "ssl-mode=PREFERRED": "optional", "ssl-mode=DISABLED": "", "ssl-mode=REQUIRED": "obligatory", "sslMode=required&charset=utf8mb4": "obligatory",
+		"ssl-mode=VERIFY_CA": "obligatory checked", "ssl_mode=VERIFY_IDENTITY": "obligatory checked named", "sslaccept=strict": "obligatory checked named",
+		"tls=true": "obligatory checked named",
+	} {
+		config, err := configure(connector.SettingsOf(&revision.Client{Settings: []revision.Setting{{Key: "addr", Value: "mysql://u@h/db?" + query}}}))
+		require.NoError(t, err, query)
+		var got []string
+		if tls := config.TLS; tls != nil {
+			got = []string{map[bool]string{true: "optional", false: "obligatory"}[config.AllowFallbackToPlaintext]}
+			if !tls.InsecureSkipVerify || tls.VerifyConnection != nil || tls.VerifyPeerCertificate != nil {
+				got = append(got, "checked")
+			}
+			if !tls.InsecureSkipVerify {
+				got = append(got, "named")
+			}
+		}
+		require.Equal(t, want, strings.Join(got, " "), query)
+		require.Equal(t, strings.Contains(want, "checked"), config.AllowCleartextPasswords, query)
+	}
+}

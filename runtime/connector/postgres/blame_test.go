@@ -1,0 +1,122 @@
+package postgres
+
+import (
+	"net"
+	"testing"
+
+	"github.com/jackc/pgx/v5/pgproto3"
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector/table/tabletest"
+)
+
+// triggered makes a table whose rows pass the statements of a trigger.
+func (s subject) triggered(t *testing.T, columns, statements string) string {
+	name := s.Create(t, columns)
+	s.Must(t, "CREATE FUNCTION "+name+"() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN "+statements+"; RETURN NEW; END$$;"+
+		"CREATE TRIGGER each BEFORE INSERT ON "+name+" FOR EACH ROW EXECUTE FUNCTION "+name+"()")
+	return name
+}
+
+func (s subject) unlistedRefusals(t *testing.T) {
+	s.Must(t, "CREATE EXTENSION hstore")
+	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v hstore"), "a=>b", "a=>")
+	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text NOT NULL", "PERFORM NEW.v::jsonpath"), "$.a", "$.[")
+	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text", "PERFORM NEW.v::hstore"), "a=>b", "a=>")
+	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n text GENERATED ALWAYS AS (nullif(v, 'none')) STORED NOT NULL"), "some", "none")
+}
+
+func (s subject) faultsOfTheTable(t *testing.T) {
+	const pair = "k bigint PRIMARY KEY, v bigint"
+	s.Must(t, "CREATE TABLE tenants (id int PRIMARY KEY); CREATE DOMAIN known AS int NOT NULL")
+	for want, c := range map[string][3]string{
+		"column 'tenant' must not be null": {"tenant int", "DELETE FROM %[1]s; ALTER TABLE %[1]s ALTER tenant SET NOT NULL", "ALTER TABLE %s ALTER tenant SET DEFAULT 1"},
+		"of type known":                    {"other int", "DELETE FROM %[1]s; ALTER TABLE %[1]s ADD tenant known", "ALTER TABLE %s DROP tenant"},
+		"constraint 'listed'":              {"tenant int DEFAULT 1", "ALTER TABLE %s ADD CONSTRAINT listed FOREIGN KEY (tenant) REFERENCES tenants NOT VALID", "ALTER TABLE %s DROP CONSTRAINT listed"},
+		"constraint 'closed'":              {"other int", "ALTER TABLE %s ADD CONSTRAINT closed CHECK (false) NOT VALID", "ALTER TABLE %s DROP CONSTRAINT closed"},
+		"SQLSTATE 2200H":                   {"id smallserial", "SELECT setval('%s_id_seq', 32767)", "SELECT setval('%s_id_seq', 1)"},
+	} {
+		require.Contains(t, s.Waits(t, s.Create(t, pair+", "+c[0]), c[1], c[2]), want)
+	}
+
+	// An answer that no list knows fails no row while every row gets it.
+	s.Must(t, "CREATE TABLE rule (path text); INSERT INTO rule VALUES ('$')")
+	name := s.triggered(t, pair, "PERFORM path::jsonpath FROM rule")
+	require.Contains(t, s.Waits(t, name, "UPDATE rule SET path = '$.[' -- %s", "UPDATE rule SET path = '$' -- %s"), "SQLSTATE 42601")
+}
+
+func (s subject) missingPartition(t *testing.T) {
+	partitioned := func() string {
+		name := s.NewName()
+		s.Must(t, "CREATE TABLE "+name+" (k bigint, v bigint CHECK (v > 0)) PARTITION BY RANGE (k);"+
+			"CREATE TABLE "+name+"_0 PARTITION OF "+name+" FOR VALUES FROM (0) TO (10)")
+		return name
+	}
+	name, wait := partitioned(), revision.Setting{Key: "missing_partition", Value: "Wait"}
+	require.Contains(t, s.Waits(t, name, "SELECT FROM %s", "CREATE TABLE %[1]s_1 PARTITION OF %[1]s FOR VALUES FROM (10) TO (20)", wait), "no partition")
+	require.NotEmpty(t, s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair, Settings: []revision.Setting{wait}}).Reasons("[2]", "[0]")[0])
+	require.NotEmpty(t, s.Open(t, tabletest.Target{Table: partitioned(), Columns: tabletest.Pair}).Reasons("[12]", "[1]")[0])
+}
+
+func (s subject) statementTimeout(t *testing.T) {
+	name := s.triggered(t, "k bigint, v text", "PERFORM pg_sleep(0.005)")
+	s.CatchesUp(t, name, 160, "a", revision.Setting{Key: "addr", Value: s.URL(s.Address) + "?options=-c%20statement_timeout%3D300"})
+}
+
+// answering is a server that lets a function answer each login.
+func answering(t *testing.T, login func(*pgproto3.Backend)) (address string) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	ended := make(chan struct{})
+	t.Cleanup(func() { _ = listener.Close(); <-ended })
+	go func() {
+		defer close(ended)
+		for conn, err := listener.Accept(); err == nil; conn, err = listener.Accept() {
+			backend := pgproto3.NewBackend(conn, conn)
+			if _, err := backend.ReceiveStartupMessage(); err == nil {
+				login(backend)
+				_ = backend.Flush()
+			}
+			_ = conn.Close()
+		}
+	}()
+	return listener.Addr().String()
+}
+
+func (s subject) readOnlyHost(t *testing.T) {
+	standby := answering(t, func(b *pgproto3.Backend) {
+		b.Send(&pgproto3.AuthenticationOk{})
+		for b.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'}); b.Flush() == nil; b.Send(&pgproto3.ReadyForQuery{TxStatus: 'I'}) {
+			message, _ := b.Receive()
+			if _, asks := message.(*pgproto3.Query); !asks {
+				return
+			}
+			b.Send(&pgproto3.RowDescription{Fields: []pgproto3.FieldDescription{{Name: []byte("transaction_read_only")}}})
+			b.Send(&pgproto3.DataRow{Values: [][]byte{[]byte("on")}})
+			b.Send(&pgproto3.CommandComplete{CommandTag: []byte("SHOW")})
+		}
+	})
+	name := s.Create(t, "k bigint, v bigint")
+	both := revision.Setting{Key: "addr", Value: s.URL(standby+","+s.Address) + "?sslmode=disable"}
+	s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair, Settings: []revision.Setting{both}}).Store("[1]", "[1]")
+}
+
+func (s subject) refusedByAPooler(t *testing.T) {
+	pooler := answering(t, func(b *pgproto3.Backend) {
+		b.Send(&pgproto3.ErrorResponse{Severity: "FATAL", Code: "XX000", Message: "Tenant or user not found"})
+	})
+	through := revision.Setting{Key: "addr", Value: s.URL(pooler) + "?sslmode=disable"}
+	sink := s.Open(t, tabletest.Target{Table: "t", Columns: tabletest.Pair, Settings: []revision.Setting{through}})
+	require.ErrorContains(t, sink.Trouble("[1]", "[1]"), "Tenant or user not found")
+}
+
+func (s subject) systemAuthorities(t *testing.T) {
+	with := func(query string) tabletest.Target {
+		return tabletest.Target{Table: "t", Columns: tabletest.Pair, Settings: []revision.Setting{{Key: "addr", Value: s.URL(s.Address) + query}}}
+	}
+	for _, query := range []string{"?sslmode=verify-full&sslrootcert=system", "?sslrootcert=system"} {
+		require.ErrorContains(t, s.Open(t, with(query)).Trouble("[1]", "[1]"), "certificate signed by unknown authority")
+	}
+	require.ErrorContains(t, Check(s.Config(with("?sslrootcert=system&sslmode=require")).Client, true), "needs sslmode=verify-full")
+}
