@@ -8,5 +8,5 @@
 // Programs are jq with its standard library, without modules, inputs and environment. They are
 // compiled for each goroutine; a run gives exactly one value within its fuel and its memory, and ends
 // with its owner. What a program says
-// when it fails may repeat the record and is left out of the failure.
+// when it fails may repeat the record. So a failure names only the expression, the operation and the kinds of its values.
 package jaq

@@ -8,7 +8,7 @@ import (
 	"github.com/itchyny/gojq"
 )
 
-// gojq has no hook for its operators and built-in functions, and none for its memory. This file alone reaches into its
+// gojq has no hook for its operators and built-in functions, and none for its memory. This file and cause.go alone reach into its
 // unexported fields, with checked types. A release of gojq that changes them fails the tests of the package.
 
 // builtin is a function that gojq implements in Go. Operators are among them, with their operands as arguments.

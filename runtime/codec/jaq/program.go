@@ -21,6 +21,12 @@ type program struct {
 	text      string
 	variables []string   // the names of those that a run gets
 	code      *gojq.Code // nil in a copy that has not run yet
+
+	// marks tells that errors name the expression that they come from. marking is such a copy, and expressions
+	// are what its numbers stand for; both are nil until a run fails.
+	marks       bool
+	marking     *program
+	expressions []*gojq.Query
 }
 
 func compile(text string, fuel uint64) (*program, error) {
@@ -40,7 +46,12 @@ func (p *program) compile() error {
 	if err != nil {
 		return err
 	}
-	if p.code, err = gojq.Compile(parsed, gojq.WithVariables(p.variables)); err != nil {
+	options := []gojq.CompilerOption{gojq.WithVariables(p.variables)}
+	if p.marks {
+		surround(parsed)
+		options = append(options, gojq.WithFunction(markFunction, 1, 1, markOf))
+	}
+	if p.code, err = gojq.Compile(parsed, options...); err != nil {
 		return err
 	}
 	intercept(p.code, p.guard)
@@ -53,11 +64,14 @@ func (p *program) compile() error {
 
 // run returns the only value that a program makes of an input, and its expanded size. weight is a guess of the
 // input's size.
-func (p *program) run(work *budget.Work, input any, weight int) (value any, size int, err error) {
-	return p.take(only, work, input, weight)
+func (p *program) run(work *budget.Work, input any, weight int, variables ...any) (value any, size int, err error) {
+	if value, size, err = p.take(only, work, input, weight, variables...); err != nil {
+		err = p.explain(err, work, input, weight, variables...)
+	}
+	return value, size, err
 }
 
-// take is run with a choice among the values, and with those of the variables.
+// take is run with a choice among the values. An error that the program has not caught is of type raised.
 func (p *program) take(choose func(gojq.Iter) (any, error), work *budget.Work, input any, weight int, variables ...any) (value any, size int, err error) {
 	if p.code == nil {
 		if err := p.compile(); err != nil {
@@ -80,8 +94,8 @@ func first(outputs gojq.Iter) (any, error) {
 	if !ok {
 		return nil, failed("gave no value")
 	}
-	if _, is := value.(error); is {
-		return nil, errProgram
+	if err, is := value.(error); is {
+		return nil, raised{err}
 	}
 	return value, nil
 }
@@ -96,15 +110,12 @@ func only(outputs gojq.Iter) (any, error) {
 	case !more:
 		return value, nil
 	default:
-		if _, is := second.(error); is {
-			return nil, errProgram
+		if err, is := second.(error); is {
+			return nil, raised{err}
 		}
 		return nil, failed("gave more than one value")
 	}
 }
-
-// errProgram hides what an error of a program says.
-var errProgram = failed("failed")
 
 func failed(reason string) error { return &failure.TransformationFailed{Reason: reason} }
 

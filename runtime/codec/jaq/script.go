@@ -13,7 +13,7 @@ func NewScript(text string) Script {
 
 // Only returns the one value that the script makes. The failure is TransformationFailed.
 func (s Script) Only(work *budget.Work, input any, state map[string]any) (any, error) {
-	value, _, err := s.program.take(only, work, input, 0, state)
+	value, _, err := s.program.run(work, input, 0, state)
 	return value, err
 }
 
