@@ -111,11 +111,17 @@ func (b primaries) VisitUdfCall(call nspl.IUdfCallContext) model.Expression {
 }
 
 func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
-	return &model.Call{
-		Function:  b.folded(join(b.path, "function"), call.FunctionName()),
-		Arguments: b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth),
+	built := &model.Call{Function: b.folded(join(b.path, "function"), call.FunctionName())}
+	if star := call.GetStar(); star == nil {
+		built.Arguments = b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth)
+	} else if built.Function != countFunction {
+		b.fault(&failure.Syntax{Found: "'*'", Expected: "an expression; only count takes '*'", Place: placeOf(star)})
 	}
+	return built
 }
+
+// countFunction is written with a star where it has no argument.
+const countFunction = "count"
 
 func (b primaries) VisitArray(tree nspl.IArrayContext) model.Expression {
 	return &model.ArrayLiteral{Items: b.exprs(b.path, "items", tree.AllExpr(), b.depth)}

@@ -73,7 +73,12 @@ func (renderer) VisitCast(e *model.Cast) string {
 }
 
 // VisitCall renders a call.
-func (renderer) VisitCall(e *model.Call) string { return renderCall(e.Function, e.Arguments) }
+func (renderer) VisitCall(e *model.Call) string {
+	if e.Function == countFunction && len(e.Arguments) == 0 {
+		return "count(*)"
+	}
+	return renderCall(e.Function, e.Arguments)
+}
 
 // VisitUDFCall renders a call of a user-defined function.
 func (renderer) VisitUDFCall(e *model.UDFCall) string {

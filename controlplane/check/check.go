@@ -7,7 +7,6 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/bounds"
-	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -58,6 +57,7 @@ type Checker struct {
 	counted            int
 	implied            *entry
 	findings, warnings []Finding
+	suspects           []suspect
 	// read are its statements that could be parsed.
 	read []Read
 	// begun is the BEGIN of the open transaction, and unended that of the one in which the last script ended.
@@ -130,6 +130,7 @@ func (r *Checker) Script(text string, step func(read int)) []Finding {
 		}
 	}
 	r.settle()
+	r.warn()
 	if r.unended = nil; r.transaction {
 		r.unended = r.begun
 	}
@@ -147,24 +148,6 @@ type Read struct {
 
 // Statements returns those of the last script, so that nobody parses it again.
 func (r *Checker) Statements() []Read { return r.read }
-
-// Warnings returns what has no effect in the last script.
-func (r *Checker) Warnings() []Finding { return r.warnings[:min(len(r.warnings), MaximumFindings)] }
-
-// warn notes the settings without effect of a statement that creates a client.
-func (r *Checker) warn(at *entry) {
-	create, is := at.statement.(*statement.CreateModel)
-	if !is {
-		return
-	}
-	var all []error
-	for _, warning := range clientcheck.Warnings(create.Model) {
-		all = append(all, warning)
-	}
-	mistakes := len(r.findings)
-	r.report(at, errors.Join(all...))
-	r.findings, r.warnings = r.findings[:mistakes], append(r.warnings, r.findings[mistakes:]...)
-}
 
 // Unended returns the place of the BEGIN whose transaction the last script has left open.
 func (r *Checker) Unended() (failure.Place, bool) {
@@ -190,8 +173,8 @@ func (r *Checker) piece(piece grammar.Piece) {
 			return
 		}
 		r.read = append(r.read, Read{at.statement, at.number, failure.AtSpan(at.start, at.end)})
-		r.warn(&at)
 		r.statement(&at)
+		r.watch(&at)
 	}
 }
 

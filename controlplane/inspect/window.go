@@ -86,10 +86,13 @@ func structuresOf(m *model.WindowProcessor) []*structure {
 	model.Expressions(m, func(_ string, e model.Expression) {
 		model.WalkExpression("", e, func(_ string, inner model.Expression) bool {
 			call, isCall := inner.(*model.Call)
-			if !isCall || storages[call.Function] == "" || len(call.Arguments) == 0 {
+			if !isCall || storages[call.Function] == "" {
 				return true
 			}
-			used := &structure{storage: storages[call.Function], input: grammar.RenderExpr(call.Arguments[0])}
+			used := &structure{storage: storages[call.Function], input: "*"}
+			if len(call.Arguments) > 0 {
+				used.input = grammar.RenderExpr(call.Arguments[0])
+			}
 			for _, argument := range call.Arguments[min(2, len(call.Arguments)):] {
 				used.histogram = append(used.histogram, constant(argument))
 			}

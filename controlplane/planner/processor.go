@@ -23,7 +23,13 @@ func (t *tables) processor(m *contract.Processor) (*revision.Processor, *revisio
 	}
 	operation := &operationLowering{tables: t, aggregates: aggregates, lowered: lowered}
 	contract.VisitOperation(m.Operation, operation)
-	return lowered, t.stateOf(m, operation.saved)
+	state := t.stateOf(m, operation.saved)
+	for i, argument := range aggregates.arguments {
+		if argument.Facts().Nullable {
+			state.Optional = append(state.Optional, uint32(i))
+		}
+	}
+	return lowered, state
 }
 
 // operationLowering visits an operation and fills in the processor.

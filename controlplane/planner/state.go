@@ -11,12 +11,13 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/model"
 	"nervix/generated/revision"
+	"nervix/runtime/store/statename"
 )
 
 // Saved state outlives releases. It is therefore named by what it means, in words: the columns that it is
 // laid out by, the keys or windows that it belongs to, and the branch. Digests of plans would change with
 // every release that plans another way. The words are stored; other ones for the same meaning would make
-// every user's state unknown.
+// every user's state unknown. Package statename reads them.
 
 // columns lists the fields of a schema as CREATE SCHEMA does.
 func columns(m *model.Schema) string {
@@ -69,23 +70,34 @@ func (t *tables) stateOf(m *contract.Processor, parts []string) *revision.StateM
 	return &revision.StateMeaning{Text: strings.Join(parts, "\n")}
 }
 
-// StateOf returns the name of the state of a node in a valid graph; empty when there is none. A node keeps its
-// retained rows through a change exactly when the name stays.
-func StateOf(graph *registry.Graph, key model.Key) string {
+// Continues reports whether the state that a step or a materialized relay has in one valid graph goes on in another.
+// It is true where there is none.
+func Continues(before, after *registry.Graph, key model.Key) (statename.Carry, bool) {
+	saved := meaningOf(before, key)
+	if saved == nil {
+		return statename.Carry{}, true
+	}
+	return statename.Continues(saved.Text, meaningOf(after, key))
+}
+
+// HasState reports whether a step or a relay of a valid graph saves state.
+func HasState(graph *registry.Graph, key model.Key) bool { return meaningOf(graph, key) != nil }
+
+func meaningOf(graph *registry.Graph, key model.Key) *revision.StateMeaning {
 	graph = bounded(graph)
 	m, exists := graph.Find(key)
-	if !exists || len(missingEngines(graph, key)) > 0 {
-		return ""
+	if relay, is := m.(*model.Relay); is && relay.Materialized {
+		return newTables(graph).relayState(relay)
+	}
+	if !exists || !key.Kind.IsNode() || len(missingEngines(graph, key)) > 0 {
+		return nil
 	}
 	report := &violation.Report{Key: key}
 	resolved := contract.Resolve(m, graph, report)
 	if resolved == nil || report.Count() > 0 {
-		return ""
+		return nil
 	}
-	if state := newTables(graph).node(key, resolved).State; state != nil {
-		return state.Text
-	}
-	return ""
+	return newTables(graph).node(key, resolved).State
 }
 
 // correlatorState names the rows that wait for a partner: those of the right side, then those of the left.

@@ -34,7 +34,7 @@ func (a *accumulators) column(e, argument typing.Expression, made revision.Accum
 	}
 	column := uint32(len(a.list))
 	made.Type = *kindOf(e).Clone()
-	if made.Aggregate != revision.AggregateWindowStart && made.Aggregate != revision.AggregateWindowEnd {
+	if made.Aggregate != revision.AggregateWindowStart && made.Aggregate != revision.AggregateWindowEnd && made.Aggregate != revision.AggregateRows {
 		made.Argument = a.argument(argument, fresh)
 	}
 	a.list = append(a.list, made)

@@ -1,10 +1,7 @@
 package transaction
 
 import (
-	"slices"
-
 	"nervix/controlplane/planner"
-	"nervix/controlplane/transaction/topology"
 	"nervix/generated/model"
 )
 
@@ -14,16 +11,22 @@ type Discard struct {
 	Rows int
 }
 
-// CountDiscards fills in Discards from the rows that each node retains. Those change with every record, so they are
+// CountDiscards fills in Discards and Incomplete from the rows that each node retains. Those change with every record, so they are
 // no part of the plan or of its basis.
 func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 	if len(r.changes) == 0 {
 		return
 	}
 	for _, key := range r.changes[0].Base.Keys() {
-		ends := func(s *topology.Step) bool { return planner.StateOf(s.Base, key) != planner.StateOf(s.Candidate, key) }
-		if rows := retained(key); rows > 0 && slices.ContainsFunc(r.changes, ends) {
+		rows, ends, nulls := retained(key), false, false
+		for i := 0; rows > 0 && i < len(r.changes); i++ {
+			carry, continues := planner.Continues(r.changes[i].Base, r.changes[i].Candidate, key)
+			ends, nulls = ends || !continues, nulls || carry.AddsNulls()
+		}
+		if ends {
 			r.Discards = append(r.Discards, Discard{key, rows})
+		} else if nulls {
+			r.Incomplete = append(r.Incomplete, Discard{key, rows})
 		}
 	}
 }

@@ -34,6 +34,9 @@ func (r *Inspection) JSON() (string, error) {
 	for _, d := range r.Discards {
 		document.Report.Discards = append(document.Report.Discards, discardDocument{keysOf([]model.Key{d.Node})[0], d.Rows})
 	}
+	for _, d := range r.Incomplete {
+		document.Report.Incomplete = append(document.Report.Incomplete, discardDocument{keysOf([]model.Key{d.Node})[0], d.Rows})
+	}
 	for _, f := range r.Faults {
 		document.Report.Errors = append(document.Report.Errors, errorOf(f))
 	}
@@ -78,6 +81,7 @@ type (
 		Executed   *string             `json:"executed_level"`
 		Pauses     impactDocument      `json:"pauses"`
 		Discards   []discardDocument   `json:"discards,omitempty"`
+		Incomplete []discardDocument   `json:"incomplete,omitempty"`
 		Operations []operationDocument `json:"operations"`
 		Steps      []stepDocument      `json:"steps"`
 		Output     []string            `json:"output"`

@@ -42,7 +42,9 @@ type Inspection struct {
 	Faults []record.Fault
 	// Discards are empty until CountDiscards, which reads the changes of a complete plan of an open transaction.
 	Discards []Discard
-	changes  []*topology.Step
+	// Incomplete are rows that stay in their windows, and are null in a new argument.
+	Incomplete []Discard
+	changes    []*topology.Step
 }
 
 // OperationReport is what one operation contributes.

@@ -36,6 +36,9 @@ func (r *Inspection) Lines() []string {
 	for _, d := range r.Discards {
 		t.line("discards", fmt.Sprintf("%d retained row(s) of %s", d.Rows, keyText(d.Node)))
 	}
+	for _, d := range r.Incomplete {
+		t.line("keeps", fmt.Sprintf("%d retained row(s) of %s; a new argument is null in them", d.Rows, keyText(d.Node)))
+	}
 	operations, steps := r.ordered()
 	for _, o := range operations {
 		t.operation(&o)

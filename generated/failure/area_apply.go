@@ -73,6 +73,62 @@ func (f *NotApplicable) Locate(place Place) {
 	f.Place = place
 }
 
+// WouldDiscard reports: apply --keep-state has changed nothing.
+//
+// Code would_discard, class State.
+type WouldDiscard struct {
+	Steps string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *WouldDiscard) Message() string {
+	return "the change discards the state of " + f.Steps
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *WouldDiscard) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives would_discard.
+func (f *WouldDiscard) Code() Code {
+	return CodeWouldDiscard
+}
+
+// Class gives State.
+func (f *WouldDiscard) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *WouldDiscard) Hint() string {
+	return "leave out --keep-state, or keep the columns, keys and windows that the state is made of"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *WouldDiscard) Fields() []Field {
+	return []Field{
+		{"Steps", f.Steps},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *WouldDiscard) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *WouldDiscard) Is(target error) bool {
+	return target == CodeWouldDiscard || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *WouldDiscard) WithCause(cause error) *WouldDiscard {
+	f.cause = cause
+	return f
+}
+
 // NotConfirmed reports: nobody agreed to the changes.
 //
 // Code not_confirmed, class State.

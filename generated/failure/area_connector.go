@@ -1228,13 +1228,12 @@ func (f *RowRefused) WithCause(cause error) *RowRefused {
 //
 // Code every_row_refused, class External.
 type EveryRowRefused struct {
-	Rows  uint64
 	cause error
 }
 
 // Message gives the text of the failure itself.
 func (f *EveryRowRefused) Message() string {
-	return "the sink has refused all of the last " + strconv.FormatUint(f.Rows, 10) + " rows"
+	return "the sink refuses every row, and they go to ON MESSAGE ERROR"
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -1252,16 +1251,14 @@ func (f *EveryRowRefused) Class() Class {
 	return ClassExternal
 }
 
-// Hint advises what to do.
+// Hint gives an empty text: there is no advice for this failure.
 func (f *EveryRowRefused) Hint() string {
-	return "they went to ON MESSAGE ERROR; check whether the destination still fits the emitter"
+	return ""
 }
 
 // Fields lists the non-sensitive subject fields.
 func (f *EveryRowRefused) Fields() []Field {
-	return []Field{
-		{"Rows", strconv.FormatUint(f.Rows, 10)},
-	}
+	return nil
 }
 
 // Unwrap gives the cause, or nil.

@@ -367,6 +367,75 @@ func (f *SettingWithoutEffect) Locate(place Place) {
 	f.Place = place
 }
 
+// EmptyAggregate reports: a warning: an aggregate of optional values is assigned to a required
+// field.
+//
+// Code empty_aggregate, class Validation.
+type EmptyAggregate struct {
+	Name string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *EmptyAggregate) Message() string {
+	return "a window in which all values are null fails, because '" + f.Name + "' is not OPTIONAL"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EmptyAggregate) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives empty_aggregate.
+func (f *EmptyAggregate) Code() Code {
+	return CodeEmptyAggregate
+}
+
+// Class gives Validation.
+func (f *EmptyAggregate) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *EmptyAggregate) Hint() string {
+	return "make the field OPTIONAL, or give it a value with coalesce"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EmptyAggregate) Fields() []Field {
+	return []Field{
+		{"Name", f.Name},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EmptyAggregate) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EmptyAggregate) Is(target error) bool {
+	return target == CodeEmptyAggregate || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EmptyAggregate) WithCause(cause error) *EmptyAggregate {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *EmptyAggregate) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *EmptyAggregate) Locate(place Place) {
+	f.Place = place
+}
+
 // UnfitClient reports: a source or sink needs something of the settings of its client.
 //
 // Code unfit_client, class Validation.

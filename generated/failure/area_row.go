@@ -288,62 +288,6 @@ func (f *Finalization) WithCause(cause error) *Finalization {
 	return f
 }
 
-// WindowNullArgument reports: a window aggregate got a null; the message is not added.
-//
-// Code window_null_argument, class Row.
-type WindowNullArgument struct {
-	Function string
-	cause    error
-}
-
-// Message gives the text of the failure itself.
-func (f *WindowNullArgument) Message() string {
-	return "argument of " + f.Function + " is null"
-}
-
-// Error gives the text of the failure and, after a colon, of its cause.
-func (f *WindowNullArgument) Error() string {
-	return withCause(f.Message(), f.cause)
-}
-
-// Code gives window_null_argument.
-func (f *WindowNullArgument) Code() Code {
-	return CodeWindowNullArgument
-}
-
-// Class gives Row.
-func (f *WindowNullArgument) Class() Class {
-	return ClassRow
-}
-
-// Hint gives an empty text: there is no advice for this failure.
-func (f *WindowNullArgument) Hint() string {
-	return ""
-}
-
-// Fields lists the non-sensitive subject fields.
-func (f *WindowNullArgument) Fields() []Field {
-	return []Field{
-		{"Function", f.Function},
-	}
-}
-
-// Unwrap gives the cause, or nil.
-func (f *WindowNullArgument) Unwrap() error {
-	return f.cause
-}
-
-// Is matches the code and the class of the failure.
-func (f *WindowNullArgument) Is(target error) bool {
-	return target == CodeWindowNullArgument || target == ClassRow
-}
-
-// WithCause records what led to the failure and gives the failure back.
-func (f *WindowNullArgument) WithCause(cause error) *WindowNullArgument {
-	f.cause = cause
-	return f
-}
-
 // LateRow reports: the watermark had passed all ALIGNED windows of a row when it came.
 //
 // Code late_row, class Row.

@@ -28,6 +28,7 @@ const (
 
 	// Area apply.
 	CodeNotApplicable Code = "not_applicable"
+	CodeWouldDiscard  Code = "would_discard"
 	CodeNotConfirmed  Code = "not_confirmed"
 	CodeDomainChanged Code = "domain_changed"
 
@@ -145,6 +146,7 @@ const (
 	CodeSyslogField            Code = "syslog_field"
 	CodeInvalidWireName        Code = "invalid_wire_name"
 	CodeSettingWithoutEffect   Code = "setting_without_effect"
+	CodeEmptyAggregate         Code = "empty_aggregate"
 	CodeUnfitClient            Code = "unfit_client"
 	CodeUnfitEntity            Code = "unfit_entity"
 	CodeUnfitRequest           Code = "unfit_request"
@@ -286,16 +288,15 @@ const (
 	CodeResourceInUse          Code = "resource_in_use"
 
 	// Area row.
-	CodeDivisionByZero     Code = "division_by_zero"
-	CodeOverflow           Code = "overflow"
-	CodeCastFailed         Code = "cast_failed"
-	CodeInvalidArgument    Code = "invalid_argument"
-	CodeFinalization       Code = "finalization"
-	CodeWindowNullArgument Code = "window_null_argument"
-	CodeLateRow            Code = "late_row"
-	CodeTombstone          Code = "tombstone"
-	CodeNullTimestamp      Code = "null_timestamp"
-	CodeEventOutsideTicks  Code = "event_outside_ticks"
+	CodeDivisionByZero    Code = "division_by_zero"
+	CodeOverflow          Code = "overflow"
+	CodeCastFailed        Code = "cast_failed"
+	CodeInvalidArgument   Code = "invalid_argument"
+	CodeFinalization      Code = "finalization"
+	CodeLateRow           Code = "late_row"
+	CodeTombstone         Code = "tombstone"
+	CodeNullTimestamp     Code = "null_timestamp"
+	CodeEventOutsideTicks Code = "event_outside_ticks"
 
 	// Area runtime.
 	CodeInternal                   Code = "internal"
@@ -643,6 +644,18 @@ func All() []Description {
 			Name:    "NotApplicable",
 			New: func() Failure {
 				return &NotApplicable{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassState,
+			Code:    CodeWouldDiscard,
+			Hint:    "leave out --keep-state, or keep the columns, keys and windows that the state is made of",
+			Meaning: "apply --keep-state has changed nothing.",
+			Message: "the change discards the state of {Steps}",
+			Name:    "WouldDiscard",
+			New: func() Failure {
+				return &WouldDiscard{}
 			},
 		},
 		{
@@ -1554,9 +1567,8 @@ func All() []Description {
 			Area:    "connector",
 			Class:   ClassExternal,
 			Code:    CodeEveryRowRefused,
-			Hint:    "they went to ON MESSAGE ERROR; check whether the destination still fits the emitter",
 			Meaning: "A warning: no row gets through, so the fault is probably not that of the rows.",
-			Message: "the sink has refused all of the last {Rows} rows",
+			Message: "the sink refuses every row, and they go to ON MESSAGE ERROR",
 			Name:    "EveryRowRefused",
 			New: func() Failure {
 				return &EveryRowRefused{}
@@ -1829,6 +1841,18 @@ func All() []Description {
 			Name:    "SettingWithoutEffect",
 			New: func() Failure {
 				return &SettingWithoutEffect{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeEmptyAggregate,
+			Hint:    "make the field OPTIONAL, or give it a value with coalesce",
+			Meaning: "A warning: an aggregate of optional values is assigned to a required field.",
+			Message: "a window in which all values are null fails, because '{Name}' is not OPTIONAL",
+			Name:    "EmptyAggregate",
+			New: func() Failure {
+				return &EmptyAggregate{}
 			},
 		},
 		{
@@ -3318,17 +3342,6 @@ func All() []Description {
 			Name:    "Finalization",
 			New: func() Failure {
 				return &Finalization{}
-			},
-		},
-		{
-			Area:    "row",
-			Class:   ClassRow,
-			Code:    CodeWindowNullArgument,
-			Meaning: "A window aggregate got a null; the message is not added.",
-			Message: "argument of {Function} is null",
-			Name:    "WindowNullArgument",
-			New: func() Failure {
-				return &WindowNullArgument{}
 			},
 		},
 		{

@@ -6,7 +6,7 @@ import "nervix/generated/datatype"
 
 // The ids of all functions, in the order of the catalogue.
 const (
-	// Count: number of rows in the window, whatever the argument is.
+	// Count: number of values; count(*) is the number of rows.
 	Count ID = iota
 	// Sum: sum over the rows; a result beyond the type fails the window, an intermediate sum does
 	// not.
@@ -297,6 +297,10 @@ var functions = []Function{
 				Parameters: []Parameter{{Set: SetAny}},
 				Result:     Result{Kind: datatype.KindI64},
 				Text:       "(any) -> I64",
+			},
+			{
+				Result: Result{Kind: datatype.KindI64},
+				Text:   "() -> I64",
 			},
 		},
 		Supported:  true,

@@ -377,7 +377,7 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 // AggregateEngine makes accumulators of type A, one method per aggregate that this release
 // executes. The argument has passed Resolve.
 type AggregateEngine[A any] interface {
-	// Count: number of rows in the window, whatever the argument is.
+	// Count: number of values; count(*) is the number of rows.
 	Count(argument datatype.Type) (A, error)
 	// Sum: sum over the rows; a result beyond the type fails the window, an intermediate sum does
 	// not.

@@ -579,135 +579,136 @@ var sets = [...][][2]int{
 	{{173, 173}},                       // 217
 	{{85, 85}, {166, 166}, {257, 257}, {373, 374}}, // 218
 	{{386, 386}}, // 219
-	{{380, 380}}, // 220
-	{{381, 381}}, // 221
-	{{111, 111}}, // 222
-	{{354, 354}}, // 223
-	{{355, 355}}, // 224
-	{{356, 356}}, // 225
-	{{352, 352}}, // 226
-	{{353, 353}}, // 227
-	{{388, 388}}, // 228
-	{{360, 360}}, // 229
-	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {357, 359}}, // 230
-	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {361, 371}},   // 231
-	{{162, 162}},                         // 232
-	{{81, 81}},                           // 233
-	{{207, 207}},                         // 234
-	{{12, 12}, {59, 59}},                 // 235
-	{{153, 153}, {372, 372}},             // 236
-	{{372, 372}},                         // 237
-	{{85, 85}, {257, 257}, {373, 374}},   // 238
-	{{136, 136}},                         // 239
-	{{389, 389}},                         // 240
-	{{41, 41}},                           // 241
-	{{378, 378}},                         // 242
-	{{379, 379}},                         // 243
-	{{37, 37}},                           // 244
-	{{232, 232}},                         // 245
-	{{89, 89}},                           // 246
-	{{22, 22}},                           // 247
-	{{266, 266}},                         // 248
-	{{209, 209}},                         // 249
-	{{234, 234}, {279, 279}},             // 250
-	{{55, 55}},                           // 251
-	{{117, 117}},                         // 252
-	{{5, 5}},                             // 253
-	{{80, 80}},                           // 254
-	{{137, 137}},                         // 255
-	{{21, 21}, {151, 151}, {174, 174}},   // 256
-	{{127, 127}},                         // 257
-	{{93, 93}},                           // 258
-	{{69, 69}},                           // 259
-	{{113, 113}},                         // 260
-	{{211, 211}},                         // 261
-	{{15, 15}},                           // 262
-	{{2, 2}},                             // 263
-	{{226, 226}},                         // 264
-	{{176, 176}},                         // 265
-	{{77, 77}},                           // 266
-	{{112, 112}},                         // 267
-	{{141, 141}},                         // 268
-	{{99, 99}},                           // 269
-	{{112, 112}, {141, 141}},             // 270
-	{{3, 3}, {207, 207}},                 // 271
-	{{217, 217}},                         // 272
-	{{337, 337}},                         // 273
-	{{53, 53}},                           // 274
-	{{283, 283}},                         // 275
-	{{240, 240}},                         // 276
-	{{333, 333}},                         // 277
-	{{169, 169}},                         // 278
-	{{334, 334}},                         // 279
-	{{152, 152}},                         // 280
-	{{67, 67}},                           // 281
-	{{138, 138}},                         // 282
-	{{215, 215}},                         // 283
-	{{46, 46}},                           // 284
-	{{147, 147}},                         // 285
-	{{70, 70}, {136, 136}},               // 286
-	{{47, 47}},                           // 287
-	{{88, 88}},                           // 288
-	{{120, 120}},                         // 289
-	{{174, 174}},                         // 290
-	{{57, 57}},                           // 291
-	{{248, 248}},                         // 292
-	{{82, 82}},                           // 293
-	{{68, 68}},                           // 294
-	{{150, 150}},                         // 295
-	{{317, 317}},                         // 296
-	{{320, 320}},                         // 297
-	{{101, 101}},                         // 298
-	{{294, 294}},                         // 299
-	{{274, 274}},                         // 300
-	{{255, 255}},                         // 301
-	{{336, 336}},                         // 302
-	{{84, 84}, {234, 234}, {335, 335}},   // 303
-	{{44, 44}},                           // 304
-	{{102, 102}},                         // 305
-	{{244, 244}},                         // 306
-	{{196, 196}},                         // 307
-	{{78, 78}},                           // 308
-	{{195, 195}},                         // 309
-	{{192, 192}},                         // 310
-	{{30, 30}},                           // 311
-	{{227, 227}},                         // 312
-	{{31, 31}, {181, 181}},               // 313
-	{{194, 194}},                         // 314
-	{{165, 165}},                         // 315
-	{{314, 314}},                         // 316
-	{{327, 327}},                         // 317
-	{{295, 295}},                         // 318
-	{{310, 310}},                         // 319
-	{{305, 305}, {307, 307}},             // 320
-	{{316, 316}},                         // 321
-	{{290, 290}},                         // 322
-	{{132, 132}, {157, 157}, {193, 193}}, // 323
-	{{197, 197}, {236, 236}},             // 324
-	{{325, 325}},                         // 325
-	{{75, 75}, {312, 312}},               // 326
-	{{75, 75}, {296, 296}},               // 327
-	{{302, 302}},                         // 328
-	{{293, 293}},                         // 329
-	{{87, 87}},                           // 330
-	{{16, 16}, {231, 231}},               // 331
-	{{129, 129}},                         // 332
-	{{121, 121}},                         // 333
-	{{247, 247}},                         // 334
-	{{42, 42}},                           // 335
-	{{38, 38}},                           // 336
-	{{109, 109}},                         // 337
-	{{14, 14}, {98, 98}, {218, 218}},     // 338
-	{{140, 140}},                         // 339
-	{{28, 28}},                           // 340
-	{{60, 60}},                           // 341
-	{{163, 163}, {269, 269}},             // 342
-	{{303, 303}},                         // 343
-	{{300, 300}},                         // 344
-	{{373, 374}, {378, 400}},             // 345
-	{{21, 21}, {151, 151}, {373, 374}, {378, 400}}, // 346
-	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {352, 356}, {373, 374}, {378, 400}}, // 347
-	{{164, 164}, {373, 374}, {378, 400}}, // 348
+	{{397, 397}}, // 220
+	{{380, 380}}, // 221
+	{{381, 381}}, // 222
+	{{111, 111}}, // 223
+	{{354, 354}}, // 224
+	{{355, 355}}, // 225
+	{{356, 356}}, // 226
+	{{352, 352}}, // 227
+	{{353, 353}}, // 228
+	{{388, 388}}, // 229
+	{{360, 360}}, // 230
+	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {357, 359}}, // 231
+	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {361, 371}},   // 232
+	{{162, 162}},                         // 233
+	{{81, 81}},                           // 234
+	{{207, 207}},                         // 235
+	{{12, 12}, {59, 59}},                 // 236
+	{{153, 153}, {372, 372}},             // 237
+	{{372, 372}},                         // 238
+	{{85, 85}, {257, 257}, {373, 374}},   // 239
+	{{136, 136}},                         // 240
+	{{389, 389}},                         // 241
+	{{41, 41}},                           // 242
+	{{378, 378}},                         // 243
+	{{379, 379}},                         // 244
+	{{37, 37}},                           // 245
+	{{232, 232}},                         // 246
+	{{89, 89}},                           // 247
+	{{22, 22}},                           // 248
+	{{266, 266}},                         // 249
+	{{209, 209}},                         // 250
+	{{234, 234}, {279, 279}},             // 251
+	{{55, 55}},                           // 252
+	{{117, 117}},                         // 253
+	{{5, 5}},                             // 254
+	{{80, 80}},                           // 255
+	{{137, 137}},                         // 256
+	{{21, 21}, {151, 151}, {174, 174}},   // 257
+	{{127, 127}},                         // 258
+	{{93, 93}},                           // 259
+	{{69, 69}},                           // 260
+	{{113, 113}},                         // 261
+	{{211, 211}},                         // 262
+	{{15, 15}},                           // 263
+	{{2, 2}},                             // 264
+	{{226, 226}},                         // 265
+	{{176, 176}},                         // 266
+	{{77, 77}},                           // 267
+	{{112, 112}},                         // 268
+	{{141, 141}},                         // 269
+	{{99, 99}},                           // 270
+	{{112, 112}, {141, 141}},             // 271
+	{{3, 3}, {207, 207}},                 // 272
+	{{217, 217}},                         // 273
+	{{337, 337}},                         // 274
+	{{53, 53}},                           // 275
+	{{283, 283}},                         // 276
+	{{240, 240}},                         // 277
+	{{333, 333}},                         // 278
+	{{169, 169}},                         // 279
+	{{334, 334}},                         // 280
+	{{152, 152}},                         // 281
+	{{67, 67}},                           // 282
+	{{138, 138}},                         // 283
+	{{215, 215}},                         // 284
+	{{46, 46}},                           // 285
+	{{147, 147}},                         // 286
+	{{70, 70}, {136, 136}},               // 287
+	{{47, 47}},                           // 288
+	{{88, 88}},                           // 289
+	{{120, 120}},                         // 290
+	{{174, 174}},                         // 291
+	{{57, 57}},                           // 292
+	{{248, 248}},                         // 293
+	{{82, 82}},                           // 294
+	{{68, 68}},                           // 295
+	{{150, 150}},                         // 296
+	{{317, 317}},                         // 297
+	{{320, 320}},                         // 298
+	{{101, 101}},                         // 299
+	{{294, 294}},                         // 300
+	{{274, 274}},                         // 301
+	{{255, 255}},                         // 302
+	{{336, 336}},                         // 303
+	{{84, 84}, {234, 234}, {335, 335}},   // 304
+	{{44, 44}},                           // 305
+	{{102, 102}},                         // 306
+	{{244, 244}},                         // 307
+	{{196, 196}},                         // 308
+	{{78, 78}},                           // 309
+	{{195, 195}},                         // 310
+	{{192, 192}},                         // 311
+	{{30, 30}},                           // 312
+	{{227, 227}},                         // 313
+	{{31, 31}, {181, 181}},               // 314
+	{{194, 194}},                         // 315
+	{{165, 165}},                         // 316
+	{{314, 314}},                         // 317
+	{{327, 327}},                         // 318
+	{{295, 295}},                         // 319
+	{{310, 310}},                         // 320
+	{{305, 305}, {307, 307}},             // 321
+	{{316, 316}},                         // 322
+	{{290, 290}},                         // 323
+	{{132, 132}, {157, 157}, {193, 193}}, // 324
+	{{197, 197}, {236, 236}},             // 325
+	{{325, 325}},                         // 326
+	{{75, 75}, {312, 312}},               // 327
+	{{75, 75}, {296, 296}},               // 328
+	{{302, 302}},                         // 329
+	{{293, 293}},                         // 330
+	{{87, 87}},                           // 331
+	{{16, 16}, {231, 231}},               // 332
+	{{129, 129}},                         // 333
+	{{121, 121}},                         // 334
+	{{247, 247}},                         // 335
+	{{42, 42}},                           // 336
+	{{38, 38}},                           // 337
+	{{109, 109}},                         // 338
+	{{14, 14}, {98, 98}, {218, 218}},     // 339
+	{{140, 140}},                         // 340
+	{{28, 28}},                           // 341
+	{{60, 60}},                           // 342
+	{{163, 163}, {269, 269}},             // 343
+	{{303, 303}},                         // 344
+	{{300, 300}},                         // 345
+	{{373, 374}, {378, 400}},             // 346
+	{{21, 21}, {151, 151}, {373, 374}, {378, 400}}, // 347
+	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {352, 356}, {373, 374}, {378, 400}}, // 348
+	{{164, 164}, {373, 374}, {378, 400}}, // 349
 }
 
 // states is the rule network; the comments name each state's rule.
@@ -976,443 +977,443 @@ var states = [...]State{
 	{Rule: 130, Stop: true},                                          // 261 udfCall
 	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2244}}},           // 262 call
 	{Rule: 131, Stop: true},                                          // 263 call
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2249}}},           // 264 functionName
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2252}}},           // 264 functionName
 	{Rule: 132, Stop: true},                                          // 265 functionName
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2262}}},           // 266 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2265}}},           // 266 arguments
 	{Rule: 133, Stop: true},                                          // 267 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2264}}},           // 268 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2267}}},           // 268 array
 	{Rule: 134, Stop: true},                                          // 269 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2278}}},           // 270 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2281}}},           // 270 ifExpr
 	{Rule: 135, Stop: true},                                          // 271 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2286}}},           // 272 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2289}}},           // 272 caseExpr
 	{Rule: 136, Stop: true},                                          // 273 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2301}}},           // 274 caseOperand
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2304}}},           // 274 caseOperand
 	{Rule: 137, Stop: true},                                          // 275 caseOperand
-	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 2303}}},           // 276 whenArm
+	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 2306}}},           // 276 whenArm
 	{Rule: 138, Stop: true},                                          // 277 whenArm
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2314}}},           // 278 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2317}}},           // 278 fieldRef
 	{Rule: 139, Stop: true},                                          // 279 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2316}}},           // 280 stateRef
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2319}}},           // 280 stateRef
 	{Rule: 140, Stop: true},                                          // 281 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2322}}},           // 282 fieldName
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2325}}},           // 282 fieldName
 	{Rule: 141, Stop: true},                                          // 283 fieldName
-	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 2324}}},           // 284 scope
+	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 2327}}},           // 284 scope
 	{Rule: 142, Stop: true},                                          // 285 scope
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2326}}},           // 286 castType
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2329}}},           // 286 castType
 	{Rule: 143, Stop: true},                                          // 287 castType
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2328}}},           // 288 ifNotExists
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2331}}},           // 288 ifNotExists
 	{Rule: 144, Stop: true},                                          // 289 ifNotExists
-	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 2332}}},           // 290 ifExists
+	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 2335}}},           // 290 ifExists
 	{Rule: 145, Stop: true},                                          // 291 ifExists
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2335}}},           // 292 orReplace
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2338}}},           // 292 orReplace
 	{Rule: 146, Stop: true},                                          // 293 orReplace
-	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 2338}}},           // 294 attachment
+	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 2341}}},           // 294 attachment
 	{Rule: 147, Stop: true},                                          // 295 attachment
-	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 2340}}},           // 296 count
+	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 2343}}},           // 296 count
 	{Rule: 148, Stop: true},                                          // 297 count
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2342}}},           // 298 unsigned
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2345}}},           // 298 unsigned
 	{Rule: 149, Stop: true},                                          // 299 unsigned
-	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 2344}}},           // 300 duration
+	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 2347}}},           // 300 duration
 	{Rule: 150, Stop: true},                                          // 301 duration
-	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 2347}}},           // 302 durationUnit
+	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 2350}}},           // 302 durationUnit
 	{Rule: 151, Stop: true},                                          // 303 durationUnit
-	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 2349}}},           // 304 byteSize
+	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 2352}}},           // 304 byteSize
 	{Rule: 152, Stop: true},                                          // 305 byteSize
-	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 2352}}},           // 306 byteUnit
+	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 2355}}},           // 306 byteUnit
 	{Rule: 153, Stop: true},                                          // 307 byteUnit
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2356}}},           // 308 externalName
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2359}}},           // 308 externalName
 	{Rule: 154, Stop: true},                                          // 309 externalName
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2358}}},           // 310 literalValue
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2361}}},           // 310 literalValue
 	{Rule: 155, Stop: true},                                          // 311 literalValue
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2360}}},           // 312 resourceBinding
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2363}}},           // 312 resourceBinding
 	{Rule: 156, Stop: true},                                          // 313 resourceBinding
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2365}}},           // 314 versionSelector
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2368}}},           // 314 versionSelector
 	{Rule: 157, Stop: true},                                          // 315 versionSelector
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2379}}},           // 316 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2382}}},           // 316 hostName
 	{Rule: 158, Stop: true},                                          // 317 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2381}}},           // 318 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2384}}},           // 318 hostLabel
 	{Rule: 159, Stop: true},                                          // 319 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2398}}},           // 320 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2401}}},           // 320 hostAtom
 	{Rule: 160, Stop: true},                                          // 321 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2400}}},           // 322 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2403}}},           // 322 configBlock
 	{Rule: 161, Stop: true},                                          // 323 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2417}}},           // 324 configEntry
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2420}}},           // 324 configEntry
 	{Rule: 162, Stop: true},                                          // 325 configEntry
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2424}}},           // 326 configValue
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2427}}},           // 326 configValue
 	{Rule: 163, Stop: true},                                          // 327 configValue
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2426}}},           // 328 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2429}}},           // 328 inputs
 	{Rule: 164, Stop: true},                                          // 329 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2437}}},           // 330 input
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2440}}},           // 330 input
 	{Rule: 165, Stop: true},                                          // 331 input
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2441}}},           // 332 collect
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2444}}},           // 332 collect
 	{Rule: 166, Stop: true},                                          // 333 collect
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2450}}},           // 334 filter
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2453}}},           // 334 filter
 	{Rule: 167, Stop: true},                                          // 335 filter
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2453}}},           // 336 whereClause
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2456}}},           // 336 whereClause
 	{Rule: 168, Stop: true},                                          // 337 whereClause
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2460}}},           // 338 branching
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2463}}},           // 338 branching
 	{Rule: 169, Stop: true},                                          // 339 branching
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2462}}},           // 340 stateDependency
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2465}}},           // 340 stateDependency
 	{Rule: 170, Stop: true},                                          // 341 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2485}}},           // 342 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2488}}},           // 342 statePolicy
 	{Rule: 171, Stop: true},                                          // 343 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2489}}},           // 344 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2492}}},           // 344 defaultSet
 	{Rule: 172, Stop: true},                                          // 345 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2495}}},           // 346 construction
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2498}}},           // 346 construction
 	{Rule: 173, Stop: true},                                          // 347 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2506}}},           // 348 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2509}}},           // 348 inherit
 	{Rule: 174, Stop: true},                                          // 349 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2529}}},           // 350 inheritItem
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2532}}},           // 350 inheritItem
 	{Rule: 175, Stop: true},                                          // 351 inheritItem
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2534}}},           // 352 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2537}}},           // 352 setClause
 	{Rule: 176, Stop: true},                                          // 353 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2543}}},           // 354 assignment
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2546}}},           // 354 assignment
 	{Rule: 177, Stop: true},                                          // 355 assignment
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2551}}},           // 356 setTarget
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2554}}},           // 356 setTarget
 	{Rule: 178, Stop: true},                                          // 357 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2553}}},           // 358 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2556}}},           // 358 invokeClause
 	{Rule: 179, Stop: true},                                          // 359 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2562}}},           // 360 invocation
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2565}}},           // 360 invocation
 	{Rule: 180, Stop: true},                                          // 361 invocation
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2567}}},           // 362 flush
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2570}}},           // 362 flush
 	{Rule: 181, Stop: true},                                          // 363 flush
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2578}}},           // 364 retry
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2581}}},           // 364 retry
 	{Rule: 182, Stop: true},                                          // 365 retry
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2585}}},           // 366 ackTimeout
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2588}}},           // 366 ackTimeout
 	{Rule: 183, Stop: true},                                          // 367 ackTimeout
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2593}}},           // 368 ackWindow
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2596}}},           // 368 ackWindow
 	{Rule: 184, Stop: true},                                          // 369 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2595}}},           // 370 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2598}}},           // 370 messageError
 	{Rule: 185, Stop: true},                                          // 371 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2614}}},           // 372 errorSet
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2617}}},           // 372 errorSet
 	{Rule: 186, Stop: true},                                          // 373 errorSet
-	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 2618}}},           // 374 generalError
+	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 2621}}},           // 374 generalError
 	{Rule: 187, Stop: true},                                          // 375 generalError
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2623}}},           // 376 route
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2626}}},           // 376 route
 	{Rule: 188, Stop: true},                                          // 377 route
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2629}}},           // 378 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2632}}},           // 378 entryRoute
 	{Rule: 189, Stop: true},                                          // 379 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2651}}},           // 380 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2654}}},           // 380 entryBranch
 	{Rule: 190, Stop: true},                                          // 381 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2657}}},           // 382 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2660}}},           // 382 branchSet
 	{Rule: 191, Stop: true},                                          // 383 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2662}}},           // 384 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2665}}},           // 384 setRoute
 	{Rule: 192, Stop: true},                                          // 385 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2671}}},           // 386 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2674}}},           // 386 windowRoute
 	{Rule: 193, Stop: true},                                          // 387 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2679}}},           // 388 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2682}}},           // 388 wasmRoute
 	{Rule: 194, Stop: true},                                          // 389 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2689}}},           // 390 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2692}}},           // 390 createReingestor
 	{Rule: 195, Stop: true},                                          // 391 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2707}}},           // 392 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2710}}},           // 392 alterReingestor
 	{Rule: 196, Stop: true},                                          // 393 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2721}}},           // 394 reingestorOperation
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2724}}},           // 394 reingestorOperation
 	{Rule: 197, Stop: true},                                          // 395 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2751}}},           // 396 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2754}}},           // 396 nodeOperation
 	{Rule: 198, Stop: true},                                          // 397 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2777}}},           // 398 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2780}}},           // 398 inputOperation
 	{Rule: 199, Stop: true},                                          // 399 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2779}}},           // 400 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2782}}},           // 400 createJunction
 	{Rule: 200, Stop: true},                                          // 401 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2801}}},           // 402 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2804}}},           // 402 unnest
 	{Rule: 201, Stop: true},                                          // 403 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2810}}},           // 404 unnestedList
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2813}}},           // 404 unnestedList
 	{Rule: 202, Stop: true},                                          // 405 unnestedList
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2815}}},           // 406 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2818}}},           // 406 createDeduplicator
 	{Rule: 203, Stop: true},                                          // 407 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2836}}},           // 408 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2839}}},           // 408 deduplicateOn
 	{Rule: 204, Stop: true},                                          // 409 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2846}}},           // 410 maxTime
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2849}}},           // 410 maxTime
 	{Rule: 205, Stop: true},                                          // 411 maxTime
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2850}}},           // 412 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2853}}},           // 412 createReorderer
 	{Rule: 206, Stop: true},                                          // 413 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2871}}},           // 414 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2874}}},           // 414 orderBy
 	{Rule: 207, Stop: true},                                          // 415 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2886}}},           // 416 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2889}}},           // 416 processorOperation
 	{Rule: 208, Stop: true},                                          // 417 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2888}}},           // 418 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2891}}},           // 418 alterJunction
 	{Rule: 209, Stop: true},                                          // 419 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2898}}},           // 420 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2901}}},           // 420 alterDeduplicator
 	{Rule: 210, Stop: true},                                          // 421 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2913}}},           // 422 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2916}}},           // 422 deduplicatorOperation
 	{Rule: 211, Stop: true},                                          // 423 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2915}}},           // 424 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2918}}},           // 424 alterReorderer
 	{Rule: 212, Stop: true},                                          // 425 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2930}}},           // 426 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2933}}},           // 426 reordererOperation
 	{Rule: 213, Stop: true},                                          // 427 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2932}}},           // 428 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2935}}},           // 428 createWindow
 	{Rule: 214, Stop: true},                                          // 429 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2953}}},           // 430 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2956}}},           // 430 windowExtent
 	{Rule: 215, Stop: true},                                          // 431 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2960}}},           // 432 windowAlignment
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2963}}},           // 432 windowAlignment
 	{Rule: 216, Stop: true},                                          // 433 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2967}}},           // 434 windowOffset
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2970}}},           // 434 windowOffset
 	{Rule: 217, Stop: true},                                          // 435 windowOffset
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 2970}}},           // 436 windowLateness
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 2973}}},           // 436 windowLateness
 	{Rule: 218, Stop: true},                                          // 437 windowLateness
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2981}}},           // 438 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2984}}},           // 438 windowBounds
 	{Rule: 219, Stop: true},                                          // 439 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2983}}},           // 440 messageBound
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2986}}},           // 440 messageBound
 	{Rule: 220, Stop: true},                                          // 441 messageBound
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 2986}}},           // 442 durationBound
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 2989}}},           // 442 durationBound
 	{Rule: 221, Stop: true},                                          // 443 durationBound
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 2989}}},           // 444 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 2992}}},           // 444 createCorrelator
 	{Rule: 222, Stop: true},                                          // 445 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3024}}},           // 446 timeoutAction
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3027}}},           // 446 timeoutAction
 	{Rule: 223, Stop: true},                                          // 447 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3026}}},           // 448 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3029}}},           // 448 createInferencer
 	{Rule: 224, Stop: true},                                          // 449 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3078}}},           // 450 tensorInput
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3081}}},           // 450 tensorInput
 	{Rule: 225, Stop: true},                                          // 451 tensorInput
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3082}}},           // 452 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3085}}},           // 452 tensorDeclaration
 	{Rule: 226, Stop: true},                                          // 453 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3104}}},           // 454 tensorDimension
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3107}}},           // 454 tensorDimension
 	{Rule: 227, Stop: true},                                          // 455 tensorDimension
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3106}}},           // 456 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3109}}},           // 456 createWasm
 	{Rule: 228, Stop: true},                                          // 457 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3147}}},           // 458 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3150}}},           // 458 resetWasm
 	{Rule: 229, Stop: true},                                          // 459 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3176}}},           // 460 branchValue
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3179}}},           // 460 branchValue
 	{Rule: 230, Stop: true},                                          // 461 branchValue
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3183}}},           // 462 signedLiteral
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3186}}},           // 462 signedLiteral
 	{Rule: 231, Stop: true},                                          // 463 signedLiteral
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3185}}},           // 464 number
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3188}}},           // 464 number
 	{Rule: 232, Stop: true},                                          // 465 number
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3187}}},           // 466 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3190}}},           // 466 createGenerator
 	{Rule: 233, Stop: true},                                          // 467 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3201}}},           // 468 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3204}}},           // 468 alterGenerator
 	{Rule: 234, Stop: true},                                          // 469 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3227}}},           // 470 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3230}}},           // 470 generatorOperation
 	{Rule: 235, Stop: true},                                          // 471 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3230}}},           // 472 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3233}}},           // 472 createIngestor
 	{Rule: 236, Stop: true},                                          // 473 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3249}}},           // 474 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3252}}},           // 474 ingestError
 	{Rule: 237, Stop: true},                                          // 475 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3257}}},           // 476 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3260}}},           // 476 generalRoute
 	{Rule: 238, Stop: true},                                          // 477 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3283}}},           // 478 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3286}}},           // 478 ingestOrigin
 	{Rule: 239, Stop: true},                                          // 479 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3285}}},           // 480 timestamp
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3288}}},           // 480 timestamp
 	{Rule: 240, Stop: true},                                          // 481 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3304}}},           // 482 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3307}}},           // 482 ingestSource
 	{Rule: 241, Stop: true},                                          // 483 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3306}}},           // 484 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3309}}},           // 484 kafkaSource
 	{Rule: 242, Stop: true},                                          // 485 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3322}}},           // 486 tombstoneRule
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3325}}},           // 486 tombstoneRule
 	{Rule: 243, Stop: true},                                          // 487 tombstoneRule
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3330}}},           // 488 kafkaOffset
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3333}}},           // 488 kafkaOffset
 	{Rule: 244, Stop: true},                                          // 489 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3332}}},           // 490 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3335}}},           // 490 natsSource
 	{Rule: 245, Stop: true},                                          // 491 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3343}}},           // 492 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3346}}},           // 492 endpointSource
 	{Rule: 246, Stop: true},                                          // 493 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3355}}},           // 494 httpSource
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3358}}},           // 494 httpSource
 	{Rule: 247, Stop: true},                                          // 495 httpSource
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3360}}},           // 496 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3363}}},           // 496 prometheusSource
 	{Rule: 248, Stop: true},                                          // 497 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3367}}},           // 498 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3370}}},           // 498 pulsarSource
 	{Rule: 249, Stop: true},                                          // 499 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3379}}},           // 500 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3382}}},           // 500 rabbitmqSource
 	{Rule: 250, Stop: true},                                          // 501 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3389}}},           // 502 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3392}}},           // 502 sqsSource
 	{Rule: 251, Stop: true},                                          // 503 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3399}}},           // 504 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3402}}},           // 504 redisSource
 	{Rule: 252, Stop: true},                                          // 505 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3407}}},           // 506 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3410}}},           // 506 mqttSource
 	{Rule: 253, Stop: true},                                          // 507 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3425}}},           // 508 zeromqSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3428}}},           // 508 zeromqSource
 	{Rule: 254, Stop: true},                                          // 509 zeromqSource
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3430}}},           // 510 websocketsSource
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3433}}},           // 510 websocketsSource
 	{Rule: 255, Stop: true},                                          // 511 websocketsSource
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3435}}},           // 512 syslogSource
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3438}}},           // 512 syslogSource
 	{Rule: 256, Stop: true},                                          // 513 syslogSource
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3440}}},           // 514 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3443}}},           // 514 clientSource
 	{Rule: 257, Stop: true},                                          // 515 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3449}}},           // 516 instances
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3452}}},           // 516 instances
 	{Rule: 258, Stop: true},                                          // 517 instances
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3455}}},           // 518 logMode
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3458}}},           // 518 logMode
 	{Rule: 259, Stop: true},                                          // 519 logMode
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3459}}},           // 520 mqttMode
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3462}}},           // 520 mqttMode
 	{Rule: 260, Stop: true},                                          // 521 mqttMode
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3461}}},           // 522 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3464}}},           // 522 ackParallel
 	{Rule: 261, Stop: true},                                          // 523 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3471}}},           // 524 ackSequential
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3474}}},           // 524 ackSequential
 	{Rule: 262, Stop: true},                                          // 525 ackSequential
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3476}}},           // 526 noAckParallel
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3479}}},           // 526 noAckParallel
 	{Rule: 263, Stop: true},                                          // 527 noAckParallel
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3479}}},           // 528 noAckSequential
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3482}}},           // 528 noAckSequential
 	{Rule: 264, Stop: true},                                          // 529 noAckSequential
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3482}}},           // 530 quiesce
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3485}}},           // 530 quiesce
 	{Rule: 265, Stop: true},                                          // 531 quiesce
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3502}}},           // 532 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3505}}},           // 532 quiesceMode
 	{Rule: 266, Stop: true},                                          // 533 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3523}}},           // 534 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3526}}},           // 534 ingestorEntity
 	{Rule: 267, Stop: true},                                          // 535 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3526}}},           // 536 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3529}}},           // 536 alterIngestor
 	{Rule: 268, Stop: true},                                          // 537 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3576}}},           // 538 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3579}}},           // 538 ingestorOperation
 	{Rule: 269, Stop: true},                                          // 539 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3578}}},           // 540 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3581}}},           // 540 createEmitter
 	{Rule: 270, Stop: true},                                          // 541 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3622}}},           // 542 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3625}}},           // 542 emitTarget
 	{Rule: 271, Stop: true},                                          // 543 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3634}}},           // 544 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3637}}},           // 544 codecSink
 	{Rule: 272, Stop: true},                                          // 545 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3636}}},           // 546 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3639}}},           // 546 kafkaSink
 	{Rule: 273, Stop: true},                                          // 547 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3643}}},           // 548 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3646}}},           // 548 natsSink
 	{Rule: 274, Stop: true},                                          // 549 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3650}}},           // 550 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3653}}},           // 550 pulsarSink
 	{Rule: 275, Stop: true},                                          // 551 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3657}}},           // 552 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3660}}},           // 552 rabbitmqSink
 	{Rule: 276, Stop: true},                                          // 553 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3664}}},           // 554 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3667}}},           // 554 redisSink
 	{Rule: 277, Stop: true},                                          // 555 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3672}}},           // 556 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3675}}},           // 556 mqttSink
 	{Rule: 278, Stop: true},                                          // 557 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3679}}},           // 558 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3682}}},           // 558 zeromqSink
 	{Rule: 279, Stop: true},                                          // 559 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3684}}},           // 560 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3687}}},           // 560 sqsSink
 	{Rule: 280, Stop: true},                                          // 561 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3694}}},           // 562 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3697}}},           // 562 fifoGroup
 	{Rule: 281, Stop: true},                                          // 563 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3701}}},           // 564 sqsSinkMode
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3704}}},           // 564 sqsSinkMode
 	{Rule: 282, Stop: true},                                          // 565 sqsSinkMode
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3717}}},           // 566 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3720}}},           // 566 sqsQueue
 	{Rule: 283, Stop: true},                                          // 567 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3719}}},           // 568 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3722}}},           // 568 sentrySink
 	{Rule: 284, Stop: true},                                          // 569 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3724}}},           // 570 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3727}}},           // 570 syslogSink
 	{Rule: 285, Stop: true},                                          // 571 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3729}}},           // 572 noAckMode
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3732}}},           // 572 noAckMode
 	{Rule: 286, Stop: true},                                          // 573 noAckMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3732}}},           // 574 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3735}}},           // 574 ackMode
 	{Rule: 287, Stop: true},                                          // 575 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3739}}},           // 576 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3742}}},           // 576 brokerMode
 	{Rule: 288, Stop: true},                                          // 577 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3741}}},           // 578 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3744}}},           // 578 mqttSinkMode
 	{Rule: 289, Stop: true},                                          // 579 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3750}}},           // 580 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3753}}},           // 580 natsSinkMode
 	{Rule: 290, Stop: true},                                          // 581 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3757}}},           // 582 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3760}}},           // 582 rowSink
 	{Rule: 291, Stop: true},                                          // 583 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3759}}},           // 584 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3762}}},           // 584 clickhouseSink
 	{Rule: 292, Stop: true},                                          // 585 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3768}}},           // 586 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3771}}},           // 586 postgresSink
 	{Rule: 293, Stop: true},                                          // 587 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3785}}},           // 588 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3788}}},           // 588 mysqlSink
 	{Rule: 294, Stop: true},                                          // 589 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3799}}},           // 590 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3802}}},           // 590 mongodbSink
 	{Rule: 295, Stop: true},                                          // 591 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3815}}},           // 592 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3818}}},           // 592 icebergSink
 	{Rule: 296, Stop: true},                                          // 593 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3828}}},           // 594 conflictAction
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3831}}},           // 594 conflictAction
 	{Rule: 297, Stop: true},                                          // 595 conflictAction
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3831}}},           // 596 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3834}}},           // 596 valuesMap
 	{Rule: 298, Stop: true},                                          // 597 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3846}}},           // 598 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3849}}},           // 598 valueItem
 	{Rule: 299, Stop: true},                                          // 599 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3850}}},           // 600 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3853}}},           // 600 conflictTarget
 	{Rule: 300, Stop: true},                                          // 601 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3864}}},           // 602 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3867}}},           // 602 maxBatch
 	{Rule: 301, Stop: true},                                          // 603 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3869}}},           // 604 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3872}}},           // 604 commitPolicy
 	{Rule: 302, Stop: true},                                          // 605 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3876}}},           // 606 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3879}}},           // 606 httpSink
 	{Rule: 303, Stop: true},                                          // 607 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3885}}},           // 608 requestMode
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3888}}},           // 608 requestMode
 	{Rule: 304, Stop: true},                                          // 609 requestMode
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3888}}},           // 610 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3891}}},           // 610 clientSink
 	{Rule: 305, Stop: true},                                          // 611 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3894}}},           // 612 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3897}}},           // 612 clientBatch
 	{Rule: 306, Stop: true},                                          // 613 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3902}}},           // 614 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3905}}},           // 614 alterEmitter
 	{Rule: 307, Stop: true},                                          // 615 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3943}}},           // 616 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3946}}},           // 616 emitterOperation
 	{Rule: 308, Stop: true},                                          // 617 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3951}}},           // 618 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3954}}},           // 618 anySinkMode
 	{Rule: 309, Stop: true},                                          // 619 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3953}}},           // 620 word
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3956}}},           // 620 word
 	{Rule: 310, Stop: true},                                          // 621 word
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3955}}},           // 622 name
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3958}}},           // 622 name
 	{Rule: 311, Stop: true},                                          // 623 name
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3957}}},           // 624 relayName
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3960}}},           // 624 relayName
 	{Rule: 312, Stop: true},                                          // 625 relayName
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3959}}},           // 626 ident
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3962}}},           // 626 ident
 	{Rule: 313, Stop: true},                                          // 627 ident
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3961}}},           // 628 instantWord
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3964}}},           // 628 instantWord
 	{Rule: 314, Stop: true},                                          // 629 instantWord
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3963}}},           // 630 freshName
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3966}}},           // 630 freshName
 	{Rule: 315, Stop: true},                                          // 631 freshName
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3965}}},           // 632 freshRelay
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3968}}},           // 632 freshRelay
 	{Rule: 316, Stop: true},                                          // 633 freshRelay
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3967}}},           // 634 freshField
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3970}}},           // 634 freshField
 	{Rule: 317, Stop: true},                                          // 635 freshField
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3969}}},           // 636 field
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3972}}},           // 636 field
 	{Rule: 318, Stop: true},                                          // 637 field
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3971}}},           // 638 schemaRef
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3974}}},           // 638 schemaRef
 	{Rule: 319, Stop: true},                                          // 639 schemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3973}}},           // 640 jsonWireSchemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3976}}},           // 640 jsonWireSchemaRef
 	{Rule: 320, Stop: true},                                          // 641 jsonWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3975}}},           // 642 cborWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3978}}},           // 642 cborWireSchemaRef
 	{Rule: 321, Stop: true},                                          // 643 cborWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3977}}},           // 644 avroWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3980}}},           // 644 avroWireSchemaRef
 	{Rule: 322, Stop: true},                                          // 645 avroWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3979}}},           // 646 codecRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3982}}},           // 646 codecRef
 	{Rule: 323, Stop: true},                                          // 647 codecRef
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 3981}}},           // 648 resourceRef
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 3984}}},           // 648 resourceRef
 	{Rule: 324, Stop: true},                                          // 649 resourceRef
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 3983}}},           // 650 clientRef
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 3986}}},           // 650 clientRef
 	{Rule: 325, Stop: true},                                          // 651 clientRef
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 3985}}},           // 652 vhostRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 3988}}},           // 652 vhostRef
 	{Rule: 326, Stop: true},                                          // 653 vhostRef
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 3987}}},           // 654 endpointRef
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 3990}}},           // 654 endpointRef
 	{Rule: 327, Stop: true},                                          // 655 endpointRef
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 3989}}},           // 656 signalingRef
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 3992}}},           // 656 signalingRef
 	{Rule: 328, Stop: true},                                          // 657 signalingRef
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 658 branchRef
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 3994}}},           // 658 branchRef
 	{Rule: 329, Stop: true},                                          // 659 branchRef
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 3993}}},           // 660 relayRef
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 3996}}},           // 660 relayRef
 	{Rule: 330, Stop: true},                                          // 661 relayRef
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 3995}}},           // 662 ingestorRef
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 3998}}},           // 662 ingestorRef
 	{Rule: 331, Stop: true},                                          // 663 ingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 3997}}},           // 664 reingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4000}}},           // 664 reingestorRef
 	{Rule: 332, Stop: true},                                          // 665 reingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 3999}}},           // 666 junctionRef
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4002}}},           // 666 junctionRef
 	{Rule: 333, Stop: true},                                          // 667 junctionRef
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4001}}},           // 668 deduplicatorRef
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4004}}},           // 668 deduplicatorRef
 	{Rule: 334, Stop: true},                                          // 669 deduplicatorRef
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4003}}},           // 670 reordererRef
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4006}}},           // 670 reordererRef
 	{Rule: 335, Stop: true},                                          // 671 reordererRef
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4005}}},           // 672 windowRef
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4008}}},           // 672 windowRef
 	{Rule: 336, Stop: true},                                          // 673 windowRef
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4007}}},           // 674 correlatorRef
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4010}}},           // 674 correlatorRef
 	{Rule: 337, Stop: true},                                          // 675 correlatorRef
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4009}}},           // 676 inferencerRef
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4012}}},           // 676 inferencerRef
 	{Rule: 338, Stop: true},                                          // 677 inferencerRef
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4011}}},           // 678 wasmRef
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4014}}},           // 678 wasmRef
 	{Rule: 339, Stop: true},                                          // 679 wasmRef
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4013}}},           // 680 generatorRef
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4016}}},           // 680 generatorRef
 	{Rule: 340, Stop: true},                                          // 681 generatorRef
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4015}}},           // 682 emitterRef
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4018}}},           // 682 emitterRef
 	{Rule: 341, Stop: true},                                          // 683 emitterRef
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4017}}},           // 684 placementRef
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4020}}},           // 684 placementRef
 	{Rule: 342, Stop: true},                                          // 685 placementRef
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4019}}},           // 686 hashMapRef
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4022}}},           // 686 hashMapRef
 	{Rule: 343, Stop: true},                                          // 687 hashMapRef
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4021}}},           // 688 udfRef
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4024}}},           // 688 udfRef
 	{Rule: 344, Stop: true},                                          // 689 udfRef
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4023}}},           // 690 nodeMember
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4026}}},           // 690 nodeMember
 	{Rule: 345, Stop: true},                                          // 691 nodeMember
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4025}}},           // 692 domainRef
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4028}}},           // 692 domainRef
 	{Rule: 346, Stop: true},                                          // 693 domainRef
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4027}}},           // 694 userRef
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4030}}},           // 694 userRef
 	{Rule: 347, Stop: true},                                          // 695 userRef
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4029}}},           // 696 tokenRef
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4032}}},           // 696 tokenRef
 	{Rule: 348, Stop: true},                                          // 697 tokenRef
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4031}}},           // 698 subscriptionRef
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4034}}},           // 698 subscriptionRef
 	{Rule: 349, Stop: true},                                          // 699 subscriptionRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4033}}},           // 700 nodeRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4036}}},           // 700 nodeRef
 	{Rule: 350, Stop: true},                                          // 701 nodeRef
 	{Rule: 0, Edges: []Edge{{Kind: Call, Target: 703, Callee: 2}}},   // 702 statementText
 	{Rule: 0, Edges: []Edge{{Kind: Accept, Target: 704, Set: 0}}},    // 703 statementText
@@ -2957,1795 +2958,1798 @@ var states = [...]State{
 	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2243, Set: 42}}},                                              // 2242 udfCall
 	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 261}}},                                                          // 2243 udfCall
 	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2245, Callee: 132}}},                                            // 2244 call
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2246, Set: 40}}},                                              // 2245 call
-	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2247, Callee: 133}}},                                            // 2246 call
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2248, Set: 42}}},                                              // 2247 call
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 263}}},                                                          // 2248 call
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2250, Callee: 313}}},                                            // 2249 functionName
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 265}}},                                                          // 2250 functionName
-	{Rule: 133, Edges: []Edge{{Kind: Call, Target: 2256, Callee: 127}}},                                            // 2251 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2253, Set: 41}}},                                              // 2252 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Call, Target: 2255, Callee: 127}}},                                            // 2253 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2252}}},                                                         // 2254 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2258}}},                                                         // 2255 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2254}, {Kind: Step, Target: 2257}}},                             // 2256 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2260}}},                                                         // 2257 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2256}}},                                                         // 2258 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2261, Set: 41}}},                                              // 2259 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2259}, {Kind: Step, Target: 2261}}},                             // 2260 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2263}}},                                                         // 2261 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2251}, {Kind: Step, Target: 2263}}},                             // 2262 arguments
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 267}}},                                                          // 2263 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2265, Set: 220}}},                                             // 2264 array
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2270, Callee: 127}}},                                            // 2265 array
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2267, Set: 41}}},                                              // 2266 array
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 127}}},                                            // 2267 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2266}}},                                                         // 2268 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2272}}},                                                         // 2269 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2268}, {Kind: Step, Target: 2271}}},                             // 2270 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2274}}},                                                         // 2271 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2270}}},                                                         // 2272 array
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2275, Set: 41}}},                                              // 2273 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2273}, {Kind: Step, Target: 2275}}},                             // 2274 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2276}}},                                                         // 2275 array
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2277, Set: 221}}},                                             // 2276 array
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 269}}},                                                          // 2277 array
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2279, Set: 222}}},                                             // 2278 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2280, Callee: 127}}},                                            // 2279 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2281, Set: 223}}},                                             // 2280 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2282, Callee: 127}}},                                            // 2281 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2283, Set: 224}}},                                             // 2282 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2284, Callee: 127}}},                                            // 2283 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2285, Set: 225}}},                                             // 2284 ifExpr
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 271}}},                                                          // 2285 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2288, Set: 226}}},                                             // 2286 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2289, Callee: 137}}},                                            // 2287 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2287}, {Kind: Step, Target: 2289}}},                             // 2288 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2291}}},                                                         // 2289 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2292, Callee: 138}}},                                            // 2290 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2290}}},                                                         // 2291 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2293}}},                                                         // 2292 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2291}, {Kind: Step, Target: 2294}}},                             // 2293 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2297}}},                                                         // 2294 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2296, Set: 224}}},                                             // 2295 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2298, Callee: 127}}},                                            // 2296 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2295}, {Kind: Step, Target: 2298}}},                             // 2297 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2299}}},                                                         // 2298 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2300, Set: 225}}},                                             // 2299 caseExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 273}}},                                                          // 2300 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2302, Callee: 127}}},                                            // 2301 caseOperand
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 275}}},                                                          // 2302 caseOperand
-	{Rule: 138, Edges: []Edge{{Kind: Accept, Target: 2304, Set: 227}}},                                             // 2303 whenArm
-	{Rule: 138, Edges: []Edge{{Kind: Call, Target: 2305, Callee: 127}}},                                            // 2304 whenArm
-	{Rule: 138, Edges: []Edge{{Kind: Accept, Target: 2306, Set: 223}}},                                             // 2305 whenArm
-	{Rule: 138, Edges: []Edge{{Kind: Call, Target: 2307, Callee: 127}}},                                            // 2306 whenArm
-	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 277}}},                                                          // 2307 whenArm
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2315, Callee: 141}}},                                            // 2308 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2310, Callee: 142}}},                                            // 2309 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2311, Set: 228}}},                                             // 2310 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2312, Callee: 141}}},                                            // 2311 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2315}}},                                                         // 2312 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2315, Callee: 140}}},                                            // 2313 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2308}, {Kind: Step, Target: 2309}, {Kind: Step, Target: 2313}}}, // 2314 fieldRef
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 279}}},                                                          // 2315 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2317, Set: 229}}},                                             // 2316 stateRef
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2318, Set: 228}}},                                             // 2317 stateRef
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2319, Callee: 313}}},                                            // 2318 stateRef
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2320, Set: 228}}},                                             // 2319 stateRef
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2321, Callee: 141}}},                                            // 2320 stateRef
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 281}}},                                                          // 2321 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2323, Callee: 313}}},                                            // 2322 fieldName
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 283}}},                                                          // 2323 fieldName
-	{Rule: 142, Edges: []Edge{{Kind: Accept, Target: 2325, Set: 230}}},                                             // 2324 scope
-	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 285}}},                                                          // 2325 scope
-	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2327, Set: 231}}},                                             // 2326 castType
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 287}}},                                                          // 2327 castType
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2329, Set: 222}}},                                             // 2328 ifNotExists
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2330, Set: 232}}},                                             // 2329 ifNotExists
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2331, Set: 233}}},                                             // 2330 ifNotExists
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 289}}},                                                          // 2331 ifNotExists
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2333, Set: 222}}},                                             // 2332 ifExists
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2334, Set: 233}}},                                             // 2333 ifExists
-	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 291}}},                                                          // 2334 ifExists
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2336, Set: 217}}},                                             // 2335 orReplace
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2337, Set: 234}}},                                             // 2336 orReplace
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 293}}},                                                          // 2337 orReplace
-	{Rule: 147, Edges: []Edge{{Kind: Accept, Target: 2339, Set: 235}}},                                             // 2338 attachment
-	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 295}}},                                                          // 2339 attachment
-	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2341, Set: 23}}},                                              // 2340 count
-	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 297}}},                                                          // 2341 count
-	{Rule: 149, Edges: []Edge{{Kind: Accept, Target: 2343, Set: 23}}},                                              // 2342 unsigned
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 299}}},                                                          // 2343 unsigned
-	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2345, Set: 23}}},                                              // 2344 duration
-	{Rule: 150, Edges: []Edge{{Kind: Call, Target: 2346, Callee: 151}}},                                            // 2345 duration
-	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 301}}},                                                          // 2346 duration
-	{Rule: 151, Edges: []Edge{{Kind: Accept, Target: 2348, Set: 236}}},                                             // 2347 durationUnit
-	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 303}}},                                                          // 2348 durationUnit
-	{Rule: 152, Edges: []Edge{{Kind: Accept, Target: 2350, Set: 23}}},                                              // 2349 byteSize
-	{Rule: 152, Edges: []Edge{{Kind: Call, Target: 2351, Callee: 153}}},                                            // 2350 byteSize
-	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 305}}},                                                          // 2351 byteSize
-	{Rule: 153, Edges: []Edge{{Kind: Accept, Target: 2353, Set: 237}}},                                             // 2352 byteUnit
-	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 307}}},                                                          // 2353 byteUnit
-	{Rule: 154, Edges: []Edge{{Kind: Call, Target: 2357, Callee: 310}}},                                            // 2354 externalName
-	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2357, Set: 20}}},                                              // 2355 externalName
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2354}, {Kind: Step, Target: 2355}}},                             // 2356 externalName
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 309}}},                                                          // 2357 externalName
-	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2359, Set: 238}}},                                             // 2358 literalValue
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 311}}},                                                          // 2359 literalValue
-	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2361, Set: 82}}},                                              // 2360 resourceBinding
-	{Rule: 156, Edges: []Edge{{Kind: Call, Target: 2363, Callee: 324}}},                                            // 2361 resourceBinding
-	{Rule: 156, Edges: []Edge{{Kind: Call, Target: 2364, Callee: 157}}},                                            // 2362 resourceBinding
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2362}, {Kind: Step, Target: 2364}}},                             // 2363 resourceBinding
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 313}}},                                                          // 2364 resourceBinding
-	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2368, Set: 84}}},                                              // 2365 versionSelector
-	{Rule: 157, Edges: []Edge{{Kind: Call, Target: 2369, Callee: 149}}},                                            // 2366 versionSelector
-	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2369, Set: 239}}},                                             // 2367 versionSelector
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2366}, {Kind: Step, Target: 2367}}},                             // 2368 versionSelector
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 315}}},                                                          // 2369 versionSelector
-	{Rule: 158, Edges: []Edge{{Kind: Call, Target: 2375, Callee: 159}}},                                            // 2370 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2372, Set: 228}}},                                             // 2371 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Call, Target: 2374, Callee: 159}}},                                            // 2372 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2371}}},                                                         // 2373 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2377}}},                                                         // 2374 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2373}, {Kind: Step, Target: 2376}}},                             // 2375 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2380}}},                                                         // 2376 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2375}}},                                                         // 2377 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2380, Set: 20}}},                                              // 2378 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2370}, {Kind: Step, Target: 2378}}},                             // 2379 hostName
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 317}}},                                                          // 2380 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2386, Callee: 160}}},                                            // 2381 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2383, Set: 240}}},                                             // 2382 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2385, Callee: 160}}},                                            // 2383 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2382}}},                                                         // 2384 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2388}}},                                                         // 2385 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2384}, {Kind: Step, Target: 2387}}},                             // 2386 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 319}}},                                                          // 2387 hostLabel
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2386}}},                                                         // 2388 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2399, Callee: 310}}},                                            // 2389 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Accept, Target: 2392, Set: 23}}},                                              // 2390 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2390}}},                                                         // 2391 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2393}}},                                                         // 2392 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2391}, {Kind: Step, Target: 2394}}},                             // 2393 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2396}}},                                                         // 2394 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2397, Callee: 310}}},                                            // 2395 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2395}, {Kind: Step, Target: 2397}}},                             // 2396 hostAtom
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2248, Set: 40}}},                                              // 2245 call
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2249, Set: 220}}},                                             // 2246 call
+	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2249, Callee: 133}}},                                            // 2247 call
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2246}, {Kind: Step, Target: 2247}}},                             // 2248 call
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2250}}},                                                         // 2249 call
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2251, Set: 42}}},                                              // 2250 call
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 263}}},                                                          // 2251 call
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 313}}},                                            // 2252 functionName
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 265}}},                                                          // 2253 functionName
+	{Rule: 133, Edges: []Edge{{Kind: Call, Target: 2259, Callee: 127}}},                                            // 2254 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2256, Set: 41}}},                                              // 2255 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 127}}},                                            // 2256 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2255}}},                                                         // 2257 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2261}}},                                                         // 2258 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2257}, {Kind: Step, Target: 2260}}},                             // 2259 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2263}}},                                                         // 2260 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2259}}},                                                         // 2261 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2264, Set: 41}}},                                              // 2262 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2262}, {Kind: Step, Target: 2264}}},                             // 2263 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2266}}},                                                         // 2264 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2254}, {Kind: Step, Target: 2266}}},                             // 2265 arguments
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 267}}},                                                          // 2266 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2268, Set: 221}}},                                             // 2267 array
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 127}}},                                            // 2268 array
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2270, Set: 41}}},                                              // 2269 array
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2272, Callee: 127}}},                                            // 2270 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2269}}},                                                         // 2271 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2275}}},                                                         // 2272 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2271}, {Kind: Step, Target: 2274}}},                             // 2273 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2277}}},                                                         // 2274 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2273}}},                                                         // 2275 array
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2278, Set: 41}}},                                              // 2276 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2276}, {Kind: Step, Target: 2278}}},                             // 2277 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2279}}},                                                         // 2278 array
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2280, Set: 222}}},                                             // 2279 array
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 269}}},                                                          // 2280 array
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2282, Set: 223}}},                                             // 2281 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2283, Callee: 127}}},                                            // 2282 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2284, Set: 224}}},                                             // 2283 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2285, Callee: 127}}},                                            // 2284 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2286, Set: 225}}},                                             // 2285 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2287, Callee: 127}}},                                            // 2286 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2288, Set: 226}}},                                             // 2287 ifExpr
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 271}}},                                                          // 2288 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2291, Set: 227}}},                                             // 2289 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2292, Callee: 137}}},                                            // 2290 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2290}, {Kind: Step, Target: 2292}}},                             // 2291 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2294}}},                                                         // 2292 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2295, Callee: 138}}},                                            // 2293 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2293}}},                                                         // 2294 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2296}}},                                                         // 2295 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2294}, {Kind: Step, Target: 2297}}},                             // 2296 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2300}}},                                                         // 2297 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2299, Set: 225}}},                                             // 2298 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2301, Callee: 127}}},                                            // 2299 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2298}, {Kind: Step, Target: 2301}}},                             // 2300 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2302}}},                                                         // 2301 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2303, Set: 226}}},                                             // 2302 caseExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 273}}},                                                          // 2303 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2305, Callee: 127}}},                                            // 2304 caseOperand
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 275}}},                                                          // 2305 caseOperand
+	{Rule: 138, Edges: []Edge{{Kind: Accept, Target: 2307, Set: 228}}},                                             // 2306 whenArm
+	{Rule: 138, Edges: []Edge{{Kind: Call, Target: 2308, Callee: 127}}},                                            // 2307 whenArm
+	{Rule: 138, Edges: []Edge{{Kind: Accept, Target: 2309, Set: 224}}},                                             // 2308 whenArm
+	{Rule: 138, Edges: []Edge{{Kind: Call, Target: 2310, Callee: 127}}},                                            // 2309 whenArm
+	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 277}}},                                                          // 2310 whenArm
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2318, Callee: 141}}},                                            // 2311 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2313, Callee: 142}}},                                            // 2312 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2314, Set: 229}}},                                             // 2313 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2315, Callee: 141}}},                                            // 2314 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2318}}},                                                         // 2315 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2318, Callee: 140}}},                                            // 2316 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2311}, {Kind: Step, Target: 2312}, {Kind: Step, Target: 2316}}}, // 2317 fieldRef
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 279}}},                                                          // 2318 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2320, Set: 230}}},                                             // 2319 stateRef
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2321, Set: 229}}},                                             // 2320 stateRef
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2322, Callee: 313}}},                                            // 2321 stateRef
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2323, Set: 229}}},                                             // 2322 stateRef
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2324, Callee: 141}}},                                            // 2323 stateRef
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 281}}},                                                          // 2324 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2326, Callee: 313}}},                                            // 2325 fieldName
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 283}}},                                                          // 2326 fieldName
+	{Rule: 142, Edges: []Edge{{Kind: Accept, Target: 2328, Set: 231}}},                                             // 2327 scope
+	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 285}}},                                                          // 2328 scope
+	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2330, Set: 232}}},                                             // 2329 castType
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 287}}},                                                          // 2330 castType
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2332, Set: 223}}},                                             // 2331 ifNotExists
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2333, Set: 233}}},                                             // 2332 ifNotExists
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2334, Set: 234}}},                                             // 2333 ifNotExists
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 289}}},                                                          // 2334 ifNotExists
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2336, Set: 223}}},                                             // 2335 ifExists
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2337, Set: 234}}},                                             // 2336 ifExists
+	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 291}}},                                                          // 2337 ifExists
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2339, Set: 217}}},                                             // 2338 orReplace
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2340, Set: 235}}},                                             // 2339 orReplace
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 293}}},                                                          // 2340 orReplace
+	{Rule: 147, Edges: []Edge{{Kind: Accept, Target: 2342, Set: 236}}},                                             // 2341 attachment
+	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 295}}},                                                          // 2342 attachment
+	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2344, Set: 23}}},                                              // 2343 count
+	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 297}}},                                                          // 2344 count
+	{Rule: 149, Edges: []Edge{{Kind: Accept, Target: 2346, Set: 23}}},                                              // 2345 unsigned
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 299}}},                                                          // 2346 unsigned
+	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2348, Set: 23}}},                                              // 2347 duration
+	{Rule: 150, Edges: []Edge{{Kind: Call, Target: 2349, Callee: 151}}},                                            // 2348 duration
+	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 301}}},                                                          // 2349 duration
+	{Rule: 151, Edges: []Edge{{Kind: Accept, Target: 2351, Set: 237}}},                                             // 2350 durationUnit
+	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 303}}},                                                          // 2351 durationUnit
+	{Rule: 152, Edges: []Edge{{Kind: Accept, Target: 2353, Set: 23}}},                                              // 2352 byteSize
+	{Rule: 152, Edges: []Edge{{Kind: Call, Target: 2354, Callee: 153}}},                                            // 2353 byteSize
+	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 305}}},                                                          // 2354 byteSize
+	{Rule: 153, Edges: []Edge{{Kind: Accept, Target: 2356, Set: 238}}},                                             // 2355 byteUnit
+	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 307}}},                                                          // 2356 byteUnit
+	{Rule: 154, Edges: []Edge{{Kind: Call, Target: 2360, Callee: 310}}},                                            // 2357 externalName
+	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2360, Set: 20}}},                                              // 2358 externalName
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2357}, {Kind: Step, Target: 2358}}},                             // 2359 externalName
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 309}}},                                                          // 2360 externalName
+	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2362, Set: 239}}},                                             // 2361 literalValue
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 311}}},                                                          // 2362 literalValue
+	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2364, Set: 82}}},                                              // 2363 resourceBinding
+	{Rule: 156, Edges: []Edge{{Kind: Call, Target: 2366, Callee: 324}}},                                            // 2364 resourceBinding
+	{Rule: 156, Edges: []Edge{{Kind: Call, Target: 2367, Callee: 157}}},                                            // 2365 resourceBinding
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2365}, {Kind: Step, Target: 2367}}},                             // 2366 resourceBinding
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 313}}},                                                          // 2367 resourceBinding
+	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2371, Set: 84}}},                                              // 2368 versionSelector
+	{Rule: 157, Edges: []Edge{{Kind: Call, Target: 2372, Callee: 149}}},                                            // 2369 versionSelector
+	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2372, Set: 240}}},                                             // 2370 versionSelector
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2369}, {Kind: Step, Target: 2370}}},                             // 2371 versionSelector
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 315}}},                                                          // 2372 versionSelector
+	{Rule: 158, Edges: []Edge{{Kind: Call, Target: 2378, Callee: 159}}},                                            // 2373 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2375, Set: 229}}},                                             // 2374 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Call, Target: 2377, Callee: 159}}},                                            // 2375 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2374}}},                                                         // 2376 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2380}}},                                                         // 2377 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2376}, {Kind: Step, Target: 2379}}},                             // 2378 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2383}}},                                                         // 2379 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2378}}},                                                         // 2380 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2383, Set: 20}}},                                              // 2381 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2373}, {Kind: Step, Target: 2381}}},                             // 2382 hostName
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 317}}},                                                          // 2383 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2389, Callee: 160}}},                                            // 2384 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2386, Set: 241}}},                                             // 2385 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2388, Callee: 160}}},                                            // 2386 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2385}}},                                                         // 2387 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2391}}},                                                         // 2388 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2387}, {Kind: Step, Target: 2390}}},                             // 2389 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 319}}},                                                          // 2390 hostLabel
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2389}}},                                                         // 2391 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2402, Callee: 310}}},                                            // 2392 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Accept, Target: 2395, Set: 23}}},                                              // 2393 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2393}}},                                                         // 2394 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2396}}},                                                         // 2395 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2394}, {Kind: Step, Target: 2397}}},                             // 2396 hostAtom
 	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2399}}},                                                         // 2397 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2389}, {Kind: Step, Target: 2391}}},                             // 2398 hostAtom
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 321}}},                                                          // 2399 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2401, Set: 241}}},                                             // 2400 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2413, Set: 242}}},                                             // 2401 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2407, Callee: 162}}},                                            // 2402 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2404, Set: 41}}},                                              // 2403 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2406, Callee: 162}}},                                            // 2404 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2403}}},                                                         // 2405 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2409}}},                                                         // 2406 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2405}, {Kind: Step, Target: 2408}}},                             // 2407 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2411}}},                                                         // 2408 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2407}}},                                                         // 2409 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2412, Set: 41}}},                                              // 2410 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2410}, {Kind: Step, Target: 2412}}},                             // 2411 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2414}}},                                                         // 2412 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2402}, {Kind: Step, Target: 2414}}},                             // 2413 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2415}}},                                                         // 2414 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2416, Set: 243}}},                                             // 2415 configBlock
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 323}}},                                                          // 2416 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2418, Set: 20}}},                                              // 2417 configEntry
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2419, Set: 182}}},                                             // 2418 configEntry
-	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2420, Callee: 163}}},                                            // 2419 configEntry
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 325}}},                                                          // 2420 configEntry
-	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2425, Set: 20}}},                                              // 2421 configValue
-	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2425, Set: 23}}},                                              // 2422 configValue
-	{Rule: 163, Edges: []Edge{{Kind: Call, Target: 2425, Callee: 310}}},                                            // 2423 configValue
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2421}, {Kind: Step, Target: 2422}, {Kind: Step, Target: 2423}}}, // 2424 configValue
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 327}}},                                                          // 2425 configValue
-	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2431, Callee: 165}}},                                            // 2426 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2428, Set: 41}}},                                              // 2427 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2430, Callee: 165}}},                                            // 2428 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2427}}},                                                         // 2429 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2433}}},                                                         // 2430 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2429}, {Kind: Step, Target: 2432}}},                             // 2431 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2435}}},                                                         // 2432 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2431}}},                                                         // 2433 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2436, Callee: 166}}},                                            // 2434 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2434}, {Kind: Step, Target: 2436}}},                             // 2435 inputs
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 329}}},                                                          // 2436 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2439, Callee: 330}}},                                            // 2437 input
-	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 168}}},                                            // 2438 input
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2438}, {Kind: Step, Target: 2440}}},                             // 2439 input
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 331}}},                                                          // 2440 input
-	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2442, Set: 244}}},                                             // 2441 collect
-	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2443, Set: 38}}},                                              // 2442 collect
-	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2448, Callee: 150}}},                                            // 2443 collect
-	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2445, Set: 77}}},                                              // 2444 collect
-	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2446, Set: 158}}},                                             // 2445 collect
-	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2447, Set: 245}}},                                             // 2446 collect
-	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2449, Callee: 152}}},                                            // 2447 collect
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2444}, {Kind: Step, Target: 2449}}},                             // 2448 collect
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 333}}},                                                          // 2449 collect
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2451, Set: 246}}},                                             // 2450 filter
-	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2452, Callee: 168}}},                                            // 2451 filter
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 335}}},                                                          // 2452 filter
-	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2454, Set: 181}}},                                             // 2453 whereClause
-	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 127}}},                                            // 2454 whereClause
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 337}}},                                                          // 2455 whereClause
-	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2457, Set: 247}}},                                             // 2456 branching
-	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2458, Set: 124}}},                                             // 2457 branching
-	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2461, Callee: 329}}},                                            // 2458 branching
-	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2461, Set: 248}}},                                             // 2459 branching
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2456}, {Kind: Step, Target: 2459}}},                             // 2460 branching
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 339}}},                                                          // 2461 branching
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2463, Set: 70}}},                                              // 2462 stateDependency
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2464, Set: 121}}},                                             // 2463 stateDependency
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2465, Set: 122}}},                                             // 2464 stateDependency
-	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2466, Callee: 330}}},                                            // 2465 stateDependency
-	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2467, Callee: 171}}},                                            // 2466 stateDependency
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 341}}},                                                          // 2467 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2469, Set: 249}}},                                             // 2468 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2486, Set: 250}}},                                             // 2469 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2471, Set: 251}}},                                             // 2470 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2472, Set: 242}}},                                             // 2471 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2477, Callee: 172}}},                                            // 2472 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2474, Set: 41}}},                                              // 2473 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2476, Callee: 172}}},                                            // 2474 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2473}}},                                                         // 2475 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2479}}},                                                         // 2476 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2475}, {Kind: Step, Target: 2478}}},                             // 2477 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2481}}},                                                         // 2478 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2477}}},                                                         // 2479 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2482, Set: 41}}},                                              // 2480 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2480}, {Kind: Step, Target: 2482}}},                             // 2481 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2483}}},                                                         // 2482 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2484, Set: 243}}},                                             // 2483 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2486}}},                                                         // 2484 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2468}, {Kind: Step, Target: 2470}}},                             // 2485 statePolicy
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 343}}},                                                          // 2486 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2490, Callee: 313}}},                                            // 2487 defaultSet
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2490, Set: 20}}},                                              // 2488 defaultSet
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2487}, {Kind: Step, Target: 2488}}},                             // 2489 defaultSet
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2491}}},                                                         // 2490 defaultSet
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2492, Set: 182}}},                                             // 2491 defaultSet
-	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2493, Callee: 127}}},                                            // 2492 defaultSet
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 345}}},                                                          // 2493 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2496, Callee: 174}}},                                            // 2494 construction
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2494}, {Kind: Step, Target: 2496}}},                             // 2495 construction
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2498}}},                                                         // 2496 construction
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2499, Callee: 176}}},                                            // 2497 construction
+	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2400, Callee: 310}}},                                            // 2398 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2398}, {Kind: Step, Target: 2400}}},                             // 2399 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2402}}},                                                         // 2400 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2392}, {Kind: Step, Target: 2394}}},                             // 2401 hostAtom
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 321}}},                                                          // 2402 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2404, Set: 242}}},                                             // 2403 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2416, Set: 243}}},                                             // 2404 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2410, Callee: 162}}},                                            // 2405 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2407, Set: 41}}},                                              // 2406 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2409, Callee: 162}}},                                            // 2407 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2406}}},                                                         // 2408 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2412}}},                                                         // 2409 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2408}, {Kind: Step, Target: 2411}}},                             // 2410 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2414}}},                                                         // 2411 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2410}}},                                                         // 2412 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2415, Set: 41}}},                                              // 2413 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2413}, {Kind: Step, Target: 2415}}},                             // 2414 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2417}}},                                                         // 2415 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2405}, {Kind: Step, Target: 2417}}},                             // 2416 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2418}}},                                                         // 2417 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2419, Set: 244}}},                                             // 2418 configBlock
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 323}}},                                                          // 2419 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2421, Set: 20}}},                                              // 2420 configEntry
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2422, Set: 182}}},                                             // 2421 configEntry
+	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2423, Callee: 163}}},                                            // 2422 configEntry
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 325}}},                                                          // 2423 configEntry
+	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2428, Set: 20}}},                                              // 2424 configValue
+	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2428, Set: 23}}},                                              // 2425 configValue
+	{Rule: 163, Edges: []Edge{{Kind: Call, Target: 2428, Callee: 310}}},                                            // 2426 configValue
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2424}, {Kind: Step, Target: 2425}, {Kind: Step, Target: 2426}}}, // 2427 configValue
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 327}}},                                                          // 2428 configValue
+	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2434, Callee: 165}}},                                            // 2429 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2431, Set: 41}}},                                              // 2430 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2433, Callee: 165}}},                                            // 2431 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2430}}},                                                         // 2432 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2436}}},                                                         // 2433 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2432}, {Kind: Step, Target: 2435}}},                             // 2434 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2438}}},                                                         // 2435 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2434}}},                                                         // 2436 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2439, Callee: 166}}},                                            // 2437 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2437}, {Kind: Step, Target: 2439}}},                             // 2438 inputs
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 329}}},                                                          // 2439 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2442, Callee: 330}}},                                            // 2440 input
+	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2443, Callee: 168}}},                                            // 2441 input
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2441}, {Kind: Step, Target: 2443}}},                             // 2442 input
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 331}}},                                                          // 2443 input
+	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2445, Set: 245}}},                                             // 2444 collect
+	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2446, Set: 38}}},                                              // 2445 collect
+	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2451, Callee: 150}}},                                            // 2446 collect
+	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2448, Set: 77}}},                                              // 2447 collect
+	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2449, Set: 158}}},                                             // 2448 collect
+	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2450, Set: 246}}},                                             // 2449 collect
+	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2452, Callee: 152}}},                                            // 2450 collect
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2447}, {Kind: Step, Target: 2452}}},                             // 2451 collect
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 333}}},                                                          // 2452 collect
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2454, Set: 247}}},                                             // 2453 filter
+	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 168}}},                                            // 2454 filter
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 335}}},                                                          // 2455 filter
+	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2457, Set: 181}}},                                             // 2456 whereClause
+	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2458, Callee: 127}}},                                            // 2457 whereClause
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 337}}},                                                          // 2458 whereClause
+	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2460, Set: 248}}},                                             // 2459 branching
+	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2461, Set: 124}}},                                             // 2460 branching
+	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2464, Callee: 329}}},                                            // 2461 branching
+	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2464, Set: 249}}},                                             // 2462 branching
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2459}, {Kind: Step, Target: 2462}}},                             // 2463 branching
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 339}}},                                                          // 2464 branching
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2466, Set: 70}}},                                              // 2465 stateDependency
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2467, Set: 121}}},                                             // 2466 stateDependency
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2468, Set: 122}}},                                             // 2467 stateDependency
+	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2469, Callee: 330}}},                                            // 2468 stateDependency
+	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2470, Callee: 171}}},                                            // 2469 stateDependency
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 341}}},                                                          // 2470 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2472, Set: 250}}},                                             // 2471 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2489, Set: 251}}},                                             // 2472 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2474, Set: 252}}},                                             // 2473 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2475, Set: 243}}},                                             // 2474 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2480, Callee: 172}}},                                            // 2475 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2477, Set: 41}}},                                              // 2476 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2479, Callee: 172}}},                                            // 2477 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2476}}},                                                         // 2478 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2482}}},                                                         // 2479 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2478}, {Kind: Step, Target: 2481}}},                             // 2480 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2484}}},                                                         // 2481 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2480}}},                                                         // 2482 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2485, Set: 41}}},                                              // 2483 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2483}, {Kind: Step, Target: 2485}}},                             // 2484 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2486}}},                                                         // 2485 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2487, Set: 244}}},                                             // 2486 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2489}}},                                                         // 2487 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2471}, {Kind: Step, Target: 2473}}},                             // 2488 statePolicy
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 343}}},                                                          // 2489 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2493, Callee: 313}}},                                            // 2490 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2493, Set: 20}}},                                              // 2491 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2490}, {Kind: Step, Target: 2491}}},                             // 2492 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2494}}},                                                         // 2493 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2495, Set: 182}}},                                             // 2494 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2496, Callee: 127}}},                                            // 2495 defaultSet
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 345}}},                                                          // 2496 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2499, Callee: 174}}},                                            // 2497 construction
 	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2497}, {Kind: Step, Target: 2499}}},                             // 2498 construction
 	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2501}}},                                                         // 2499 construction
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2502, Callee: 168}}},                                            // 2500 construction
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2502, Callee: 176}}},                                            // 2500 construction
 	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2500}, {Kind: Step, Target: 2502}}},                             // 2501 construction
 	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2504}}},                                                         // 2502 construction
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2505, Callee: 179}}},                                            // 2503 construction
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2505, Callee: 168}}},                                            // 2503 construction
 	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2503}, {Kind: Step, Target: 2505}}},                             // 2504 construction
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 347}}},                                                          // 2505 construction
-	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2527, Set: 252}}},                                             // 2506 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2517, Set: 253}}},                                             // 2507 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2509, Set: 254}}},                                             // 2508 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2514, Callee: 313}}},                                            // 2509 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2511, Set: 41}}},                                              // 2510 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2513, Callee: 313}}},                                            // 2511 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2510}}},                                                         // 2512 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2516}}},                                                         // 2513 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2512}, {Kind: Step, Target: 2515}}},                             // 2514 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2518}}},                                                         // 2515 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2514}}},                                                         // 2516 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2508}, {Kind: Step, Target: 2518}}},                             // 2517 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2528}}},                                                         // 2518 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2524, Callee: 175}}},                                            // 2519 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2521, Set: 41}}},                                              // 2520 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2523, Callee: 175}}},                                            // 2521 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2520}}},                                                         // 2522 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2526}}},                                                         // 2523 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2522}, {Kind: Step, Target: 2525}}},                             // 2524 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2528}}},                                                         // 2525 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2524}}},                                                         // 2526 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2507}, {Kind: Step, Target: 2519}}},                             // 2527 inherit
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 349}}},                                                          // 2528 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2532, Callee: 313}}},                                            // 2529 inheritItem
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2531, Set: 255}}},                                             // 2530 inheritItem
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2533, Set: 44}}},                                              // 2531 inheritItem
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2530}, {Kind: Step, Target: 2533}}},                             // 2532 inheritItem
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 351}}},                                                          // 2533 inheritItem
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2535, Set: 16}}},                                              // 2534 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2540, Callee: 177}}},                                            // 2535 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2537, Set: 41}}},                                              // 2536 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2539, Callee: 177}}},                                            // 2537 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2536}}},                                                         // 2538 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2542}}},                                                         // 2539 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2538}, {Kind: Step, Target: 2541}}},                             // 2540 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 353}}},                                                          // 2541 setClause
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2540}}},                                                         // 2542 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2544, Callee: 178}}},                                            // 2543 assignment
-	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2545, Set: 182}}},                                             // 2544 assignment
-	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2546, Callee: 127}}},                                            // 2545 assignment
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 355}}},                                                          // 2546 assignment
-	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2552, Callee: 313}}},                                            // 2547 setTarget
-	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2549, Set: 256}}},                                             // 2548 setTarget
-	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2550, Set: 228}}},                                             // 2549 setTarget
-	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2552, Callee: 313}}},                                            // 2550 setTarget
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2547}, {Kind: Step, Target: 2548}}},                             // 2551 setTarget
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 357}}},                                                          // 2552 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2554, Set: 257}}},                                             // 2553 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2559, Callee: 180}}},                                            // 2554 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2556, Set: 41}}},                                              // 2555 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2558, Callee: 180}}},                                            // 2556 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2555}}},                                                         // 2557 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2561}}},                                                         // 2558 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2557}, {Kind: Step, Target: 2560}}},                             // 2559 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 359}}},                                                          // 2560 invokeClause
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2559}}},                                                         // 2561 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2563, Callee: 132}}},                                            // 2562 invocation
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2564, Set: 40}}},                                              // 2563 invocation
-	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2565, Callee: 133}}},                                            // 2564 invocation
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2566, Set: 42}}},                                              // 2565 invocation
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 361}}},                                                          // 2566 invocation
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2576, Set: 258}}},                                             // 2567 flush
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2569, Set: 259}}},                                             // 2568 flush
-	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2570, Callee: 150}}},                                            // 2569 flush
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2571, Set: 77}}},                                              // 2570 flush
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2572, Set: 158}}},                                             // 2571 flush
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2573, Set: 245}}},                                             // 2572 flush
-	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2574, Callee: 152}}},                                            // 2573 flush
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2577}}},                                                         // 2574 flush
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2577, Set: 260}}},                                             // 2575 flush
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2568}, {Kind: Step, Target: 2575}}},                             // 2576 flush
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 363}}},                                                          // 2577 flush
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2579, Set: 261}}},                                             // 2578 retry
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2580, Set: 146}}},                                             // 2579 retry
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2581, Set: 262}}},                                             // 2580 retry
-	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2582, Callee: 150}}},                                            // 2581 retry
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2583, Set: 77}}},                                              // 2582 retry
-	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2584, Callee: 150}}},                                            // 2583 retry
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 365}}},                                                          // 2584 retry
-	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2586, Set: 263}}},                                             // 2585 ackTimeout
-	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2587, Set: 105}}},                                             // 2586 ackTimeout
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2588, Callee: 150}}},                                            // 2587 ackTimeout
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 367}}},                                                          // 2588 ackTimeout
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2594, Set: 264}}},                                             // 2589 ackWindow
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2591, Set: 265}}},                                             // 2590 ackWindow
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2592, Set: 77}}},                                              // 2591 ackWindow
-	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2594, Callee: 148}}},                                            // 2592 ackWindow
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2589}, {Kind: Step, Target: 2590}}},                             // 2593 ackWindow
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 369}}},                                                          // 2594 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2596, Set: 32}}},                                              // 2595 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2597, Set: 71}}},                                              // 2596 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2612, Set: 266}}},                                             // 2597 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2613, Set: 267}}},                                             // 2598 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2613, Set: 268}}},                                             // 2599 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2601, Set: 110}}},                                             // 2600 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2602, Set: 28}}},                                              // 2601 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2603, Callee: 330}}},                                            // 2602 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2604, Set: 16}}},                                              // 2603 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2609, Callee: 186}}},                                            // 2604 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2606, Set: 41}}},                                              // 2605 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2608, Callee: 186}}},                                            // 2606 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2605}}},                                                         // 2607 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2611}}},                                                         // 2608 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2607}, {Kind: Step, Target: 2610}}},                             // 2609 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2613}}},                                                         // 2610 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2609}}},                                                         // 2611 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2598}, {Kind: Step, Target: 2599}, {Kind: Step, Target: 2600}}}, // 2612 messageError
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 371}}},                                                          // 2613 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2615, Callee: 313}}},                                            // 2614 errorSet
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2616, Set: 182}}},                                             // 2615 errorSet
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2617, Callee: 127}}},                                            // 2616 errorSet
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 373}}},                                                          // 2617 errorSet
-	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2619, Set: 32}}},                                              // 2618 generalError
-	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2620, Set: 269}}},                                             // 2619 generalError
-	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2621, Set: 266}}},                                             // 2620 generalError
-	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2622, Set: 270}}},                                             // 2621 generalError
-	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 375}}},                                                          // 2622 generalError
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2624, Set: 28}}},                                              // 2623 route
-	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2625, Callee: 330}}},                                            // 2624 route
-	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2626, Callee: 173}}},                                            // 2625 route
-	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2627, Callee: 181}}},                                            // 2626 route
-	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2628, Callee: 185}}},                                            // 2627 route
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 377}}},                                                          // 2628 route
-	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2630, Set: 28}}},                                              // 2629 entryRoute
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2631, Callee: 330}}},                                            // 2630 entryRoute
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2632, Callee: 173}}},                                            // 2631 entryRoute
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2633, Callee: 190}}},                                            // 2632 entryRoute
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2634, Callee: 181}}},                                            // 2633 entryRoute
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2635, Callee: 185}}},                                            // 2634 entryRoute
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 379}}},                                                          // 2635 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2637, Set: 247}}},                                             // 2636 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2638, Set: 124}}},                                             // 2637 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2648, Callee: 329}}},                                            // 2638 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2640, Set: 16}}},                                              // 2639 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2645, Callee: 191}}},                                            // 2640 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2642, Set: 41}}},                                              // 2641 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2644, Callee: 191}}},                                            // 2642 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2641}}},                                                         // 2643 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2647}}},                                                         // 2644 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2643}, {Kind: Step, Target: 2646}}},                             // 2645 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2649}}},                                                         // 2646 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2645}}},                                                         // 2647 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2639}, {Kind: Step, Target: 2649}}},                             // 2648 entryBranch
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2507}}},                                                         // 2505 construction
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2508, Callee: 179}}},                                            // 2506 construction
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2506}, {Kind: Step, Target: 2508}}},                             // 2507 construction
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 347}}},                                                          // 2508 construction
+	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2530, Set: 253}}},                                             // 2509 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2520, Set: 254}}},                                             // 2510 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2512, Set: 255}}},                                             // 2511 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2517, Callee: 313}}},                                            // 2512 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2514, Set: 41}}},                                              // 2513 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2516, Callee: 313}}},                                            // 2514 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2513}}},                                                         // 2515 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2519}}},                                                         // 2516 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2515}, {Kind: Step, Target: 2518}}},                             // 2517 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2521}}},                                                         // 2518 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2517}}},                                                         // 2519 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2511}, {Kind: Step, Target: 2521}}},                             // 2520 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2531}}},                                                         // 2521 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2527, Callee: 175}}},                                            // 2522 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2524, Set: 41}}},                                              // 2523 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2526, Callee: 175}}},                                            // 2524 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2523}}},                                                         // 2525 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2529}}},                                                         // 2526 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2525}, {Kind: Step, Target: 2528}}},                             // 2527 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2531}}},                                                         // 2528 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2527}}},                                                         // 2529 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2510}, {Kind: Step, Target: 2522}}},                             // 2530 inherit
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 349}}},                                                          // 2531 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2535, Callee: 313}}},                                            // 2532 inheritItem
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2534, Set: 256}}},                                             // 2533 inheritItem
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2536, Set: 44}}},                                              // 2534 inheritItem
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2533}, {Kind: Step, Target: 2536}}},                             // 2535 inheritItem
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 351}}},                                                          // 2536 inheritItem
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2538, Set: 16}}},                                              // 2537 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2543, Callee: 177}}},                                            // 2538 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2540, Set: 41}}},                                              // 2539 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2542, Callee: 177}}},                                            // 2540 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2539}}},                                                         // 2541 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2545}}},                                                         // 2542 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2541}, {Kind: Step, Target: 2544}}},                             // 2543 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 353}}},                                                          // 2544 setClause
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2543}}},                                                         // 2545 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2547, Callee: 178}}},                                            // 2546 assignment
+	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2548, Set: 182}}},                                             // 2547 assignment
+	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2549, Callee: 127}}},                                            // 2548 assignment
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 355}}},                                                          // 2549 assignment
+	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2555, Callee: 313}}},                                            // 2550 setTarget
+	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2552, Set: 257}}},                                             // 2551 setTarget
+	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2553, Set: 229}}},                                             // 2552 setTarget
+	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2555, Callee: 313}}},                                            // 2553 setTarget
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2550}, {Kind: Step, Target: 2551}}},                             // 2554 setTarget
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 357}}},                                                          // 2555 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2557, Set: 258}}},                                             // 2556 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2562, Callee: 180}}},                                            // 2557 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2559, Set: 41}}},                                              // 2558 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2561, Callee: 180}}},                                            // 2559 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2558}}},                                                         // 2560 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2564}}},                                                         // 2561 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2560}, {Kind: Step, Target: 2563}}},                             // 2562 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 359}}},                                                          // 2563 invokeClause
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2562}}},                                                         // 2564 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2566, Callee: 132}}},                                            // 2565 invocation
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2567, Set: 40}}},                                              // 2566 invocation
+	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2568, Callee: 133}}},                                            // 2567 invocation
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2569, Set: 42}}},                                              // 2568 invocation
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 361}}},                                                          // 2569 invocation
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2579, Set: 259}}},                                             // 2570 flush
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2572, Set: 260}}},                                             // 2571 flush
+	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2573, Callee: 150}}},                                            // 2572 flush
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2574, Set: 77}}},                                              // 2573 flush
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2575, Set: 158}}},                                             // 2574 flush
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2576, Set: 246}}},                                             // 2575 flush
+	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2577, Callee: 152}}},                                            // 2576 flush
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2580}}},                                                         // 2577 flush
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2580, Set: 261}}},                                             // 2578 flush
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2571}, {Kind: Step, Target: 2578}}},                             // 2579 flush
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 363}}},                                                          // 2580 flush
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2582, Set: 262}}},                                             // 2581 retry
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2583, Set: 146}}},                                             // 2582 retry
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2584, Set: 263}}},                                             // 2583 retry
+	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2585, Callee: 150}}},                                            // 2584 retry
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2586, Set: 77}}},                                              // 2585 retry
+	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2587, Callee: 150}}},                                            // 2586 retry
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 365}}},                                                          // 2587 retry
+	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2589, Set: 264}}},                                             // 2588 ackTimeout
+	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2590, Set: 105}}},                                             // 2589 ackTimeout
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2591, Callee: 150}}},                                            // 2590 ackTimeout
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 367}}},                                                          // 2591 ackTimeout
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2597, Set: 265}}},                                             // 2592 ackWindow
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2594, Set: 266}}},                                             // 2593 ackWindow
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2595, Set: 77}}},                                              // 2594 ackWindow
+	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2597, Callee: 148}}},                                            // 2595 ackWindow
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2592}, {Kind: Step, Target: 2593}}},                             // 2596 ackWindow
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 369}}},                                                          // 2597 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2599, Set: 32}}},                                              // 2598 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2600, Set: 71}}},                                              // 2599 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2615, Set: 267}}},                                             // 2600 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2616, Set: 268}}},                                             // 2601 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2616, Set: 269}}},                                             // 2602 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2604, Set: 110}}},                                             // 2603 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2605, Set: 28}}},                                              // 2604 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2606, Callee: 330}}},                                            // 2605 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2607, Set: 16}}},                                              // 2606 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2612, Callee: 186}}},                                            // 2607 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2609, Set: 41}}},                                              // 2608 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2611, Callee: 186}}},                                            // 2609 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2608}}},                                                         // 2610 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2614}}},                                                         // 2611 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2610}, {Kind: Step, Target: 2613}}},                             // 2612 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2616}}},                                                         // 2613 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2612}}},                                                         // 2614 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2601}, {Kind: Step, Target: 2602}, {Kind: Step, Target: 2603}}}, // 2615 messageError
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 371}}},                                                          // 2616 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2618, Callee: 313}}},                                            // 2617 errorSet
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2619, Set: 182}}},                                             // 2618 errorSet
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2620, Callee: 127}}},                                            // 2619 errorSet
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 373}}},                                                          // 2620 errorSet
+	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2622, Set: 32}}},                                              // 2621 generalError
+	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2623, Set: 270}}},                                             // 2622 generalError
+	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2624, Set: 267}}},                                             // 2623 generalError
+	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2625, Set: 271}}},                                             // 2624 generalError
+	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 375}}},                                                          // 2625 generalError
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2627, Set: 28}}},                                              // 2626 route
+	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2628, Callee: 330}}},                                            // 2627 route
+	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2629, Callee: 173}}},                                            // 2628 route
+	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2630, Callee: 181}}},                                            // 2629 route
+	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2631, Callee: 185}}},                                            // 2630 route
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 377}}},                                                          // 2631 route
+	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2633, Set: 28}}},                                              // 2632 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2634, Callee: 330}}},                                            // 2633 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2635, Callee: 173}}},                                            // 2634 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2636, Callee: 190}}},                                            // 2635 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2637, Callee: 181}}},                                            // 2636 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2638, Callee: 185}}},                                            // 2637 entryRoute
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 379}}},                                                          // 2638 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2640, Set: 248}}},                                             // 2639 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2641, Set: 124}}},                                             // 2640 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2651, Callee: 329}}},                                            // 2641 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2643, Set: 16}}},                                              // 2642 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2648, Callee: 191}}},                                            // 2643 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2645, Set: 41}}},                                              // 2644 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2647, Callee: 191}}},                                            // 2645 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2644}}},                                                         // 2646 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2650}}},                                                         // 2647 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2646}, {Kind: Step, Target: 2649}}},                             // 2648 entryBranch
 	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2652}}},                                                         // 2649 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2652, Set: 248}}},                                             // 2650 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2636}, {Kind: Step, Target: 2650}}},                             // 2651 entryBranch
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 381}}},                                                          // 2652 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2658, Callee: 313}}},                                            // 2653 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2655, Set: 114}}},                                             // 2654 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2656, Set: 228}}},                                             // 2655 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2658, Callee: 313}}},                                            // 2656 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2653}, {Kind: Step, Target: 2654}}},                             // 2657 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2659}}},                                                         // 2658 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2660, Set: 182}}},                                             // 2659 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2661, Callee: 127}}},                                            // 2660 branchSet
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 383}}},                                                          // 2661 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2663, Set: 28}}},                                              // 2662 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2664, Callee: 330}}},                                            // 2663 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2666, Callee: 176}}},                                            // 2664 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2667, Callee: 168}}},                                            // 2665 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2665}, {Kind: Step, Target: 2667}}},                             // 2666 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2668}}},                                                         // 2667 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2669, Callee: 181}}},                                            // 2668 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2670, Callee: 185}}},                                            // 2669 setRoute
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 385}}},                                                          // 2670 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2672, Set: 28}}},                                              // 2671 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2673, Callee: 330}}},                                            // 2672 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2675, Callee: 176}}},                                            // 2673 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2676, Callee: 168}}},                                            // 2674 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2674}, {Kind: Step, Target: 2676}}},                             // 2675 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2677}}},                                                         // 2676 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2678, Callee: 185}}},                                            // 2677 windowRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 387}}},                                                          // 2678 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Accept, Target: 2680, Set: 28}}},                                              // 2679 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2682, Callee: 330}}},                                            // 2680 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2683, Callee: 176}}},                                            // 2681 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2681}, {Kind: Step, Target: 2683}}},                             // 2682 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2685}}},                                                         // 2683 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2686, Callee: 168}}},                                            // 2684 wasmRoute
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2648}}},                                                         // 2650 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2642}, {Kind: Step, Target: 2652}}},                             // 2651 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2655}}},                                                         // 2652 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2655, Set: 249}}},                                             // 2653 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2639}, {Kind: Step, Target: 2653}}},                             // 2654 entryBranch
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 381}}},                                                          // 2655 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2661, Callee: 313}}},                                            // 2656 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2658, Set: 114}}},                                             // 2657 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2659, Set: 229}}},                                             // 2658 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2661, Callee: 313}}},                                            // 2659 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2656}, {Kind: Step, Target: 2657}}},                             // 2660 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2662}}},                                                         // 2661 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2663, Set: 182}}},                                             // 2662 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2664, Callee: 127}}},                                            // 2663 branchSet
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 383}}},                                                          // 2664 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2666, Set: 28}}},                                              // 2665 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2667, Callee: 330}}},                                            // 2666 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2669, Callee: 176}}},                                            // 2667 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2670, Callee: 168}}},                                            // 2668 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2668}, {Kind: Step, Target: 2670}}},                             // 2669 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2671}}},                                                         // 2670 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2672, Callee: 181}}},                                            // 2671 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2673, Callee: 185}}},                                            // 2672 setRoute
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 385}}},                                                          // 2673 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2675, Set: 28}}},                                              // 2674 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2676, Callee: 330}}},                                            // 2675 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2678, Callee: 176}}},                                            // 2676 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2679, Callee: 168}}},                                            // 2677 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2677}, {Kind: Step, Target: 2679}}},                             // 2678 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2680}}},                                                         // 2679 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2681, Callee: 185}}},                                            // 2680 windowRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 387}}},                                                          // 2681 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Accept, Target: 2683, Set: 28}}},                                              // 2682 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2685, Callee: 330}}},                                            // 2683 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2686, Callee: 176}}},                                            // 2684 wasmRoute
 	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2684}, {Kind: Step, Target: 2686}}},                             // 2685 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2687}}},                                                         // 2686 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2688, Callee: 185}}},                                            // 2687 wasmRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 389}}},                                                          // 2688 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2690, Set: 166}}},                                             // 2689 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2691, Callee: 315}}},                                            // 2690 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2692, Set: 30}}},                                              // 2691 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2694, Callee: 164}}},                                            // 2692 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2695, Callee: 167}}},                                            // 2693 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2693}, {Kind: Step, Target: 2695}}},                             // 2694 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2699}}},                                                         // 2695 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2698, Callee: 170}}},                                            // 2696 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2696}}},                                                         // 2697 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2701}}},                                                         // 2698 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2697}, {Kind: Step, Target: 2700}}},                             // 2699 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2703}}},                                                         // 2700 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2699}}},                                                         // 2701 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2704, Callee: 189}}},                                            // 2702 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2702}}},                                                         // 2703 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2705}}},                                                         // 2704 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2703}, {Kind: Step, Target: 2706}}},                             // 2705 createReingestor
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 391}}},                                                          // 2706 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2708, Set: 166}}},                                             // 2707 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2709, Callee: 332}}},                                            // 2708 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2714, Callee: 197}}},                                            // 2709 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2711, Set: 41}}},                                              // 2710 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2713, Callee: 197}}},                                            // 2711 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2710}}},                                                         // 2712 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2716}}},                                                         // 2713 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2712}, {Kind: Step, Target: 2715}}},                             // 2714 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 393}}},                                                          // 2715 alterReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2714}}},                                                         // 2716 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2722, Callee: 198}}},                                            // 2717 reingestorOperation
-	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2719, Set: 271}}},                                             // 2718 reingestorOperation
-	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2720, Set: 272}}},                                             // 2719 reingestorOperation
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2722, Callee: 189}}},                                            // 2720 reingestorOperation
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2717}, {Kind: Step, Target: 2718}}},                             // 2721 reingestorOperation
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 395}}},                                                          // 2722 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2752, Callee: 199}}},                                            // 2723 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2725, Set: 16}}},                                              // 2724 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2726, Set: 246}}},                                             // 2725 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2752, Callee: 168}}},                                            // 2726 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2728, Set: 52}}},                                              // 2727 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2729, Set: 246}}},                                             // 2728 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2752, Set: 181}}},                                             // 2729 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2731, Set: 50}}},                                              // 2730 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2732, Set: 121}}},                                             // 2731 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2733, Set: 122}}},                                             // 2732 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2734, Callee: 330}}},                                            // 2733 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2735, Callee: 171}}},                                            // 2734 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2752}}},                                                         // 2735 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2737, Set: 52}}},                                              // 2736 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2738, Set: 121}}},                                             // 2737 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2739, Set: 122}}},                                             // 2738 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2752, Callee: 330}}},                                            // 2739 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2741, Set: 2}}},                                               // 2740 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2742, Set: 121}}},                                             // 2741 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2743, Set: 122}}},                                             // 2742 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2744, Callee: 330}}},                                            // 2743 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2745, Set: 16}}},                                              // 2744 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2746, Callee: 171}}},                                            // 2745 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2752}}},                                                         // 2746 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2748, Set: 52}}},                                              // 2747 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2749, Set: 272}}},                                             // 2748 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2750, Set: 28}}},                                              // 2749 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2752, Callee: 330}}},                                            // 2750 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2723}, {Kind: Step, Target: 2724}, {Kind: Step, Target: 2727}, {Kind: Step, Target: 2730}, {Kind: Step, Target: 2736}, {Kind: Step, Target: 2740}, {Kind: Step, Target: 2747}}}, // 2751 nodeOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 397}}},                              // 2752 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2754, Set: 50}}},                  // 2753 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2755, Set: 30}}},                  // 2754 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2757, Callee: 330}}},                // 2755 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2758, Callee: 168}}},                // 2756 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2756}, {Kind: Step, Target: 2758}}}, // 2757 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2778}}},                             // 2758 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2760, Set: 52}}},                  // 2759 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2761, Set: 30}}},                  // 2760 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2778, Callee: 330}}},                // 2761 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2763, Set: 2}}},                   // 2762 inputOperation
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2688}}},                                                         // 2686 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2689, Callee: 168}}},                                            // 2687 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2687}, {Kind: Step, Target: 2689}}},                             // 2688 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2690}}},                                                         // 2689 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2691, Callee: 185}}},                                            // 2690 wasmRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 389}}},                                                          // 2691 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2693, Set: 166}}},                                             // 2692 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2694, Callee: 315}}},                                            // 2693 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2695, Set: 30}}},                                              // 2694 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2697, Callee: 164}}},                                            // 2695 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2698, Callee: 167}}},                                            // 2696 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2696}, {Kind: Step, Target: 2698}}},                             // 2697 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2702}}},                                                         // 2698 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2701, Callee: 170}}},                                            // 2699 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2699}}},                                                         // 2700 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2704}}},                                                         // 2701 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2700}, {Kind: Step, Target: 2703}}},                             // 2702 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2706}}},                                                         // 2703 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2702}}},                                                         // 2704 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2707, Callee: 189}}},                                            // 2705 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2705}}},                                                         // 2706 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2708}}},                                                         // 2707 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2706}, {Kind: Step, Target: 2709}}},                             // 2708 createReingestor
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 391}}},                                                          // 2709 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2711, Set: 166}}},                                             // 2710 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2712, Callee: 332}}},                                            // 2711 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2717, Callee: 197}}},                                            // 2712 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2714, Set: 41}}},                                              // 2713 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2716, Callee: 197}}},                                            // 2714 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2713}}},                                                         // 2715 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2719}}},                                                         // 2716 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2715}, {Kind: Step, Target: 2718}}},                             // 2717 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 393}}},                                                          // 2718 alterReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2717}}},                                                         // 2719 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2725, Callee: 198}}},                                            // 2720 reingestorOperation
+	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2722, Set: 272}}},                                             // 2721 reingestorOperation
+	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2723, Set: 273}}},                                             // 2722 reingestorOperation
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2725, Callee: 189}}},                                            // 2723 reingestorOperation
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2720}, {Kind: Step, Target: 2721}}},                             // 2724 reingestorOperation
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 395}}},                                                          // 2725 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2755, Callee: 199}}},                                            // 2726 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2728, Set: 16}}},                                              // 2727 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2729, Set: 247}}},                                             // 2728 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2755, Callee: 168}}},                                            // 2729 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2731, Set: 52}}},                                              // 2730 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2732, Set: 247}}},                                             // 2731 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2755, Set: 181}}},                                             // 2732 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2734, Set: 50}}},                                              // 2733 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2735, Set: 121}}},                                             // 2734 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2736, Set: 122}}},                                             // 2735 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2737, Callee: 330}}},                                            // 2736 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2738, Callee: 171}}},                                            // 2737 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2755}}},                                                         // 2738 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2740, Set: 52}}},                                              // 2739 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2741, Set: 121}}},                                             // 2740 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2742, Set: 122}}},                                             // 2741 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2755, Callee: 330}}},                                            // 2742 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2744, Set: 2}}},                                               // 2743 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2745, Set: 121}}},                                             // 2744 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2746, Set: 122}}},                                             // 2745 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2747, Callee: 330}}},                                            // 2746 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2748, Set: 16}}},                                              // 2747 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2749, Callee: 171}}},                                            // 2748 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2755}}},                                                         // 2749 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2751, Set: 52}}},                                              // 2750 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2752, Set: 273}}},                                             // 2751 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2753, Set: 28}}},                                              // 2752 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2755, Callee: 330}}},                                            // 2753 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2726}, {Kind: Step, Target: 2727}, {Kind: Step, Target: 2730}, {Kind: Step, Target: 2733}, {Kind: Step, Target: 2739}, {Kind: Step, Target: 2743}, {Kind: Step, Target: 2750}}}, // 2754 nodeOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 397}}},                              // 2755 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2757, Set: 50}}},                  // 2756 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2758, Set: 30}}},                  // 2757 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2760, Callee: 330}}},                // 2758 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2761, Callee: 168}}},                // 2759 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2759}, {Kind: Step, Target: 2761}}}, // 2760 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2781}}},                             // 2761 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2763, Set: 52}}},                  // 2762 inputOperation
 	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2764, Set: 30}}},                  // 2763 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2769, Callee: 330}}},                // 2764 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2766, Set: 16}}},                  // 2765 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2770, Callee: 168}}},                // 2766 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2768, Set: 52}}},                  // 2767 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2770, Set: 181}}},                 // 2768 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2765}, {Kind: Step, Target: 2767}}}, // 2769 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2778}}},                             // 2770 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2772, Set: 16}}},                  // 2771 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2778, Callee: 166}}},                // 2772 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2774, Set: 52}}},                  // 2773 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2778, Set: 244}}},                 // 2774 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2776, Set: 16}}},                  // 2775 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2778, Callee: 147}}},                // 2776 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2753}, {Kind: Step, Target: 2759}, {Kind: Step, Target: 2762}, {Kind: Step, Target: 2771}, {Kind: Step, Target: 2773}, {Kind: Step, Target: 2775}}}, // 2777 inputOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 399}}},                                                          // 2778 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2780, Set: 162}}},                                             // 2779 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2781, Callee: 315}}},                                            // 2780 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2782, Set: 30}}},                                              // 2781 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2784, Callee: 164}}},                                            // 2782 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2785, Callee: 167}}},                                            // 2783 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2783}, {Kind: Step, Target: 2785}}},                             // 2784 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2787}}},                                                         // 2785 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2788, Callee: 201}}},                                            // 2786 createJunction
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2781, Callee: 330}}},                // 2764 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2766, Set: 2}}},                   // 2765 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2767, Set: 30}}},                  // 2766 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2772, Callee: 330}}},                // 2767 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2769, Set: 16}}},                  // 2768 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2773, Callee: 168}}},                // 2769 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2771, Set: 52}}},                  // 2770 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2773, Set: 181}}},                 // 2771 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2768}, {Kind: Step, Target: 2770}}}, // 2772 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2781}}},                             // 2773 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2775, Set: 16}}},                  // 2774 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2781, Callee: 166}}},                // 2775 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2777, Set: 52}}},                  // 2776 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2781, Set: 245}}},                 // 2777 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2779, Set: 16}}},                  // 2778 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2781, Callee: 147}}},                // 2779 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2756}, {Kind: Step, Target: 2762}, {Kind: Step, Target: 2765}, {Kind: Step, Target: 2774}, {Kind: Step, Target: 2776}, {Kind: Step, Target: 2778}}}, // 2780 inputOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 399}}},                                                          // 2781 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2783, Set: 162}}},                                             // 2782 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2784, Callee: 315}}},                                            // 2783 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2785, Set: 30}}},                                              // 2784 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2787, Callee: 164}}},                                            // 2785 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2788, Callee: 167}}},                                            // 2786 createJunction
 	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2786}, {Kind: Step, Target: 2788}}},                             // 2787 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2789}}},                                                         // 2788 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2793, Callee: 169}}},                                            // 2789 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2792, Callee: 170}}},                                            // 2790 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2790}}},                                                         // 2791 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2795}}},                                                         // 2792 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2791}, {Kind: Step, Target: 2794}}},                             // 2793 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2797}}},                                                         // 2794 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2793}}},                                                         // 2795 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2798, Callee: 188}}},                                            // 2796 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2796}}},                                                         // 2797 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2799}}},                                                         // 2798 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2797}, {Kind: Step, Target: 2800}}},                             // 2799 createJunction
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 401}}},                                                          // 2800 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2802, Set: 273}}},                                             // 2801 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2807, Callee: 202}}},                                            // 2802 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2804, Set: 41}}},                                              // 2803 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2806, Callee: 202}}},                                            // 2804 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2803}}},                                                         // 2805 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2809}}},                                                         // 2806 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2805}, {Kind: Step, Target: 2808}}},                             // 2807 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 403}}},                                                          // 2808 unnest
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2807}}},                                                         // 2809 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2813, Callee: 318}}},                                            // 2810 unnestedList
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2812, Set: 80}}},                                              // 2811 unnestedList
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2814, Callee: 317}}},                                            // 2812 unnestedList
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2811}, {Kind: Step, Target: 2814}}},                             // 2813 unnestedList
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 405}}},                                                          // 2814 unnestedList
-	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2816, Set: 163}}},                                             // 2815 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2817, Callee: 315}}},                                            // 2816 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2818, Set: 30}}},                                              // 2817 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2820, Callee: 164}}},                                            // 2818 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2821, Callee: 167}}},                                            // 2819 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2819}, {Kind: Step, Target: 2821}}},                             // 2820 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2822}}},                                                         // 2821 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2823, Callee: 204}}},                                            // 2822 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2824, Callee: 205}}},                                            // 2823 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2828, Callee: 169}}},                                            // 2824 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2827, Callee: 170}}},                                            // 2825 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2825}}},                                                         // 2826 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2830}}},                                                         // 2827 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2826}, {Kind: Step, Target: 2829}}},                             // 2828 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2832}}},                                                         // 2829 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2828}}},                                                         // 2830 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2833, Callee: 188}}},                                            // 2831 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2831}}},                                                         // 2832 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2834}}},                                                         // 2833 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2832}, {Kind: Step, Target: 2835}}},                             // 2834 createDeduplicator
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 407}}},                                                          // 2835 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2837, Set: 274}}},                                             // 2836 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2838, Set: 32}}},                                              // 2837 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2843, Callee: 127}}},                                            // 2838 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2840, Set: 41}}},                                              // 2839 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2842, Callee: 127}}},                                            // 2840 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2839}}},                                                         // 2841 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2845}}},                                                         // 2842 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2841}, {Kind: Step, Target: 2844}}},                             // 2843 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 409}}},                                                          // 2844 deduplicateOn
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2843}}},                                                         // 2845 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2847, Set: 77}}},                                              // 2846 maxTime
-	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2848, Set: 21}}},                                              // 2847 maxTime
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2849, Callee: 150}}},                                            // 2848 maxTime
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 411}}},                                                          // 2849 maxTime
-	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2851, Set: 167}}},                                             // 2850 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2852, Callee: 315}}},                                            // 2851 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2853, Set: 30}}},                                              // 2852 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2855, Callee: 164}}},                                            // 2853 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2856, Callee: 167}}},                                            // 2854 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2854}, {Kind: Step, Target: 2856}}},                             // 2855 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2857}}},                                                         // 2856 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2858, Callee: 207}}},                                            // 2857 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2859, Callee: 205}}},                                            // 2858 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2863, Callee: 169}}},                                            // 2859 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2862, Callee: 170}}},                                            // 2860 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2860}}},                                                         // 2861 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2865}}},                                                         // 2862 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2861}, {Kind: Step, Target: 2864}}},                             // 2863 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2867}}},                                                         // 2864 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2863}}},                                                         // 2865 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2868, Callee: 188}}},                                            // 2866 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2866}}},                                                         // 2867 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2869}}},                                                         // 2868 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2867}, {Kind: Step, Target: 2870}}},                             // 2869 createReorderer
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 413}}},                                                          // 2870 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2872, Set: 124}}},                                             // 2871 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2877, Callee: 127}}},                                            // 2872 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2874, Set: 41}}},                                              // 2873 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2876, Callee: 127}}},                                            // 2874 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2873}}},                                                         // 2875 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2879}}},                                                         // 2876 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2875}, {Kind: Step, Target: 2878}}},                             // 2877 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 415}}},                                                          // 2878 orderBy
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2877}}},                                                         // 2879 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2887, Callee: 198}}},                                            // 2880 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2882, Set: 16}}},                                              // 2881 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2887, Callee: 169}}},                                            // 2882 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2884, Set: 271}}},                                             // 2883 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2885, Set: 272}}},                                             // 2884 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2887, Callee: 188}}},                                            // 2885 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2880}, {Kind: Step, Target: 2881}, {Kind: Step, Target: 2883}}}, // 2886 processorOperation
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 417}}},                                                          // 2887 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2889, Set: 162}}},                                             // 2888 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2890, Callee: 333}}},                                            // 2889 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2895, Callee: 208}}},                                            // 2890 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2892, Set: 41}}},                                              // 2891 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2894, Callee: 208}}},                                            // 2892 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2891}}},                                                         // 2893 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2897}}},                                                         // 2894 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2893}, {Kind: Step, Target: 2896}}},                             // 2895 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 419}}},                                                          // 2896 alterJunction
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2895}}},                                                         // 2897 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2899, Set: 163}}},                                             // 2898 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2900, Callee: 334}}},                                            // 2899 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2905, Callee: 211}}},                                            // 2900 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2902, Set: 41}}},                                              // 2901 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2904, Callee: 211}}},                                            // 2902 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2901}}},                                                         // 2903 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2907}}},                                                         // 2904 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2903}, {Kind: Step, Target: 2906}}},                             // 2905 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 421}}},                                                          // 2906 alterDeduplicator
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2905}}},                                                         // 2907 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2914, Callee: 208}}},                                            // 2908 deduplicatorOperation
-	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2910, Set: 16}}},                                              // 2909 deduplicatorOperation
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2914, Callee: 204}}},                                            // 2910 deduplicatorOperation
-	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2912, Set: 16}}},                                              // 2911 deduplicatorOperation
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2914, Callee: 205}}},                                            // 2912 deduplicatorOperation
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2908}, {Kind: Step, Target: 2909}, {Kind: Step, Target: 2911}}}, // 2913 deduplicatorOperation
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 423}}},                                                          // 2914 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2916, Set: 167}}},                                             // 2915 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2917, Callee: 335}}},                                            // 2916 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2922, Callee: 213}}},                                            // 2917 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2919, Set: 41}}},                                              // 2918 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2921, Callee: 213}}},                                            // 2919 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2918}}},                                                         // 2920 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2924}}},                                                         // 2921 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2920}, {Kind: Step, Target: 2923}}},                             // 2922 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 425}}},                                                          // 2923 alterReorderer
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2922}}},                                                         // 2924 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2931, Callee: 208}}},                                            // 2925 reordererOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2927, Set: 16}}},                                              // 2926 reordererOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2931, Callee: 207}}},                                            // 2927 reordererOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2929, Set: 16}}},                                              // 2928 reordererOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2931, Callee: 205}}},                                            // 2929 reordererOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2925}, {Kind: Step, Target: 2926}, {Kind: Step, Target: 2928}}}, // 2930 reordererOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 427}}},                                                          // 2931 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2933, Set: 164}}},                                             // 2932 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2934, Set: 91}}},                                              // 2933 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2935, Callee: 315}}},                                            // 2934 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2936, Set: 30}}},                                              // 2935 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 164}}},                                            // 2936 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2939, Callee: 167}}},                                            // 2937 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2937}, {Kind: Step, Target: 2939}}},                             // 2938 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2940}}},                                                         // 2939 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2941, Callee: 215}}},                                            // 2940 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2945, Callee: 169}}},                                            // 2941 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2944, Callee: 170}}},                                            // 2942 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2942}}},                                                         // 2943 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2947}}},                                                         // 2944 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2943}, {Kind: Step, Target: 2946}}},                             // 2945 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2949}}},                                                         // 2946 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2945}}},                                                         // 2947 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2950, Callee: 193}}},                                            // 2948 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2948}}},                                                         // 2949 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2951}}},                                                         // 2950 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2949}, {Kind: Step, Target: 2952}}},                             // 2951 createWindow
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 429}}},                                                          // 2952 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2954, Set: 275}}},                                             // 2953 windowExtent
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2955, Callee: 219}}},                                            // 2954 windowExtent
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2956, Set: 276}}},                                             // 2955 windowExtent
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2958, Callee: 219}}},                                            // 2956 windowExtent
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2959, Callee: 216}}},                                            // 2957 windowExtent
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2957}, {Kind: Step, Target: 2959}}},                             // 2958 windowExtent
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 431}}},                                                          // 2959 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 2962, Set: 277}}},                                             // 2960 windowAlignment
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2963, Callee: 217}}},                                            // 2961 windowAlignment
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2961}, {Kind: Step, Target: 2963}}},                             // 2962 windowAlignment
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2965}}},                                                         // 2963 windowAlignment
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2966, Callee: 218}}},                                            // 2964 windowAlignment
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2790}}},                                                         // 2788 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2791, Callee: 201}}},                                            // 2789 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2789}, {Kind: Step, Target: 2791}}},                             // 2790 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2792}}},                                                         // 2791 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2796, Callee: 169}}},                                            // 2792 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2795, Callee: 170}}},                                            // 2793 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2793}}},                                                         // 2794 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2798}}},                                                         // 2795 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2794}, {Kind: Step, Target: 2797}}},                             // 2796 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2800}}},                                                         // 2797 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2796}}},                                                         // 2798 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2801, Callee: 188}}},                                            // 2799 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2799}}},                                                         // 2800 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2802}}},                                                         // 2801 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2800}, {Kind: Step, Target: 2803}}},                             // 2802 createJunction
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 401}}},                                                          // 2803 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2805, Set: 274}}},                                             // 2804 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2810, Callee: 202}}},                                            // 2805 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2807, Set: 41}}},                                              // 2806 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2809, Callee: 202}}},                                            // 2807 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2806}}},                                                         // 2808 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2812}}},                                                         // 2809 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2808}, {Kind: Step, Target: 2811}}},                             // 2810 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 403}}},                                                          // 2811 unnest
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2810}}},                                                         // 2812 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2816, Callee: 318}}},                                            // 2813 unnestedList
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2815, Set: 80}}},                                              // 2814 unnestedList
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2817, Callee: 317}}},                                            // 2815 unnestedList
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2814}, {Kind: Step, Target: 2817}}},                             // 2816 unnestedList
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 405}}},                                                          // 2817 unnestedList
+	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2819, Set: 163}}},                                             // 2818 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2820, Callee: 315}}},                                            // 2819 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2821, Set: 30}}},                                              // 2820 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2823, Callee: 164}}},                                            // 2821 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2824, Callee: 167}}},                                            // 2822 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2822}, {Kind: Step, Target: 2824}}},                             // 2823 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2825}}},                                                         // 2824 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2826, Callee: 204}}},                                            // 2825 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2827, Callee: 205}}},                                            // 2826 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2831, Callee: 169}}},                                            // 2827 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2830, Callee: 170}}},                                            // 2828 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2828}}},                                                         // 2829 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2833}}},                                                         // 2830 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2829}, {Kind: Step, Target: 2832}}},                             // 2831 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2835}}},                                                         // 2832 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2831}}},                                                         // 2833 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2836, Callee: 188}}},                                            // 2834 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2834}}},                                                         // 2835 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2837}}},                                                         // 2836 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2835}, {Kind: Step, Target: 2838}}},                             // 2837 createDeduplicator
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 407}}},                                                          // 2838 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2840, Set: 275}}},                                             // 2839 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2841, Set: 32}}},                                              // 2840 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2846, Callee: 127}}},                                            // 2841 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2843, Set: 41}}},                                              // 2842 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2845, Callee: 127}}},                                            // 2843 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2842}}},                                                         // 2844 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2848}}},                                                         // 2845 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2844}, {Kind: Step, Target: 2847}}},                             // 2846 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 409}}},                                                          // 2847 deduplicateOn
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2846}}},                                                         // 2848 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2850, Set: 77}}},                                              // 2849 maxTime
+	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2851, Set: 21}}},                                              // 2850 maxTime
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2852, Callee: 150}}},                                            // 2851 maxTime
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 411}}},                                                          // 2852 maxTime
+	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2854, Set: 167}}},                                             // 2853 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2855, Callee: 315}}},                                            // 2854 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2856, Set: 30}}},                                              // 2855 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2858, Callee: 164}}},                                            // 2856 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2859, Callee: 167}}},                                            // 2857 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2857}, {Kind: Step, Target: 2859}}},                             // 2858 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2860}}},                                                         // 2859 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2861, Callee: 207}}},                                            // 2860 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2862, Callee: 205}}},                                            // 2861 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2866, Callee: 169}}},                                            // 2862 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2865, Callee: 170}}},                                            // 2863 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2863}}},                                                         // 2864 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2868}}},                                                         // 2865 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2864}, {Kind: Step, Target: 2867}}},                             // 2866 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2870}}},                                                         // 2867 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2866}}},                                                         // 2868 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2871, Callee: 188}}},                                            // 2869 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2869}}},                                                         // 2870 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2872}}},                                                         // 2871 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2870}, {Kind: Step, Target: 2873}}},                             // 2872 createReorderer
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 413}}},                                                          // 2873 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2875, Set: 124}}},                                             // 2874 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2880, Callee: 127}}},                                            // 2875 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2877, Set: 41}}},                                              // 2876 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2879, Callee: 127}}},                                            // 2877 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2876}}},                                                         // 2878 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2882}}},                                                         // 2879 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2878}, {Kind: Step, Target: 2881}}},                             // 2880 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 415}}},                                                          // 2881 orderBy
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2880}}},                                                         // 2882 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2890, Callee: 198}}},                                            // 2883 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2885, Set: 16}}},                                              // 2884 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2890, Callee: 169}}},                                            // 2885 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2887, Set: 272}}},                                             // 2886 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2888, Set: 273}}},                                             // 2887 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2890, Callee: 188}}},                                            // 2888 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2883}, {Kind: Step, Target: 2884}, {Kind: Step, Target: 2886}}}, // 2889 processorOperation
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 417}}},                                                          // 2890 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2892, Set: 162}}},                                             // 2891 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2893, Callee: 333}}},                                            // 2892 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2898, Callee: 208}}},                                            // 2893 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2895, Set: 41}}},                                              // 2894 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2897, Callee: 208}}},                                            // 2895 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2894}}},                                                         // 2896 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2900}}},                                                         // 2897 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2896}, {Kind: Step, Target: 2899}}},                             // 2898 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 419}}},                                                          // 2899 alterJunction
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2898}}},                                                         // 2900 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2902, Set: 163}}},                                             // 2901 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2903, Callee: 334}}},                                            // 2902 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2908, Callee: 211}}},                                            // 2903 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2905, Set: 41}}},                                              // 2904 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2907, Callee: 211}}},                                            // 2905 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2904}}},                                                         // 2906 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2910}}},                                                         // 2907 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2906}, {Kind: Step, Target: 2909}}},                             // 2908 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 421}}},                                                          // 2909 alterDeduplicator
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2908}}},                                                         // 2910 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2917, Callee: 208}}},                                            // 2911 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2913, Set: 16}}},                                              // 2912 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2917, Callee: 204}}},                                            // 2913 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2915, Set: 16}}},                                              // 2914 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2917, Callee: 205}}},                                            // 2915 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2911}, {Kind: Step, Target: 2912}, {Kind: Step, Target: 2914}}}, // 2916 deduplicatorOperation
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 423}}},                                                          // 2917 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2919, Set: 167}}},                                             // 2918 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2920, Callee: 335}}},                                            // 2919 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2925, Callee: 213}}},                                            // 2920 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2922, Set: 41}}},                                              // 2921 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2924, Callee: 213}}},                                            // 2922 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2921}}},                                                         // 2923 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2927}}},                                                         // 2924 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2923}, {Kind: Step, Target: 2926}}},                             // 2925 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 425}}},                                                          // 2926 alterReorderer
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2925}}},                                                         // 2927 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2934, Callee: 208}}},                                            // 2928 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2930, Set: 16}}},                                              // 2929 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2934, Callee: 207}}},                                            // 2930 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2932, Set: 16}}},                                              // 2931 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2934, Callee: 205}}},                                            // 2932 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2928}, {Kind: Step, Target: 2929}, {Kind: Step, Target: 2931}}}, // 2933 reordererOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 427}}},                                                          // 2934 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2936, Set: 164}}},                                             // 2935 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2937, Set: 91}}},                                              // 2936 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 315}}},                                            // 2937 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2939, Set: 30}}},                                              // 2938 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2941, Callee: 164}}},                                            // 2939 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2942, Callee: 167}}},                                            // 2940 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2940}, {Kind: Step, Target: 2942}}},                             // 2941 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2943}}},                                                         // 2942 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2944, Callee: 215}}},                                            // 2943 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2948, Callee: 169}}},                                            // 2944 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2947, Callee: 170}}},                                            // 2945 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2945}}},                                                         // 2946 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2950}}},                                                         // 2947 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2946}, {Kind: Step, Target: 2949}}},                             // 2948 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2952}}},                                                         // 2949 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2948}}},                                                         // 2950 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2953, Callee: 193}}},                                            // 2951 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2951}}},                                                         // 2952 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2954}}},                                                         // 2953 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2952}, {Kind: Step, Target: 2955}}},                             // 2954 createWindow
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 429}}},                                                          // 2955 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2957, Set: 276}}},                                             // 2956 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2958, Callee: 219}}},                                            // 2957 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2959, Set: 277}}},                                             // 2958 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2961, Callee: 219}}},                                            // 2959 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2962, Callee: 216}}},                                            // 2960 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2960}, {Kind: Step, Target: 2962}}},                             // 2961 windowExtent
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 431}}},                                                          // 2962 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 2965, Set: 278}}},                                             // 2963 windowAlignment
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2966, Callee: 217}}},                                            // 2964 windowAlignment
 	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2964}, {Kind: Step, Target: 2966}}},                             // 2965 windowAlignment
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 433}}},                                                          // 2966 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Accept, Target: 2968, Set: 278}}},                                             // 2967 windowOffset
-	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 2969, Callee: 150}}},                                            // 2968 windowOffset
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 435}}},                                                          // 2969 windowOffset
-	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 2971, Set: 279}}},                                             // 2970 windowLateness
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 2972, Callee: 150}}},                                            // 2971 windowLateness
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 437}}},                                                          // 2972 windowLateness
-	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2975, Callee: 220}}},                                            // 2973 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2976, Callee: 221}}},                                            // 2974 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2974}, {Kind: Step, Target: 2976}}},                             // 2975 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2982}}},                                                         // 2976 windowBounds
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2968}}},                                                         // 2966 windowAlignment
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2969, Callee: 218}}},                                            // 2967 windowAlignment
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2967}, {Kind: Step, Target: 2969}}},                             // 2968 windowAlignment
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 433}}},                                                          // 2969 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Accept, Target: 2971, Set: 279}}},                                             // 2970 windowOffset
+	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 2972, Callee: 150}}},                                            // 2971 windowOffset
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 435}}},                                                          // 2972 windowOffset
+	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 2974, Set: 280}}},                                             // 2973 windowLateness
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 2975, Callee: 150}}},                                            // 2974 windowLateness
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 437}}},                                                          // 2975 windowLateness
+	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2978, Callee: 220}}},                                            // 2976 windowBounds
 	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2979, Callee: 221}}},                                            // 2977 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2980, Callee: 220}}},                                            // 2978 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2978}, {Kind: Step, Target: 2980}}},                             // 2979 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2982}}},                                                         // 2980 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2973}, {Kind: Step, Target: 2977}}},                             // 2981 windowBounds
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 439}}},                                                          // 2982 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 2984, Callee: 149}}},                                            // 2983 messageBound
-	{Rule: 220, Edges: []Edge{{Kind: Accept, Target: 2985, Set: 280}}},                                             // 2984 messageBound
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 441}}},                                                          // 2985 messageBound
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 2987, Callee: 150}}},                                            // 2986 durationBound
-	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 2988, Set: 281}}},                                             // 2987 durationBound
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 443}}},                                                          // 2988 durationBound
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2990, Set: 168}}},                                             // 2989 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 2991, Callee: 315}}},                                            // 2990 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2992, Set: 282}}},                                             // 2991 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2993, Set: 30}}},                                              // 2992 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 2994, Callee: 164}}},                                            // 2993 createCorrelator
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2977}, {Kind: Step, Target: 2979}}},                             // 2978 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2985}}},                                                         // 2979 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2982, Callee: 221}}},                                            // 2980 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2983, Callee: 220}}},                                            // 2981 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2981}, {Kind: Step, Target: 2983}}},                             // 2982 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2985}}},                                                         // 2983 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2976}, {Kind: Step, Target: 2980}}},                             // 2984 windowBounds
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 439}}},                                                          // 2985 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 2987, Callee: 149}}},                                            // 2986 messageBound
+	{Rule: 220, Edges: []Edge{{Kind: Accept, Target: 2988, Set: 281}}},                                             // 2987 messageBound
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 441}}},                                                          // 2988 messageBound
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 2990, Callee: 150}}},                                            // 2989 durationBound
+	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 2991, Set: 282}}},                                             // 2990 durationBound
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 443}}},                                                          // 2991 durationBound
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2993, Set: 168}}},                                             // 2992 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 2994, Callee: 315}}},                                            // 2993 createCorrelator
 	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2995, Set: 283}}},                                             // 2994 createCorrelator
 	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2996, Set: 30}}},                                              // 2995 createCorrelator
 	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 2997, Callee: 164}}},                                            // 2996 createCorrelator
 	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2998, Set: 284}}},                                             // 2997 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 2999, Callee: 168}}},                                            // 2998 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3000, Set: 285}}},                                             // 2999 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3001, Set: 286}}},                                             // 3000 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3002, Callee: 205}}},                                            // 3001 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3003, Set: 32}}},                                              // 3002 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 2999, Set: 30}}},                                              // 2998 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3000, Callee: 164}}},                                            // 2999 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3001, Set: 285}}},                                             // 3000 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3002, Callee: 168}}},                                            // 3001 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3003, Set: 286}}},                                             // 3002 createCorrelator
 	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3004, Set: 287}}},                                             // 3003 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3005, Set: 105}}},                                             // 3004 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3006, Callee: 223}}},                                            // 3005 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3007, Set: 41}}},                                              // 3006 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3008, Callee: 223}}},                                            // 3007 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3012, Callee: 169}}},                                            // 3008 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3011, Callee: 170}}},                                            // 3009 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3009}}},                                                         // 3010 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3014}}},                                                         // 3011 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3010}, {Kind: Step, Target: 3013}}},                             // 3012 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3016}}},                                                         // 3013 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3012}}},                                                         // 3014 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3017, Callee: 192}}},                                            // 3015 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3015}}},                                                         // 3016 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3018}}},                                                         // 3017 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3016}, {Kind: Step, Target: 3019}}},                             // 3018 createCorrelator
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 445}}},                                                          // 3019 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3025, Set: 52}}},                                              // 3020 timeoutAction
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3022, Set: 110}}},                                             // 3021 timeoutAction
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3023, Set: 28}}},                                              // 3022 timeoutAction
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3025, Callee: 330}}},                                            // 3023 timeoutAction
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3020}, {Kind: Step, Target: 3021}}},                             // 3024 timeoutAction
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 447}}},                                                          // 3025 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3027, Set: 89}}},                                              // 3026 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3028, Callee: 315}}},                                            // 3027 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3029, Set: 30}}},                                              // 3028 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3031, Callee: 164}}},                                            // 3029 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3032, Callee: 167}}},                                            // 3030 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3030}, {Kind: Step, Target: 3032}}},                             // 3031 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3033}}},                                                         // 3032 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3034, Set: 70}}},                                              // 3033 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3035, Callee: 156}}},                                            // 3034 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3036, Set: 288}}},                                             // 3035 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3037, Set: 20}}},                                              // 3036 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3038, Set: 289}}},                                             // 3037 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3039, Set: 242}}},                                             // 3038 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3044, Callee: 225}}},                                            // 3039 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3041, Set: 41}}},                                              // 3040 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3043, Callee: 225}}},                                            // 3041 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3040}}},                                                         // 3042 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3046}}},                                                         // 3043 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3042}, {Kind: Step, Target: 3045}}},                             // 3044 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3048}}},                                                         // 3045 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3044}}},                                                         // 3046 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3049, Set: 41}}},                                              // 3047 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3047}, {Kind: Step, Target: 3049}}},                             // 3048 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3050}}},                                                         // 3049 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3051, Set: 243}}},                                             // 3050 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3052, Set: 290}}},                                             // 3051 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3053, Set: 39}}},                                              // 3052 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3054, Set: 242}}},                                             // 3053 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3059, Callee: 226}}},                                            // 3054 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3056, Set: 41}}},                                              // 3055 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3058, Callee: 226}}},                                            // 3056 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3055}}},                                                         // 3057 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3061}}},                                                         // 3058 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3057}, {Kind: Step, Target: 3060}}},                             // 3059 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3063}}},                                                         // 3060 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3059}}},                                                         // 3061 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3064, Set: 41}}},                                              // 3062 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3062}, {Kind: Step, Target: 3064}}},                             // 3063 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3065}}},                                                         // 3064 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3066, Set: 243}}},                                             // 3065 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3070, Callee: 169}}},                                            // 3066 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3069, Callee: 170}}},                                            // 3067 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3067}}},                                                         // 3068 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3072}}},                                                         // 3069 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3068}, {Kind: Step, Target: 3071}}},                             // 3070 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3074}}},                                                         // 3071 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3070}}},                                                         // 3072 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3075, Callee: 188}}},                                            // 3073 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3073}}},                                                         // 3074 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3076}}},                                                         // 3075 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3074}, {Kind: Step, Target: 3077}}},                             // 3076 createInferencer
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 449}}},                                                          // 3077 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3079, Callee: 226}}},                                            // 3078 tensorInput
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3080, Set: 182}}},                                             // 3079 tensorInput
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3081, Callee: 127}}},                                            // 3080 tensorInput
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 451}}},                                                          // 3081 tensorInput
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3083, Set: 20}}},                                              // 3082 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3084, Set: 291}}},                                             // 3083 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3085, Set: 292}}},                                             // 3084 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3086, Set: 46}}},                                              // 3085 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3087, Set: 293}}},                                             // 3086 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3088, Set: 47}}},                                              // 3087 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3097, Set: 220}}},                                             // 3088 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3094, Callee: 227}}},                                            // 3089 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3091, Set: 41}}},                                              // 3090 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3093, Callee: 227}}},                                            // 3091 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3090}}},                                                         // 3092 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3096}}},                                                         // 3093 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3092}, {Kind: Step, Target: 3095}}},                             // 3094 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3098}}},                                                         // 3095 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3094}}},                                                         // 3096 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3089}, {Kind: Step, Target: 3098}}},                             // 3097 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3099}}},                                                         // 3098 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3100, Set: 221}}},                                             // 3099 tensorDeclaration
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 453}}},                                                          // 3100 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3105, Callee: 33}}},                                             // 3101 tensorDimension
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3105, Set: 294}}},                                             // 3102 tensorDimension
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3105, Set: 158}}},                                             // 3103 tensorDimension
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3101}, {Kind: Step, Target: 3102}, {Kind: Step, Target: 3103}}}, // 3104 tensorDimension
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 455}}},                                                          // 3105 tensorDimension
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3107, Set: 90}}},                                              // 3106 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3108, Set: 91}}},                                              // 3107 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3109, Callee: 315}}},                                            // 3108 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3110, Set: 30}}},                                              // 3109 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3112, Callee: 164}}},                                            // 3110 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3113, Callee: 167}}},                                            // 3111 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3111}, {Kind: Step, Target: 3113}}},                             // 3112 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3114}}},                                                         // 3113 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3115, Set: 70}}},                                              // 3114 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3116, Callee: 156}}},                                            // 3115 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3117, Set: 288}}},                                             // 3116 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3118, Set: 20}}},                                              // 3117 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3119, Set: 77}}},                                              // 3118 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3120, Set: 78}}},                                              // 3119 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3121, Callee: 148}}},                                            // 3120 createWasm
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3005, Callee: 205}}},                                            // 3004 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3006, Set: 32}}},                                              // 3005 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3007, Set: 288}}},                                             // 3006 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3008, Set: 105}}},                                             // 3007 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3009, Callee: 223}}},                                            // 3008 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3010, Set: 41}}},                                              // 3009 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3011, Callee: 223}}},                                            // 3010 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3015, Callee: 169}}},                                            // 3011 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3014, Callee: 170}}},                                            // 3012 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3012}}},                                                         // 3013 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3017}}},                                                         // 3014 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3013}, {Kind: Step, Target: 3016}}},                             // 3015 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3019}}},                                                         // 3016 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3015}}},                                                         // 3017 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3020, Callee: 192}}},                                            // 3018 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3018}}},                                                         // 3019 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3021}}},                                                         // 3020 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3019}, {Kind: Step, Target: 3022}}},                             // 3021 createCorrelator
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 445}}},                                                          // 3022 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3028, Set: 52}}},                                              // 3023 timeoutAction
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3025, Set: 110}}},                                             // 3024 timeoutAction
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3026, Set: 28}}},                                              // 3025 timeoutAction
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3028, Callee: 330}}},                                            // 3026 timeoutAction
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3023}, {Kind: Step, Target: 3024}}},                             // 3027 timeoutAction
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 447}}},                                                          // 3028 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3030, Set: 89}}},                                              // 3029 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3031, Callee: 315}}},                                            // 3030 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3032, Set: 30}}},                                              // 3031 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3034, Callee: 164}}},                                            // 3032 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3035, Callee: 167}}},                                            // 3033 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3033}, {Kind: Step, Target: 3035}}},                             // 3034 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3036}}},                                                         // 3035 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3037, Set: 70}}},                                              // 3036 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3038, Callee: 156}}},                                            // 3037 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3039, Set: 289}}},                                             // 3038 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3040, Set: 20}}},                                              // 3039 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3041, Set: 290}}},                                             // 3040 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3042, Set: 243}}},                                             // 3041 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3047, Callee: 225}}},                                            // 3042 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3044, Set: 41}}},                                              // 3043 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3046, Callee: 225}}},                                            // 3044 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3043}}},                                                         // 3045 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3049}}},                                                         // 3046 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3045}, {Kind: Step, Target: 3048}}},                             // 3047 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3051}}},                                                         // 3048 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3047}}},                                                         // 3049 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3052, Set: 41}}},                                              // 3050 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3050}, {Kind: Step, Target: 3052}}},                             // 3051 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3053}}},                                                         // 3052 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3054, Set: 244}}},                                             // 3053 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3055, Set: 291}}},                                             // 3054 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3056, Set: 39}}},                                              // 3055 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3057, Set: 243}}},                                             // 3056 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3062, Callee: 226}}},                                            // 3057 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3059, Set: 41}}},                                              // 3058 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3061, Callee: 226}}},                                            // 3059 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3058}}},                                                         // 3060 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3064}}},                                                         // 3061 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3060}, {Kind: Step, Target: 3063}}},                             // 3062 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3066}}},                                                         // 3063 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3062}}},                                                         // 3064 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3067, Set: 41}}},                                              // 3065 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3065}, {Kind: Step, Target: 3067}}},                             // 3066 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3068}}},                                                         // 3067 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3069, Set: 244}}},                                             // 3068 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3073, Callee: 169}}},                                            // 3069 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3072, Callee: 170}}},                                            // 3070 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3070}}},                                                         // 3071 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3075}}},                                                         // 3072 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3071}, {Kind: Step, Target: 3074}}},                             // 3073 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3077}}},                                                         // 3074 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3073}}},                                                         // 3075 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3078, Callee: 188}}},                                            // 3076 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3076}}},                                                         // 3077 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3079}}},                                                         // 3078 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3077}, {Kind: Step, Target: 3080}}},                             // 3079 createInferencer
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 449}}},                                                          // 3080 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3082, Callee: 226}}},                                            // 3081 tensorInput
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3083, Set: 182}}},                                             // 3082 tensorInput
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3084, Callee: 127}}},                                            // 3083 tensorInput
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 451}}},                                                          // 3084 tensorInput
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3086, Set: 20}}},                                              // 3085 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3087, Set: 292}}},                                             // 3086 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3088, Set: 293}}},                                             // 3087 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3089, Set: 46}}},                                              // 3088 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3090, Set: 294}}},                                             // 3089 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3091, Set: 47}}},                                              // 3090 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3100, Set: 221}}},                                             // 3091 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3097, Callee: 227}}},                                            // 3092 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3094, Set: 41}}},                                              // 3093 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3096, Callee: 227}}},                                            // 3094 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3093}}},                                                         // 3095 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3099}}},                                                         // 3096 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3095}, {Kind: Step, Target: 3098}}},                             // 3097 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3101}}},                                                         // 3098 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3097}}},                                                         // 3099 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3092}, {Kind: Step, Target: 3101}}},                             // 3100 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3102}}},                                                         // 3101 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3103, Set: 222}}},                                             // 3102 tensorDeclaration
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 453}}},                                                          // 3103 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3108, Callee: 33}}},                                             // 3104 tensorDimension
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3108, Set: 295}}},                                             // 3105 tensorDimension
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3108, Set: 158}}},                                             // 3106 tensorDimension
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3104}, {Kind: Step, Target: 3105}, {Kind: Step, Target: 3106}}}, // 3107 tensorDimension
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 455}}},                                                          // 3108 tensorDimension
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3110, Set: 90}}},                                              // 3109 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3111, Set: 91}}},                                              // 3110 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3112, Callee: 315}}},                                            // 3111 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3113, Set: 30}}},                                              // 3112 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3115, Callee: 164}}},                                            // 3113 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3116, Callee: 167}}},                                            // 3114 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3114}, {Kind: Step, Target: 3116}}},                             // 3115 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3117}}},                                                         // 3116 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3118, Set: 70}}},                                              // 3117 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3119, Callee: 156}}},                                            // 3118 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3120, Set: 289}}},                                             // 3119 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3121, Set: 20}}},                                              // 3120 createWasm
 	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3122, Set: 77}}},                                              // 3121 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3123, Set: 295}}},                                             // 3122 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3124, Callee: 152}}},                                            // 3123 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3128, Callee: 169}}},                                            // 3124 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3127, Callee: 170}}},                                            // 3125 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3125}}},                                                         // 3126 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3130}}},                                                         // 3127 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3126}, {Kind: Step, Target: 3129}}},                             // 3128 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3132}}},                                                         // 3129 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3128}}},                                                         // 3130 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3133, Callee: 194}}},                                            // 3131 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3131}}},                                                         // 3132 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3134}}},                                                         // 3133 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3132}, {Kind: Step, Target: 3135}}},                             // 3134 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3140}}},                                                         // 3135 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3137, Set: 32}}},                                              // 3136 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3138, Set: 296}}},                                             // 3137 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3139, Set: 122}}},                                             // 3138 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3141, Set: 297}}},                                             // 3139 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3136}, {Kind: Step, Target: 3141}}},                             // 3140 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3142}}},                                                         // 3141 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3143, Set: 32}}},                                              // 3142 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3144, Set: 298}}},                                             // 3143 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3145, Set: 266}}},                                             // 3144 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3146, Set: 270}}},                                             // 3145 createWasm
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 457}}},                                                          // 3146 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3148, Set: 297}}},                                             // 3147 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3149, Set: 90}}},                                              // 3148 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3150, Set: 91}}},                                              // 3149 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3151, Callee: 339}}},                                            // 3150 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3155, Set: 122}}},                                             // 3151 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3153, Set: 37}}},                                              // 3152 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3154, Set: 4}}},                                               // 3153 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3156, Callee: 346}}},                                            // 3154 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3152}, {Kind: Step, Target: 3156}}},                             // 3155 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3157}}},                                                         // 3156 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3174, Set: 38}}},                                              // 3157 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3175, Set: 248}}},                                             // 3158 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3160, Set: 253}}},                                             // 3159 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3175, Set: 299}}},                                             // 3160 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3162, Set: 114}}},                                             // 3161 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3163, Set: 300}}},                                             // 3162 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3164, Set: 242}}},                                             // 3163 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3169, Callee: 230}}},                                            // 3164 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3166, Set: 41}}},                                              // 3165 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3168, Callee: 230}}},                                            // 3166 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3165}}},                                                         // 3167 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3171}}},                                                         // 3168 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3167}, {Kind: Step, Target: 3170}}},                             // 3169 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3172}}},                                                         // 3170 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3169}}},                                                         // 3171 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3173, Set: 243}}},                                             // 3172 resetWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3123, Set: 78}}},                                              // 3122 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3124, Callee: 148}}},                                            // 3123 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3125, Set: 77}}},                                              // 3124 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3126, Set: 296}}},                                             // 3125 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3127, Callee: 152}}},                                            // 3126 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3131, Callee: 169}}},                                            // 3127 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3130, Callee: 170}}},                                            // 3128 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3128}}},                                                         // 3129 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3133}}},                                                         // 3130 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3129}, {Kind: Step, Target: 3132}}},                             // 3131 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3135}}},                                                         // 3132 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3131}}},                                                         // 3133 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3136, Callee: 194}}},                                            // 3134 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3134}}},                                                         // 3135 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3137}}},                                                         // 3136 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3135}, {Kind: Step, Target: 3138}}},                             // 3137 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3143}}},                                                         // 3138 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3140, Set: 32}}},                                              // 3139 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3141, Set: 297}}},                                             // 3140 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3142, Set: 122}}},                                             // 3141 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3144, Set: 298}}},                                             // 3142 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3139}, {Kind: Step, Target: 3144}}},                             // 3143 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3145}}},                                                         // 3144 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3146, Set: 32}}},                                              // 3145 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3147, Set: 299}}},                                             // 3146 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3148, Set: 267}}},                                             // 3147 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3149, Set: 271}}},                                             // 3148 createWasm
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 457}}},                                                          // 3149 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3151, Set: 298}}},                                             // 3150 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3152, Set: 90}}},                                              // 3151 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3153, Set: 91}}},                                              // 3152 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3154, Callee: 339}}},                                            // 3153 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3158, Set: 122}}},                                             // 3154 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3156, Set: 37}}},                                              // 3155 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3157, Set: 4}}},                                               // 3156 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3159, Callee: 346}}},                                            // 3157 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3155}, {Kind: Step, Target: 3159}}},                             // 3158 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3160}}},                                                         // 3159 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3177, Set: 38}}},                                              // 3160 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3178, Set: 249}}},                                             // 3161 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3163, Set: 254}}},                                             // 3162 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3178, Set: 300}}},                                             // 3163 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3165, Set: 114}}},                                             // 3164 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3166, Set: 301}}},                                             // 3165 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3167, Set: 243}}},                                             // 3166 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3172, Callee: 230}}},                                            // 3167 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3169, Set: 41}}},                                              // 3168 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3171, Callee: 230}}},                                            // 3169 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3168}}},                                                         // 3170 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3174}}},                                                         // 3171 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3170}, {Kind: Step, Target: 3173}}},                             // 3172 resetWasm
 	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3175}}},                                                         // 3173 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3158}, {Kind: Step, Target: 3159}, {Kind: Step, Target: 3161}}}, // 3174 resetWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 459}}},                                                          // 3175 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3177, Callee: 318}}},                                            // 3176 branchValue
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3178, Set: 182}}},                                             // 3177 branchValue
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3179, Callee: 231}}},                                            // 3178 branchValue
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 461}}},                                                          // 3179 branchValue
-	{Rule: 231, Edges: []Edge{{Kind: Accept, Target: 3181, Set: 214}}},                                             // 3180 signedLiteral
-	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3184, Callee: 232}}},                                            // 3181 signedLiteral
-	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3184, Callee: 155}}},                                            // 3182 signedLiteral
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3180}, {Kind: Step, Target: 3182}}},                             // 3183 signedLiteral
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 463}}},                                                          // 3184 signedLiteral
-	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3186, Set: 23}}},                                              // 3185 number
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 465}}},                                                          // 3186 number
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3188, Set: 169}}},                                             // 3187 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3189, Callee: 315}}},                                            // 3188 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3190, Set: 70}}},                                              // 3189 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3191, Set: 121}}},                                             // 3190 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3192, Set: 122}}},                                             // 3191 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3193, Callee: 330}}},                                            // 3192 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3194, Set: 259}}},                                             // 3193 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3195, Callee: 150}}},                                            // 3194 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3197, Callee: 169}}},                                            // 3195 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3198, Callee: 192}}},                                            // 3196 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3196}}},                                                         // 3197 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3199}}},                                                         // 3198 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3197}, {Kind: Step, Target: 3200}}},                             // 3199 createGenerator
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 467}}},                                                          // 3200 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3202, Set: 169}}},                                             // 3201 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3203, Callee: 340}}},                                            // 3202 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3208, Callee: 235}}},                                            // 3203 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3205, Set: 41}}},                                              // 3204 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3207, Callee: 235}}},                                            // 3205 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3204}}},                                                         // 3206 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3210}}},                                                         // 3207 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3206}, {Kind: Step, Target: 3209}}},                             // 3208 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 469}}},                                                          // 3209 alterGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3208}}},                                                         // 3210 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3212, Set: 16}}},                                              // 3211 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3213, Set: 121}}},                                             // 3212 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3214, Set: 122}}},                                             // 3213 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3228, Callee: 330}}},                                            // 3214 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3216, Set: 16}}},                                              // 3215 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3217, Set: 259}}},                                             // 3216 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3228, Callee: 150}}},                                            // 3217 generatorOperation
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3172}}},                                                         // 3174 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3176, Set: 244}}},                                             // 3175 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3178}}},                                                         // 3176 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3161}, {Kind: Step, Target: 3162}, {Kind: Step, Target: 3164}}}, // 3177 resetWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 459}}},                                                          // 3178 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3180, Callee: 318}}},                                            // 3179 branchValue
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3181, Set: 182}}},                                             // 3180 branchValue
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3182, Callee: 231}}},                                            // 3181 branchValue
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 461}}},                                                          // 3182 branchValue
+	{Rule: 231, Edges: []Edge{{Kind: Accept, Target: 3184, Set: 214}}},                                             // 3183 signedLiteral
+	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3187, Callee: 232}}},                                            // 3184 signedLiteral
+	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3187, Callee: 155}}},                                            // 3185 signedLiteral
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3183}, {Kind: Step, Target: 3185}}},                             // 3186 signedLiteral
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 463}}},                                                          // 3187 signedLiteral
+	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3189, Set: 23}}},                                              // 3188 number
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 465}}},                                                          // 3189 number
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3191, Set: 169}}},                                             // 3190 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3192, Callee: 315}}},                                            // 3191 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3193, Set: 70}}},                                              // 3192 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3194, Set: 121}}},                                             // 3193 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3195, Set: 122}}},                                             // 3194 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3196, Callee: 330}}},                                            // 3195 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3197, Set: 260}}},                                             // 3196 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3198, Callee: 150}}},                                            // 3197 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3200, Callee: 169}}},                                            // 3198 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3201, Callee: 192}}},                                            // 3199 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3199}}},                                                         // 3200 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3202}}},                                                         // 3201 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3200}, {Kind: Step, Target: 3203}}},                             // 3202 createGenerator
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 467}}},                                                          // 3203 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3205, Set: 169}}},                                             // 3204 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3206, Callee: 340}}},                                            // 3205 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3211, Callee: 235}}},                                            // 3206 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3208, Set: 41}}},                                              // 3207 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3210, Callee: 235}}},                                            // 3208 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3207}}},                                                         // 3209 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3213}}},                                                         // 3210 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3209}, {Kind: Step, Target: 3212}}},                             // 3211 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 469}}},                                                          // 3212 alterGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3211}}},                                                         // 3213 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3215, Set: 16}}},                                              // 3214 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3216, Set: 121}}},                                             // 3215 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3217, Set: 122}}},                                             // 3216 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 330}}},                                            // 3217 generatorOperation
 	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3219, Set: 16}}},                                              // 3218 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3228, Callee: 169}}},                                            // 3219 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3221, Set: 271}}},                                             // 3220 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3222, Set: 272}}},                                             // 3221 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3228, Callee: 192}}},                                            // 3222 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3224, Set: 52}}},                                              // 3223 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3225, Set: 272}}},                                             // 3224 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3226, Set: 28}}},                                              // 3225 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3228, Callee: 330}}},                                            // 3226 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3211}, {Kind: Step, Target: 3215}, {Kind: Step, Target: 3218}, {Kind: Step, Target: 3220}, {Kind: Step, Target: 3223}}}, // 3227 generatorOperation
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 471}}},                                                          // 3228 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 267}}},                                            // 3229 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3229}, {Kind: Step, Target: 3231}}},                             // 3230 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3232}}},                                                         // 3231 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3233, Set: 161}}},                                             // 3232 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3234, Callee: 315}}},                                            // 3233 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3235, Set: 30}}},                                              // 3234 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3237, Callee: 239}}},                                            // 3235 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3238, Callee: 240}}},                                            // 3236 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3236}, {Kind: Step, Target: 3238}}},                             // 3237 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3240}}},                                                         // 3238 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3241, Callee: 167}}},                                            // 3239 createIngestor
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3220, Set: 260}}},                                             // 3219 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 150}}},                                            // 3220 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3222, Set: 16}}},                                              // 3221 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 169}}},                                            // 3222 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3224, Set: 272}}},                                             // 3223 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3225, Set: 273}}},                                             // 3224 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 192}}},                                            // 3225 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3227, Set: 52}}},                                              // 3226 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3228, Set: 273}}},                                             // 3227 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3229, Set: 28}}},                                              // 3228 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 330}}},                                            // 3229 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3214}, {Kind: Step, Target: 3218}, {Kind: Step, Target: 3221}, {Kind: Step, Target: 3223}, {Kind: Step, Target: 3226}}}, // 3230 generatorOperation
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 471}}},                                                          // 3231 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3234, Callee: 267}}},                                            // 3232 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3232}, {Kind: Step, Target: 3234}}},                             // 3233 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3235}}},                                                         // 3234 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3236, Set: 161}}},                                             // 3235 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3237, Callee: 315}}},                                            // 3236 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3238, Set: 30}}},                                              // 3237 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3240, Callee: 239}}},                                            // 3238 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3241, Callee: 240}}},                                            // 3239 createIngestor
 	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3239}, {Kind: Step, Target: 3241}}},                             // 3240 createIngestor
 	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3243}}},                                                         // 3241 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3244, Callee: 189}}},                                            // 3242 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3242}}},                                                         // 3243 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3245}}},                                                         // 3244 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3243}, {Kind: Step, Target: 3246}}},                             // 3245 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3247}}},                                                         // 3246 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3248, Callee: 237}}},                                            // 3247 createIngestor
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 473}}},                                                          // 3248 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3250, Set: 32}}},                                              // 3249 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3251, Set: 269}}},                                             // 3250 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3255, Set: 266}}},                                             // 3251 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3256, Set: 267}}},                                             // 3252 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3256, Set: 268}}},                                             // 3253 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3256, Callee: 238}}},                                            // 3254 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3252}, {Kind: Step, Target: 3253}, {Kind: Step, Target: 3254}}}, // 3255 ingestError
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 475}}},                                                          // 3256 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3258, Set: 110}}},                                             // 3257 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3259, Set: 28}}},                                              // 3258 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3269, Callee: 330}}},                                            // 3259 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3261, Set: 16}}},                                              // 3260 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3266, Callee: 186}}},                                            // 3261 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3263, Set: 41}}},                                              // 3262 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3265, Callee: 186}}},                                            // 3263 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3262}}},                                                         // 3264 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3268}}},                                                         // 3265 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3264}, {Kind: Step, Target: 3267}}},                             // 3266 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3270}}},                                                         // 3267 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3266}}},                                                         // 3268 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3260}, {Kind: Step, Target: 3270}}},                             // 3269 generalRoute
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 477}}},                                                          // 3270 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3273, Callee: 241}}},                                            // 3271 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3274, Callee: 265}}},                                            // 3272 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3272}, {Kind: Step, Target: 3274}}},                             // 3273 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3275}}},                                                         // 3274 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3276, Set: 148}}},                                             // 3275 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3277, Set: 70}}},                                              // 3276 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3278, Callee: 323}}},                                            // 3277 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3284}}},                                                         // 3278 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3281, Callee: 257}}},                                            // 3279 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3282, Callee: 265}}},                                            // 3280 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3280}, {Kind: Step, Target: 3282}}},                             // 3281 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3284}}},                                                         // 3282 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3271}, {Kind: Step, Target: 3279}}},                             // 3283 ingestOrigin
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 479}}},                                                          // 3284 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3289, Set: 125}}},                                             // 3285 timestamp
-	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3290, Set: 19}}},                                              // 3286 timestamp
-	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3288, Set: 18}}},                                              // 3287 timestamp
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3290, Callee: 318}}},                                            // 3288 timestamp
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3286}, {Kind: Step, Target: 3287}}},                             // 3289 timestamp
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 481}}},                                                          // 3290 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 242}}},                                            // 3291 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 245}}},                                            // 3292 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 246}}},                                            // 3293 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 247}}},                                            // 3294 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 248}}},                                            // 3295 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 249}}},                                            // 3296 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 250}}},                                            // 3297 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 251}}},                                            // 3298 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 252}}},                                            // 3299 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 253}}},                                            // 3300 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 254}}},                                            // 3301 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 255}}},                                            // 3302 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3305, Callee: 256}}},                                            // 3303 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3291}, {Kind: Step, Target: 3292}, {Kind: Step, Target: 3293}, {Kind: Step, Target: 3294}, {Kind: Step, Target: 3295}, {Kind: Step, Target: 3296}, {Kind: Step, Target: 3297}, {Kind: Step, Target: 3298}, {Kind: Step, Target: 3299}, {Kind: Step, Target: 3300}, {Kind: Step, Target: 3301}, {Kind: Step, Target: 3302}, {Kind: Step, Target: 3303}}}, // 3304 ingestSource
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 483}}},                                                                                      // 3305 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3307, Set: 126}}},                                                                         // 3306 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 325}}},                                                                        // 3307 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3309, Set: 301}}},                                                                         // 3308 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3310, Callee: 154}}},                                                                        // 3309 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3311, Set: 278}}},                                                                         // 3310 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3312, Set: 124}}},                                                                         // 3311 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3314, Callee: 244}}},                                                                        // 3312 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3315, Callee: 258}}},                                                                        // 3313 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3313}, {Kind: Step, Target: 3315}}},                                                         // 3314 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3317}}},                                                                                     // 3315 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3318, Callee: 243}}},                                                                        // 3316 kafkaSource
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3244, Callee: 167}}},                                            // 3242 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3242}, {Kind: Step, Target: 3244}}},                             // 3243 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3246}}},                                                         // 3244 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3247, Callee: 189}}},                                            // 3245 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3245}}},                                                         // 3246 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3248}}},                                                         // 3247 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3246}, {Kind: Step, Target: 3249}}},                             // 3248 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3250}}},                                                         // 3249 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3251, Callee: 237}}},                                            // 3250 createIngestor
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 473}}},                                                          // 3251 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3253, Set: 32}}},                                              // 3252 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3254, Set: 270}}},                                             // 3253 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3258, Set: 267}}},                                             // 3254 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3259, Set: 268}}},                                             // 3255 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3259, Set: 269}}},                                             // 3256 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3259, Callee: 238}}},                                            // 3257 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3255}, {Kind: Step, Target: 3256}, {Kind: Step, Target: 3257}}}, // 3258 ingestError
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 475}}},                                                          // 3259 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3261, Set: 110}}},                                             // 3260 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3262, Set: 28}}},                                              // 3261 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3272, Callee: 330}}},                                            // 3262 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3264, Set: 16}}},                                              // 3263 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3269, Callee: 186}}},                                            // 3264 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3266, Set: 41}}},                                              // 3265 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3268, Callee: 186}}},                                            // 3266 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3265}}},                                                         // 3267 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3271}}},                                                         // 3268 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3267}, {Kind: Step, Target: 3270}}},                             // 3269 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3273}}},                                                         // 3270 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3269}}},                                                         // 3271 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3263}, {Kind: Step, Target: 3273}}},                             // 3272 generalRoute
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 477}}},                                                          // 3273 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3276, Callee: 241}}},                                            // 3274 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3277, Callee: 265}}},                                            // 3275 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3275}, {Kind: Step, Target: 3277}}},                             // 3276 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3278}}},                                                         // 3277 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3279, Set: 148}}},                                             // 3278 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3280, Set: 70}}},                                              // 3279 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3281, Callee: 323}}},                                            // 3280 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3287}}},                                                         // 3281 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3284, Callee: 257}}},                                            // 3282 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3285, Callee: 265}}},                                            // 3283 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3283}, {Kind: Step, Target: 3285}}},                             // 3284 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3287}}},                                                         // 3285 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3274}, {Kind: Step, Target: 3282}}},                             // 3286 ingestOrigin
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 479}}},                                                          // 3287 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3292, Set: 125}}},                                             // 3288 timestamp
+	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3293, Set: 19}}},                                              // 3289 timestamp
+	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3291, Set: 18}}},                                              // 3290 timestamp
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3293, Callee: 318}}},                                            // 3291 timestamp
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3289}, {Kind: Step, Target: 3290}}},                             // 3292 timestamp
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 481}}},                                                          // 3293 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 242}}},                                            // 3294 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 245}}},                                            // 3295 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 246}}},                                            // 3296 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 247}}},                                            // 3297 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 248}}},                                            // 3298 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 249}}},                                            // 3299 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 250}}},                                            // 3300 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 251}}},                                            // 3301 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 252}}},                                            // 3302 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 253}}},                                            // 3303 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 254}}},                                            // 3304 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 255}}},                                            // 3305 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 256}}},                                            // 3306 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3294}, {Kind: Step, Target: 3295}, {Kind: Step, Target: 3296}, {Kind: Step, Target: 3297}, {Kind: Step, Target: 3298}, {Kind: Step, Target: 3299}, {Kind: Step, Target: 3300}, {Kind: Step, Target: 3301}, {Kind: Step, Target: 3302}, {Kind: Step, Target: 3303}, {Kind: Step, Target: 3304}, {Kind: Step, Target: 3305}, {Kind: Step, Target: 3306}}}, // 3307 ingestSource
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 483}}},                                                                                      // 3308 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3310, Set: 126}}},                                                                         // 3309 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3311, Callee: 325}}},                                                                        // 3310 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3312, Set: 302}}},                                                                         // 3311 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3313, Callee: 154}}},                                                                        // 3312 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3314, Set: 279}}},                                                                         // 3313 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3315, Set: 124}}},                                                                         // 3314 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 244}}},                                                                        // 3315 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3318, Callee: 258}}},                                                                        // 3316 kafkaSource
 	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3316}, {Kind: Step, Target: 3318}}},                                                         // 3317 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3319}}},                                                                                     // 3318 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3320, Set: 60}}},                                                                          // 3319 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3321, Callee: 259}}},                                                                        // 3320 kafkaSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 485}}},                                                                                      // 3321 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3323, Set: 32}}},                                                                          // 3322 tombstoneRule
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3324, Set: 302}}},                                                                         // 3323 tombstoneRule
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3325, Set: 303}}},                                                                         // 3324 tombstoneRule
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 487}}},                                                                                      // 3325 tombstoneRule
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3327, Set: 304}}},                                                                         // 3326 kafkaOffset
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3328, Set: 305}}},                                                                         // 3327 kafkaOffset
-	{Rule: 244, Edges: []Edge{{Kind: Call, Target: 3331, Callee: 154}}},                                                                        // 3328 kafkaOffset
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3331, Set: 4}}},                                                                           // 3329 kafkaOffset
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3326}, {Kind: Step, Target: 3329}}},                                                         // 3330 kafkaOffset
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 489}}},                                                                                      // 3331 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3333, Set: 127}}},                                                                         // 3332 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3334, Callee: 325}}},                                                                        // 3333 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3335, Set: 306}}},                                                                         // 3334 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3336, Callee: 154}}},                                                                        // 3335 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3337, Set: 307}}},                                                                         // 3336 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3338, Set: 305}}},                                                                         // 3337 natsSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3320}}},                                                                                     // 3318 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3321, Callee: 243}}},                                                                        // 3319 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3319}, {Kind: Step, Target: 3321}}},                                                         // 3320 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3322}}},                                                                                     // 3321 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3323, Set: 60}}},                                                                          // 3322 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3324, Callee: 259}}},                                                                        // 3323 kafkaSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 485}}},                                                                                      // 3324 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3326, Set: 32}}},                                                                          // 3325 tombstoneRule
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3327, Set: 303}}},                                                                         // 3326 tombstoneRule
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3328, Set: 304}}},                                                                         // 3327 tombstoneRule
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 487}}},                                                                                      // 3328 tombstoneRule
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3330, Set: 305}}},                                                                         // 3329 kafkaOffset
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3331, Set: 306}}},                                                                         // 3330 kafkaOffset
+	{Rule: 244, Edges: []Edge{{Kind: Call, Target: 3334, Callee: 154}}},                                                                        // 3331 kafkaOffset
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3334, Set: 4}}},                                                                           // 3332 kafkaOffset
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3329}, {Kind: Step, Target: 3332}}},                                                         // 3333 kafkaOffset
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 489}}},                                                                                      // 3334 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3336, Set: 127}}},                                                                         // 3335 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3337, Callee: 325}}},                                                                        // 3336 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3338, Set: 307}}},                                                                         // 3337 natsSource
 	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3339, Callee: 154}}},                                                                        // 3338 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3340, Callee: 258}}},                                                                        // 3339 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3341, Set: 60}}},                                                                          // 3340 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3342, Callee: 264}}},                                                                        // 3341 natsSource
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 491}}},                                                                                      // 3342 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3344, Set: 96}}},                                                                          // 3343 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3345, Callee: 327}}},                                                                        // 3344 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3353, Set: 60}}},                                                                          // 3345 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3354, Callee: 264}}},                                                                        // 3346 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3348, Set: 263}}},                                                                         // 3347 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3349, Set: 265}}},                                                                         // 3348 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3350, Set: 77}}},                                                                          // 3349 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3351, Callee: 148}}},                                                                        // 3350 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3352, Callee: 183}}},                                                                        // 3351 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3354}}},                                                                                     // 3352 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3346}, {Kind: Step, Target: 3347}}},                                                         // 3353 endpointSource
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 493}}},                                                                                      // 3354 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3356, Set: 98}}},                                                                          // 3355 httpSource
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3357, Callee: 325}}},                                                                        // 3356 httpSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3358, Set: 308}}},                                                                         // 3357 httpSource
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3359, Callee: 150}}},                                                                        // 3358 httpSource
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 495}}},                                                                                      // 3359 httpSource
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3361, Set: 130}}},                                                                         // 3360 prometheusSource
-	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3362, Callee: 325}}},                                                                        // 3361 prometheusSource
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3363, Set: 309}}},                                                                         // 3362 prometheusSource
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3364, Set: 20}}},                                                                          // 3363 prometheusSource
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3365, Set: 308}}},                                                                         // 3364 prometheusSource
-	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3366, Callee: 150}}},                                                                        // 3365 prometheusSource
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 497}}},                                                                                      // 3366 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3368, Set: 128}}},                                                                         // 3367 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3369, Callee: 325}}},                                                                        // 3368 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3370, Set: 301}}},                                                                         // 3369 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3371, Callee: 154}}},                                                                        // 3370 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3372, Set: 156}}},                                                                         // 3371 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3374, Callee: 154}}},                                                                        // 3372 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3375, Callee: 258}}},                                                                        // 3373 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3373}, {Kind: Step, Target: 3375}}},                                                         // 3374 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3376}}},                                                                                     // 3375 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3377, Set: 60}}},                                                                          // 3376 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3378, Callee: 259}}},                                                                        // 3377 pulsarSource
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 499}}},                                                                                      // 3378 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3380, Set: 131}}},                                                                         // 3379 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3381, Callee: 325}}},                                                                        // 3380 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3382, Set: 307}}},                                                                         // 3381 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3384, Callee: 154}}},                                                                        // 3382 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3385, Callee: 258}}},                                                                        // 3383 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3383}, {Kind: Step, Target: 3385}}},                                                         // 3384 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3386}}},                                                                                     // 3385 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3387, Set: 60}}},                                                                          // 3386 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3388, Callee: 262}}},                                                                        // 3387 rabbitmqSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 501}}},                                                                                      // 3388 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3390, Set: 135}}},                                                                         // 3389 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3391, Callee: 325}}},                                                                        // 3390 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3392, Set: 307}}},                                                                         // 3391 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3394, Callee: 154}}},                                                                        // 3392 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3395, Callee: 258}}},                                                                        // 3393 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3393}, {Kind: Step, Target: 3395}}},                                                         // 3394 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3396}}},                                                                                     // 3395 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3397, Set: 60}}},                                                                          // 3396 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3398, Callee: 262}}},                                                                        // 3397 sqsSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 503}}},                                                                                      // 3398 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3400, Set: 132}}},                                                                         // 3399 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3401, Set: 310}}},                                                                         // 3400 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3402, Callee: 325}}},                                                                        // 3401 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3403, Set: 311}}},                                                                         // 3402 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3404, Callee: 154}}},                                                                        // 3403 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3405, Set: 60}}},                                                                          // 3404 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3406, Callee: 264}}},                                                                        // 3405 redisSource
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 505}}},                                                                                      // 3406 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3408, Set: 133}}},                                                                         // 3407 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3409, Callee: 325}}},                                                                        // 3408 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3410, Set: 301}}},                                                                         // 3409 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3412, Callee: 154}}},                                                                        // 3410 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3413, Callee: 258}}},                                                                        // 3411 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3411}, {Kind: Step, Target: 3413}}},                                                         // 3412 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3416}}},                                                                                     // 3413 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3415, Set: 312}}},                                                                         // 3414 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3417, Set: 313}}},                                                                         // 3415 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3414}, {Kind: Step, Target: 3417}}},                                                         // 3416 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3420}}},                                                                                     // 3417 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3419, Set: 314}}},                                                                         // 3418 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3421, Callee: 149}}},                                                                        // 3419 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3418}, {Kind: Step, Target: 3421}}},                                                         // 3420 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3422}}},                                                                                     // 3421 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3423, Set: 60}}},                                                                          // 3422 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3424, Callee: 260}}},                                                                        // 3423 mqttSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 507}}},                                                                                      // 3424 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3426, Set: 134}}},                                                                         // 3425 zeromqSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3427, Callee: 325}}},                                                                        // 3426 zeromqSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3428, Set: 60}}},                                                                          // 3427 zeromqSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3429, Callee: 264}}},                                                                        // 3428 zeromqSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 509}}},                                                                                      // 3429 zeromqSource
-	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3431, Set: 99}}},                                                                          // 3430 websocketsSource
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3432, Callee: 325}}},                                                                        // 3431 websocketsSource
-	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3433, Set: 60}}},                                                                          // 3432 websocketsSource
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3434, Callee: 264}}},                                                                        // 3433 websocketsSource
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 511}}},                                                                                      // 3434 websocketsSource
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3436, Set: 72}}},                                                                          // 3435 syslogSource
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3437, Callee: 325}}},                                                                        // 3436 syslogSource
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3438, Set: 60}}},                                                                          // 3437 syslogSource
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3439, Callee: 264}}},                                                                        // 3438 syslogSource
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 513}}},                                                                                      // 3439 syslogSource
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3441, Set: 94}}},                                                                          // 3440 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3442, Set: 39}}},                                                                          // 3441 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3443, Callee: 319}}},                                                                        // 3442 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3444, Set: 60}}},                                                                          // 3443 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3445, Set: 263}}},                                                                         // 3444 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3446, Callee: 184}}},                                                                        // 3445 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3447, Callee: 183}}},                                                                        // 3446 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3448, Callee: 182}}},                                                                        // 3447 clientSource
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 515}}},                                                                                      // 3448 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3450, Set: 116}}},                                                                         // 3449 instances
-	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3451, Callee: 148}}},                                                                        // 3450 instances
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 517}}},                                                                                      // 3451 instances
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3456, Callee: 261}}},                                                                        // 3452 logMode
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3456, Callee: 262}}},                                                                        // 3453 logMode
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3456, Callee: 263}}},                                                                        // 3454 logMode
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3452}, {Kind: Step, Target: 3453}, {Kind: Step, Target: 3454}}},                             // 3455 logMode
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 519}}},                                                                                      // 3456 logMode
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3460, Callee: 259}}},                                                                        // 3457 mqttMode
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3460, Callee: 264}}},                                                                        // 3458 mqttMode
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3457}, {Kind: Step, Target: 3458}}},                                                         // 3459 mqttMode
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 521}}},                                                                                      // 3460 mqttMode
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3462, Set: 263}}},                                                                         // 3461 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3463, Set: 265}}},                                                                         // 3462 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3464, Set: 77}}},                                                                          // 3463 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3465, Callee: 148}}},                                                                        // 3464 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3466, Set: 158}}},                                                                         // 3465 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3467, Set: 105}}},                                                                         // 3466 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3468, Callee: 150}}},                                                                        // 3467 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3469, Callee: 183}}},                                                                        // 3468 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3470, Callee: 182}}},                                                                        // 3469 ackParallel
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 523}}},                                                                                      // 3470 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3472, Set: 263}}},                                                                         // 3471 ackSequential
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3473, Set: 264}}},                                                                         // 3472 ackSequential
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3474, Callee: 183}}},                                                                        // 3473 ackSequential
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3475, Callee: 182}}},                                                                        // 3474 ackSequential
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 525}}},                                                                                      // 3475 ackSequential
-	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3477, Set: 315}}},                                                                         // 3476 noAckParallel
-	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3478, Set: 265}}},                                                                         // 3477 noAckParallel
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 527}}},                                                                                      // 3478 noAckParallel
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3480, Set: 315}}},                                                                         // 3479 noAckSequential
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3481, Set: 264}}},                                                                         // 3480 noAckSequential
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 529}}},                                                                                      // 3481 noAckSequential
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3483, Set: 32}}},                                                                          // 3482 quiesce
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3484, Set: 316}}},                                                                         // 3483 quiesce
-	{Rule: 265, Edges: []Edge{{Kind: Call, Target: 3485, Callee: 266}}},                                                                        // 3484 quiesce
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 531}}},                                                                                      // 3485 quiesce
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3503, Set: 317}}},                                                                         // 3486 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3488, Set: 318}}},                                                                         // 3487 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3489, Set: 77}}},                                                                          // 3488 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3490, Set: 245}}},                                                                         // 3489 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3495, Callee: 152}}},                                                                        // 3490 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3492, Set: 32}}},                                                                          // 3491 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3493, Set: 319}}},                                                                         // 3492 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3494, Set: 52}}},                                                                          // 3493 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3496, Set: 320}}},                                                                         // 3494 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3491}, {Kind: Step, Target: 3496}}},                                                         // 3495 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3503}}},                                                                                     // 3496 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3503, Set: 52}}},                                                                          // 3497 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3499, Set: 321}}},                                                                         // 3498 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3500, Set: 261}}},                                                                         // 3499 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3501, Set: 322}}},                                                                         // 3500 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3503, Callee: 150}}},                                                                        // 3501 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3486}, {Kind: Step, Target: 3487}, {Kind: Step, Target: 3497}, {Kind: Step, Target: 3498}}}, // 3502 quiesceMode
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 533}}},                                                                                      // 3503 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3505, Set: 323}}},                                                                         // 3504 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 301}}},                                                                         // 3505 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3507, Set: 324}}},                                                                         // 3506 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 307}}},                                                                         // 3507 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3509, Set: 132}}},                                                                         // 3508 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 311}}},                                                                         // 3509 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3511, Set: 127}}},                                                                         // 3510 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 306}}},                                                                         // 3511 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3513, Set: 130}}},                                                                         // 3512 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 309}}},                                                                         // 3513 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3515, Set: 134}}},                                                                         // 3514 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 325}}},                                                                         // 3515 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3517, Set: 98}}},                                                                          // 3516 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 326}}},                                                                         // 3517 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3519, Set: 99}}},                                                                          // 3518 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 327}}},                                                                         // 3519 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3521, Set: 72}}},                                                                          // 3520 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 328}}},                                                                         // 3521 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 94}}},                                                                          // 3522 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3504}, {Kind: Step, Target: 3506}, {Kind: Step, Target: 3508}, {Kind: Step, Target: 3510}, {Kind: Step, Target: 3512}, {Kind: Step, Target: 3514}, {Kind: Step, Target: 3516}, {Kind: Step, Target: 3518}, {Kind: Step, Target: 3520}, {Kind: Step, Target: 3522}}}, // 3523 ingestorEntity
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 535}}},                                                          // 3524 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3527, Callee: 267}}},                                            // 3525 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3525}, {Kind: Step, Target: 3527}}},                             // 3526 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3528}}},                                                         // 3527 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3529, Set: 161}}},                                             // 3528 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3530, Callee: 331}}},                                            // 3529 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3535, Callee: 269}}},                                            // 3530 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3532, Set: 41}}},                                              // 3531 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3534, Callee: 269}}},                                            // 3532 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3531}}},                                                         // 3533 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3537}}},                                                         // 3534 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3533}, {Kind: Step, Target: 3536}}},                             // 3535 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 537}}},                                                          // 3536 alterIngestor
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3535}}},                                                         // 3537 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3539, Set: 16}}},                                              // 3538 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3542, Set: 30}}},                                              // 3539 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3543, Callee: 241}}},                                            // 3540 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3543, Callee: 257}}},                                            // 3541 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3540}, {Kind: Step, Target: 3541}}},                             // 3542 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3577}}},                                                         // 3543 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3545, Set: 16}}},                                              // 3544 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3546, Set: 148}}},                                             // 3545 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3547, Set: 70}}},                                              // 3546 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 323}}},                                            // 3547 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3549, Set: 16}}},                                              // 3548 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 240}}},                                            // 3549 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3551, Set: 52}}},                                              // 3550 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3577, Set: 125}}},                                             // 3551 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3553, Set: 16}}},                                              // 3552 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 246}}},                                             // 3553 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 168}}},                                            // 3554 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3556, Set: 52}}},                                              // 3555 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 246}}},                                             // 3556 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3577, Set: 181}}},                                             // 3557 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3559, Set: 271}}},                                             // 3558 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3560, Set: 272}}},                                             // 3559 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 189}}},                                            // 3560 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 52}}},                                              // 3561 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3563, Set: 272}}},                                             // 3562 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3564, Set: 28}}},                                              // 3563 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 330}}},                                            // 3564 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3566, Set: 16}}},                                              // 3565 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3567, Set: 269}}},                                             // 3566 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3571, Set: 266}}},                                             // 3567 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3572, Set: 267}}},                                             // 3568 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3572, Set: 268}}},                                             // 3569 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3572, Callee: 238}}},                                            // 3570 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3568}, {Kind: Step, Target: 3569}, {Kind: Step, Target: 3570}}}, // 3571 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3577}}},                                                         // 3572 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3574, Set: 16}}},                                              // 3573 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3575, Set: 316}}},                                             // 3574 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3577, Callee: 266}}},                                            // 3575 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3538}, {Kind: Step, Target: 3544}, {Kind: Step, Target: 3548}, {Kind: Step, Target: 3550}, {Kind: Step, Target: 3552}, {Kind: Step, Target: 3555}, {Kind: Step, Target: 3558}, {Kind: Step, Target: 3561}, {Kind: Step, Target: 3565}, {Kind: Step, Target: 3573}}}, // 3576 ingestorOperation
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 539}}},                                                                                      // 3577 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3579, Set: 165}}},                                                                         // 3578 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 315}}},                                                                        // 3579 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3581, Set: 30}}},                                                                          // 3580 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3585, Callee: 164}}},                                                                        // 3581 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3584, Callee: 170}}},                                                                        // 3582 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3582}}},                                                                                     // 3583 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3587}}},                                                                                     // 3584 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3583}, {Kind: Step, Target: 3586}}},                                                         // 3585 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3588}}},                                                                                     // 3586 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3585}}},                                                                                     // 3587 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3589, Set: 28}}},                                                                          // 3588 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3590, Callee: 271}}},                                                                        // 3589 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3591, Callee: 181}}},                                                                        // 3590 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3592, Callee: 185}}},                                                                        // 3591 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3593, Callee: 187}}},                                                                        // 3592 createEmitter
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 541}}},                                                                                      // 3593 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3595, Callee: 272}}},                                                                        // 3594 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3596, Set: 79}}},                                                                          // 3595 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3597, Set: 70}}},                                                                          // 3596 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3598, Callee: 323}}},                                                                        // 3597 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3599, Callee: 173}}},                                                                        // 3598 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3599 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3601, Callee: 291}}},                                                                        // 3600 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3602, Set: 60}}},                                                                          // 3601 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3604, Callee: 304}}},                                                                        // 3602 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3605, Callee: 168}}},                                                                        // 3603 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3603}, {Kind: Step, Target: 3605}}},                                                         // 3604 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3605 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3612, Callee: 303}}},                                                                        // 3606 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3608, Set: 79}}},                                                                          // 3607 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3609, Set: 70}}},                                                                          // 3608 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3613, Callee: 323}}},                                                                        // 3609 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3611, Set: 201}}},                                                                         // 3610 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3613, Set: 329}}},                                                                         // 3611 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3607}, {Kind: Step, Target: 3610}}},                                                         // 3612 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3614}}},                                                                                     // 3613 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3616, Callee: 173}}},                                                                        // 3614 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3617, Callee: 306}}},                                                                        // 3615 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3615}, {Kind: Step, Target: 3617}}},                                                         // 3616 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3617 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3619, Callee: 305}}},                                                                        // 3618 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3620, Callee: 173}}},                                                                        // 3619 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3621, Callee: 306}}},                                                                        // 3620 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3621 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3594}, {Kind: Step, Target: 3600}, {Kind: Step, Target: 3606}, {Kind: Step, Target: 3618}}}, // 3622 emitTarget
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3623 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 273}}},                                                                        // 3624 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 274}}},                                                                        // 3625 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 275}}},                                                                        // 3626 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 276}}},                                                                        // 3627 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 277}}},                                                                        // 3628 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 278}}},                                                                        // 3629 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 279}}},                                                                        // 3630 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 280}}},                                                                        // 3631 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 284}}},                                                                        // 3632 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3635, Callee: 285}}},                                                                        // 3633 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3624}, {Kind: Step, Target: 3625}, {Kind: Step, Target: 3626}, {Kind: Step, Target: 3627}, {Kind: Step, Target: 3628}, {Kind: Step, Target: 3629}, {Kind: Step, Target: 3630}, {Kind: Step, Target: 3631}, {Kind: Step, Target: 3632}, {Kind: Step, Target: 3633}}}, // 3634 codecSink
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                              // 3635 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3637, Set: 126}}},                 // 3636 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 325}}},                // 3637 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3639, Set: 301}}},                 // 3638 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3640, Callee: 154}}},                // 3639 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3641, Set: 60}}},                  // 3640 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3642, Callee: 288}}},                // 3641 kafkaSink
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                              // 3642 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3644, Set: 127}}},                 // 3643 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3645, Callee: 325}}},                // 3644 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3646, Set: 306}}},                 // 3645 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 154}}},                // 3646 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3648, Set: 60}}},                  // 3647 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3649, Callee: 290}}},                // 3648 natsSink
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                              // 3649 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3651, Set: 128}}},                 // 3650 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3652, Callee: 325}}},                // 3651 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3653, Set: 301}}},                 // 3652 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3654, Callee: 154}}},                // 3653 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3655, Set: 60}}},                  // 3654 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3656, Callee: 288}}},                // 3655 pulsarSink
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                              // 3656 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3658, Set: 131}}},                 // 3657 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 325}}},                // 3658 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3660, Set: 307}}},                 // 3659 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3661, Callee: 154}}},                // 3660 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3662, Set: 60}}},                  // 3661 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3663, Callee: 288}}},                // 3662 rabbitmqSink
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                              // 3663 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3665, Set: 132}}},                 // 3664 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3666, Set: 310}}},                 // 3665 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3667, Callee: 325}}},                // 3666 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3668, Set: 311}}},                 // 3667 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3669, Callee: 154}}},                // 3668 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3670, Set: 60}}},                  // 3669 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3671, Callee: 286}}},                // 3670 redisSink
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                              // 3671 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3673, Set: 133}}},                 // 3672 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3674, Callee: 325}}},                // 3673 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3675, Set: 301}}},                 // 3674 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3676, Callee: 154}}},                // 3675 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3677, Set: 60}}},                  // 3676 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3678, Callee: 289}}},                // 3677 mqttSink
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                              // 3678 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3680, Set: 134}}},                 // 3679 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3681, Callee: 325}}},                // 3680 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3682, Set: 60}}},                  // 3681 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3683, Callee: 286}}},                // 3682 zeromqSink
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                              // 3683 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3685, Set: 135}}},                 // 3684 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3686, Callee: 325}}},                // 3685 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3687, Set: 307}}},                 // 3686 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3689, Callee: 283}}},                // 3687 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3690, Callee: 281}}},                // 3688 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3688}, {Kind: Step, Target: 3690}}}, // 3689 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3691}}},                             // 3690 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3692, Set: 60}}},                  // 3691 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3693, Callee: 282}}},                // 3692 sqsSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                              // 3693 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3695, Set: 330}}},                 // 3694 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3699, Set: 305}}},                 // 3695 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3697, Set: 30}}},                  // 3696 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3700, Set: 114}}},                 // 3697 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3700, Callee: 127}}},                // 3698 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3696}, {Kind: Step, Target: 3698}}}, // 3699 fifoGroup
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                              // 3700 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3702, Set: 331}}},                 // 3701 sqsSinkMode
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3703, Callee: 182}}},                // 3702 sqsSinkMode
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                              // 3703 sqsSinkMode
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3709, Callee: 160}}},                // 3704 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3706, Set: 240}}},                 // 3705 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3708, Callee: 160}}},                // 3706 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3705}}},                             // 3707 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3711}}},                             // 3708 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3707}, {Kind: Step, Target: 3710}}}, // 3709 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3714}}},                             // 3710 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3709}}},                             // 3711 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3713, Set: 228}}},                 // 3712 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3715, Set: 330}}},                 // 3713 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3712}, {Kind: Step, Target: 3715}}}, // 3714 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3718}}},                             // 3715 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 20}}},                  // 3716 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3704}, {Kind: Step, Target: 3716}}}, // 3717 sqsQueue
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                              // 3718 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3720, Set: 129}}},                 // 3719 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3721, Callee: 325}}},                // 3720 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3722, Set: 60}}},                  // 3721 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3723, Callee: 304}}},                // 3722 sentrySink
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                              // 3723 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3725, Set: 72}}},                  // 3724 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3726, Callee: 325}}},                // 3725 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3727, Set: 60}}},                  // 3726 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3728, Callee: 286}}},                // 3727 syslogSink
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                              // 3728 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3730, Set: 315}}},                 // 3729 noAckMode
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3731, Callee: 182}}},                // 3730 noAckMode
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                              // 3731 noAckMode
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 3733, Set: 263}}},                 // 3732 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3734, Callee: 184}}},                // 3733 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3735, Callee: 183}}},                // 3734 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3736, Callee: 182}}},                // 3735 ackMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                              // 3736 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3740, Callee: 286}}},                // 3737 brokerMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3740, Callee: 287}}},                // 3738 brokerMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3737}, {Kind: Step, Target: 3738}}}, // 3739 brokerMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                              // 3740 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 3742, Set: 314}}},                 // 3741 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3745, Callee: 149}}},                // 3742 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3746, Callee: 182}}},                // 3743 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3746, Callee: 287}}},                // 3744 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3743}, {Kind: Step, Target: 3744}}}, // 3745 mqttSinkMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                              // 3746 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3751, Callee: 286}}},                // 3747 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3749, Set: 332}}},                 // 3748 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3751, Callee: 287}}},                // 3749 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3747}, {Kind: Step, Target: 3748}}}, // 3750 natsSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                              // 3751 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 292}}},                // 3752 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 293}}},                // 3753 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 294}}},                // 3754 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 295}}},                // 3755 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 296}}},                // 3756 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3752}, {Kind: Step, Target: 3753}, {Kind: Step, Target: 3754}, {Kind: Step, Target: 3755}, {Kind: Step, Target: 3756}}}, // 3757 rowSink
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 3758 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3760, Set: 140}}},                                                                         // 3759 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 325}}},                                                                        // 3760 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3762, Set: 333}}},                                                                         // 3761 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3763, Set: 28}}},                                                                          // 3762 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3764, Set: 334}}},                                                                         // 3763 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3765, Callee: 154}}},                                                                        // 3764 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3766, Callee: 298}}},                                                                        // 3765 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3767, Callee: 301}}},                                                                        // 3766 clickhouseSink
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3767 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3769, Set: 141}}},                                                                         // 3768 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 325}}},                                                                        // 3769 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3771, Set: 333}}},                                                                         // 3770 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3772, Set: 28}}},                                                                          // 3771 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3773, Set: 334}}},                                                                         // 3772 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3774, Callee: 154}}},                                                                        // 3773 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3781, Callee: 298}}},                                                                        // 3774 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 32}}},                                                                          // 3775 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3778, Set: 335}}},                                                                         // 3776 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3779, Callee: 300}}},                                                                        // 3777 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3777}, {Kind: Step, Target: 3779}}},                                                         // 3778 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3780}}},                                                                                     // 3779 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3782, Callee: 297}}},                                                                        // 3780 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3775}, {Kind: Step, Target: 3782}}},                                                         // 3781 postgresSink
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3340, Set: 308}}},                                                                         // 3339 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3341, Set: 306}}},                                                                         // 3340 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3342, Callee: 154}}},                                                                        // 3341 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 258}}},                                                                        // 3342 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3344, Set: 60}}},                                                                          // 3343 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3345, Callee: 264}}},                                                                        // 3344 natsSource
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 491}}},                                                                                      // 3345 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3347, Set: 96}}},                                                                          // 3346 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3348, Callee: 327}}},                                                                        // 3347 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3356, Set: 60}}},                                                                          // 3348 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3357, Callee: 264}}},                                                                        // 3349 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3351, Set: 264}}},                                                                         // 3350 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3352, Set: 266}}},                                                                         // 3351 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3353, Set: 77}}},                                                                          // 3352 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3354, Callee: 148}}},                                                                        // 3353 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3355, Callee: 183}}},                                                                        // 3354 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3357}}},                                                                                     // 3355 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3349}, {Kind: Step, Target: 3350}}},                                                         // 3356 endpointSource
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 493}}},                                                                                      // 3357 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3359, Set: 98}}},                                                                          // 3358 httpSource
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3360, Callee: 325}}},                                                                        // 3359 httpSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3361, Set: 309}}},                                                                         // 3360 httpSource
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3362, Callee: 150}}},                                                                        // 3361 httpSource
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 495}}},                                                                                      // 3362 httpSource
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3364, Set: 130}}},                                                                         // 3363 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3365, Callee: 325}}},                                                                        // 3364 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3366, Set: 310}}},                                                                         // 3365 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3367, Set: 20}}},                                                                          // 3366 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3368, Set: 309}}},                                                                         // 3367 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3369, Callee: 150}}},                                                                        // 3368 prometheusSource
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 497}}},                                                                                      // 3369 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3371, Set: 128}}},                                                                         // 3370 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3372, Callee: 325}}},                                                                        // 3371 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3373, Set: 302}}},                                                                         // 3372 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3374, Callee: 154}}},                                                                        // 3373 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3375, Set: 156}}},                                                                         // 3374 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3377, Callee: 154}}},                                                                        // 3375 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3378, Callee: 258}}},                                                                        // 3376 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3376}, {Kind: Step, Target: 3378}}},                                                         // 3377 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3379}}},                                                                                     // 3378 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3380, Set: 60}}},                                                                          // 3379 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3381, Callee: 259}}},                                                                        // 3380 pulsarSource
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 499}}},                                                                                      // 3381 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3383, Set: 131}}},                                                                         // 3382 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3384, Callee: 325}}},                                                                        // 3383 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3385, Set: 308}}},                                                                         // 3384 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3387, Callee: 154}}},                                                                        // 3385 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3388, Callee: 258}}},                                                                        // 3386 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3386}, {Kind: Step, Target: 3388}}},                                                         // 3387 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3389}}},                                                                                     // 3388 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3390, Set: 60}}},                                                                          // 3389 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3391, Callee: 262}}},                                                                        // 3390 rabbitmqSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 501}}},                                                                                      // 3391 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3393, Set: 135}}},                                                                         // 3392 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3394, Callee: 325}}},                                                                        // 3393 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3395, Set: 308}}},                                                                         // 3394 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3397, Callee: 154}}},                                                                        // 3395 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3398, Callee: 258}}},                                                                        // 3396 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3396}, {Kind: Step, Target: 3398}}},                                                         // 3397 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3399}}},                                                                                     // 3398 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3400, Set: 60}}},                                                                          // 3399 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3401, Callee: 262}}},                                                                        // 3400 sqsSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 503}}},                                                                                      // 3401 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3403, Set: 132}}},                                                                         // 3402 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3404, Set: 311}}},                                                                         // 3403 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3405, Callee: 325}}},                                                                        // 3404 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3406, Set: 312}}},                                                                         // 3405 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3407, Callee: 154}}},                                                                        // 3406 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3408, Set: 60}}},                                                                          // 3407 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3409, Callee: 264}}},                                                                        // 3408 redisSource
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 505}}},                                                                                      // 3409 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3411, Set: 133}}},                                                                         // 3410 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3412, Callee: 325}}},                                                                        // 3411 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3413, Set: 302}}},                                                                         // 3412 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3415, Callee: 154}}},                                                                        // 3413 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3416, Callee: 258}}},                                                                        // 3414 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3414}, {Kind: Step, Target: 3416}}},                                                         // 3415 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3419}}},                                                                                     // 3416 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3418, Set: 313}}},                                                                         // 3417 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3420, Set: 314}}},                                                                         // 3418 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3417}, {Kind: Step, Target: 3420}}},                                                         // 3419 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3423}}},                                                                                     // 3420 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3422, Set: 315}}},                                                                         // 3421 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3424, Callee: 149}}},                                                                        // 3422 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3421}, {Kind: Step, Target: 3424}}},                                                         // 3423 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3425}}},                                                                                     // 3424 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3426, Set: 60}}},                                                                          // 3425 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3427, Callee: 260}}},                                                                        // 3426 mqttSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 507}}},                                                                                      // 3427 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3429, Set: 134}}},                                                                         // 3428 zeromqSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3430, Callee: 325}}},                                                                        // 3429 zeromqSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3431, Set: 60}}},                                                                          // 3430 zeromqSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3432, Callee: 264}}},                                                                        // 3431 zeromqSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 509}}},                                                                                      // 3432 zeromqSource
+	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3434, Set: 99}}},                                                                          // 3433 websocketsSource
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3435, Callee: 325}}},                                                                        // 3434 websocketsSource
+	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3436, Set: 60}}},                                                                          // 3435 websocketsSource
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3437, Callee: 264}}},                                                                        // 3436 websocketsSource
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 511}}},                                                                                      // 3437 websocketsSource
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3439, Set: 72}}},                                                                          // 3438 syslogSource
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3440, Callee: 325}}},                                                                        // 3439 syslogSource
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3441, Set: 60}}},                                                                          // 3440 syslogSource
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3442, Callee: 264}}},                                                                        // 3441 syslogSource
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 513}}},                                                                                      // 3442 syslogSource
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3444, Set: 94}}},                                                                          // 3443 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3445, Set: 39}}},                                                                          // 3444 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3446, Callee: 319}}},                                                                        // 3445 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3447, Set: 60}}},                                                                          // 3446 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3448, Set: 264}}},                                                                         // 3447 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3449, Callee: 184}}},                                                                        // 3448 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3450, Callee: 183}}},                                                                        // 3449 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3451, Callee: 182}}},                                                                        // 3450 clientSource
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 515}}},                                                                                      // 3451 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3453, Set: 116}}},                                                                         // 3452 instances
+	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3454, Callee: 148}}},                                                                        // 3453 instances
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 517}}},                                                                                      // 3454 instances
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3459, Callee: 261}}},                                                                        // 3455 logMode
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3459, Callee: 262}}},                                                                        // 3456 logMode
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3459, Callee: 263}}},                                                                        // 3457 logMode
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3455}, {Kind: Step, Target: 3456}, {Kind: Step, Target: 3457}}},                             // 3458 logMode
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 519}}},                                                                                      // 3459 logMode
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3463, Callee: 259}}},                                                                        // 3460 mqttMode
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3463, Callee: 264}}},                                                                        // 3461 mqttMode
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3460}, {Kind: Step, Target: 3461}}},                                                         // 3462 mqttMode
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 521}}},                                                                                      // 3463 mqttMode
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3465, Set: 264}}},                                                                         // 3464 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3466, Set: 266}}},                                                                         // 3465 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3467, Set: 77}}},                                                                          // 3466 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3468, Callee: 148}}},                                                                        // 3467 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3469, Set: 158}}},                                                                         // 3468 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3470, Set: 105}}},                                                                         // 3469 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3471, Callee: 150}}},                                                                        // 3470 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3472, Callee: 183}}},                                                                        // 3471 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3473, Callee: 182}}},                                                                        // 3472 ackParallel
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 523}}},                                                                                      // 3473 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3475, Set: 264}}},                                                                         // 3474 ackSequential
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3476, Set: 265}}},                                                                         // 3475 ackSequential
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3477, Callee: 183}}},                                                                        // 3476 ackSequential
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3478, Callee: 182}}},                                                                        // 3477 ackSequential
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 525}}},                                                                                      // 3478 ackSequential
+	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3480, Set: 316}}},                                                                         // 3479 noAckParallel
+	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3481, Set: 266}}},                                                                         // 3480 noAckParallel
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 527}}},                                                                                      // 3481 noAckParallel
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3483, Set: 316}}},                                                                         // 3482 noAckSequential
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3484, Set: 265}}},                                                                         // 3483 noAckSequential
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 529}}},                                                                                      // 3484 noAckSequential
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3486, Set: 32}}},                                                                          // 3485 quiesce
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3487, Set: 317}}},                                                                         // 3486 quiesce
+	{Rule: 265, Edges: []Edge{{Kind: Call, Target: 3488, Callee: 266}}},                                                                        // 3487 quiesce
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 531}}},                                                                                      // 3488 quiesce
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3506, Set: 318}}},                                                                         // 3489 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3491, Set: 319}}},                                                                         // 3490 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3492, Set: 77}}},                                                                          // 3491 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3493, Set: 246}}},                                                                         // 3492 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3498, Callee: 152}}},                                                                        // 3493 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3495, Set: 32}}},                                                                          // 3494 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3496, Set: 320}}},                                                                         // 3495 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3497, Set: 52}}},                                                                          // 3496 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3499, Set: 321}}},                                                                         // 3497 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3494}, {Kind: Step, Target: 3499}}},                                                         // 3498 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3506}}},                                                                                     // 3499 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3506, Set: 52}}},                                                                          // 3500 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3502, Set: 322}}},                                                                         // 3501 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3503, Set: 262}}},                                                                         // 3502 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3504, Set: 323}}},                                                                         // 3503 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3506, Callee: 150}}},                                                                        // 3504 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3489}, {Kind: Step, Target: 3490}, {Kind: Step, Target: 3500}, {Kind: Step, Target: 3501}}}, // 3505 quiesceMode
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 533}}},                                                                                      // 3506 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3508, Set: 324}}},                                                                         // 3507 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 302}}},                                                                         // 3508 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3510, Set: 325}}},                                                                         // 3509 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 308}}},                                                                         // 3510 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3512, Set: 132}}},                                                                         // 3511 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 312}}},                                                                         // 3512 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3514, Set: 127}}},                                                                         // 3513 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 307}}},                                                                         // 3514 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3516, Set: 130}}},                                                                         // 3515 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 310}}},                                                                         // 3516 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3518, Set: 134}}},                                                                         // 3517 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 326}}},                                                                         // 3518 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3520, Set: 98}}},                                                                          // 3519 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 327}}},                                                                         // 3520 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3522, Set: 99}}},                                                                          // 3521 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 328}}},                                                                         // 3522 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3524, Set: 72}}},                                                                          // 3523 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 329}}},                                                                         // 3524 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 94}}},                                                                          // 3525 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3507}, {Kind: Step, Target: 3509}, {Kind: Step, Target: 3511}, {Kind: Step, Target: 3513}, {Kind: Step, Target: 3515}, {Kind: Step, Target: 3517}, {Kind: Step, Target: 3519}, {Kind: Step, Target: 3521}, {Kind: Step, Target: 3523}, {Kind: Step, Target: 3525}}}, // 3526 ingestorEntity
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 535}}},                                                          // 3527 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3530, Callee: 267}}},                                            // 3528 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3528}, {Kind: Step, Target: 3530}}},                             // 3529 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3531}}},                                                         // 3530 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3532, Set: 161}}},                                             // 3531 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3533, Callee: 331}}},                                            // 3532 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3538, Callee: 269}}},                                            // 3533 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3535, Set: 41}}},                                              // 3534 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Call, Target: 3537, Callee: 269}}},                                            // 3535 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3534}}},                                                         // 3536 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3540}}},                                                         // 3537 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3536}, {Kind: Step, Target: 3539}}},                             // 3538 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 537}}},                                                          // 3539 alterIngestor
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3538}}},                                                         // 3540 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3542, Set: 16}}},                                              // 3541 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3545, Set: 30}}},                                              // 3542 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3546, Callee: 241}}},                                            // 3543 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3546, Callee: 257}}},                                            // 3544 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3543}, {Kind: Step, Target: 3544}}},                             // 3545 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3580}}},                                                         // 3546 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3548, Set: 16}}},                                              // 3547 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3549, Set: 148}}},                                             // 3548 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3550, Set: 70}}},                                              // 3549 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 323}}},                                            // 3550 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3552, Set: 16}}},                                              // 3551 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 240}}},                                            // 3552 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 52}}},                                              // 3553 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3580, Set: 125}}},                                             // 3554 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3556, Set: 16}}},                                              // 3555 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 247}}},                                             // 3556 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 168}}},                                            // 3557 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3559, Set: 52}}},                                              // 3558 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3560, Set: 247}}},                                             // 3559 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3580, Set: 181}}},                                             // 3560 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 272}}},                                             // 3561 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3563, Set: 273}}},                                             // 3562 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 189}}},                                            // 3563 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3565, Set: 52}}},                                              // 3564 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3566, Set: 273}}},                                             // 3565 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3567, Set: 28}}},                                              // 3566 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 330}}},                                            // 3567 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3569, Set: 16}}},                                              // 3568 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3570, Set: 270}}},                                             // 3569 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3574, Set: 267}}},                                             // 3570 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3575, Set: 268}}},                                             // 3571 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3575, Set: 269}}},                                             // 3572 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3575, Callee: 238}}},                                            // 3573 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3571}, {Kind: Step, Target: 3572}, {Kind: Step, Target: 3573}}}, // 3574 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3580}}},                                                         // 3575 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3577, Set: 16}}},                                              // 3576 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3578, Set: 317}}},                                             // 3577 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3580, Callee: 266}}},                                            // 3578 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3541}, {Kind: Step, Target: 3547}, {Kind: Step, Target: 3551}, {Kind: Step, Target: 3553}, {Kind: Step, Target: 3555}, {Kind: Step, Target: 3558}, {Kind: Step, Target: 3561}, {Kind: Step, Target: 3564}, {Kind: Step, Target: 3568}, {Kind: Step, Target: 3576}}}, // 3579 ingestorOperation
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 539}}},                                                                                      // 3580 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3582, Set: 165}}},                                                                         // 3581 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3583, Callee: 315}}},                                                                        // 3582 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3584, Set: 30}}},                                                                          // 3583 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3588, Callee: 164}}},                                                                        // 3584 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3587, Callee: 170}}},                                                                        // 3585 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3585}}},                                                                                     // 3586 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3590}}},                                                                                     // 3587 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3586}, {Kind: Step, Target: 3589}}},                                                         // 3588 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3591}}},                                                                                     // 3589 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3588}}},                                                                                     // 3590 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3592, Set: 28}}},                                                                          // 3591 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3593, Callee: 271}}},                                                                        // 3592 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3594, Callee: 181}}},                                                                        // 3593 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3595, Callee: 185}}},                                                                        // 3594 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3596, Callee: 187}}},                                                                        // 3595 createEmitter
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 541}}},                                                                                      // 3596 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3598, Callee: 272}}},                                                                        // 3597 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3599, Set: 79}}},                                                                          // 3598 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3600, Set: 70}}},                                                                          // 3599 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3601, Callee: 323}}},                                                                        // 3600 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3602, Callee: 173}}},                                                                        // 3601 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                                                     // 3602 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3604, Callee: 291}}},                                                                        // 3603 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3605, Set: 60}}},                                                                          // 3604 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3607, Callee: 304}}},                                                                        // 3605 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3608, Callee: 168}}},                                                                        // 3606 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3606}, {Kind: Step, Target: 3608}}},                                                         // 3607 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                                                     // 3608 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 303}}},                                                                        // 3609 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3611, Set: 79}}},                                                                          // 3610 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3612, Set: 70}}},                                                                          // 3611 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3616, Callee: 323}}},                                                                        // 3612 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3614, Set: 201}}},                                                                         // 3613 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3616, Set: 330}}},                                                                         // 3614 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3610}, {Kind: Step, Target: 3613}}},                                                         // 3615 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3617}}},                                                                                     // 3616 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3619, Callee: 173}}},                                                                        // 3617 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3620, Callee: 306}}},                                                                        // 3618 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3618}, {Kind: Step, Target: 3620}}},                                                         // 3619 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                                                     // 3620 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3622, Callee: 305}}},                                                                        // 3621 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3623, Callee: 173}}},                                                                        // 3622 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 306}}},                                                                        // 3623 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                                                     // 3624 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3597}, {Kind: Step, Target: 3603}, {Kind: Step, Target: 3609}, {Kind: Step, Target: 3621}}}, // 3625 emitTarget
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3626 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 273}}},                                                                        // 3627 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 274}}},                                                                        // 3628 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 275}}},                                                                        // 3629 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 276}}},                                                                        // 3630 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 277}}},                                                                        // 3631 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 278}}},                                                                        // 3632 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 279}}},                                                                        // 3633 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 280}}},                                                                        // 3634 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 284}}},                                                                        // 3635 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 285}}},                                                                        // 3636 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3627}, {Kind: Step, Target: 3628}, {Kind: Step, Target: 3629}, {Kind: Step, Target: 3630}, {Kind: Step, Target: 3631}, {Kind: Step, Target: 3632}, {Kind: Step, Target: 3633}, {Kind: Step, Target: 3634}, {Kind: Step, Target: 3635}, {Kind: Step, Target: 3636}}}, // 3637 codecSink
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                              // 3638 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3640, Set: 126}}},                 // 3639 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3641, Callee: 325}}},                // 3640 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3642, Set: 302}}},                 // 3641 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3643, Callee: 154}}},                // 3642 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3644, Set: 60}}},                  // 3643 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3645, Callee: 288}}},                // 3644 kafkaSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                              // 3645 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3647, Set: 127}}},                 // 3646 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3648, Callee: 325}}},                // 3647 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3649, Set: 307}}},                 // 3648 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3650, Callee: 154}}},                // 3649 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3651, Set: 60}}},                  // 3650 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3652, Callee: 290}}},                // 3651 natsSink
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                              // 3652 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3654, Set: 128}}},                 // 3653 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3655, Callee: 325}}},                // 3654 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3656, Set: 302}}},                 // 3655 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3657, Callee: 154}}},                // 3656 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3658, Set: 60}}},                  // 3657 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 288}}},                // 3658 pulsarSink
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                              // 3659 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3661, Set: 131}}},                 // 3660 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3662, Callee: 325}}},                // 3661 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3663, Set: 308}}},                 // 3662 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3664, Callee: 154}}},                // 3663 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3665, Set: 60}}},                  // 3664 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3666, Callee: 288}}},                // 3665 rabbitmqSink
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                              // 3666 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3668, Set: 132}}},                 // 3667 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3669, Set: 311}}},                 // 3668 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3670, Callee: 325}}},                // 3669 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3671, Set: 312}}},                 // 3670 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3672, Callee: 154}}},                // 3671 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3673, Set: 60}}},                  // 3672 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3674, Callee: 286}}},                // 3673 redisSink
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                              // 3674 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3676, Set: 133}}},                 // 3675 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3677, Callee: 325}}},                // 3676 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3678, Set: 302}}},                 // 3677 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3679, Callee: 154}}},                // 3678 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3680, Set: 60}}},                  // 3679 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3681, Callee: 289}}},                // 3680 mqttSink
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                              // 3681 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3683, Set: 134}}},                 // 3682 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3684, Callee: 325}}},                // 3683 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3685, Set: 60}}},                  // 3684 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3686, Callee: 286}}},                // 3685 zeromqSink
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                              // 3686 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3688, Set: 135}}},                 // 3687 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3689, Callee: 325}}},                // 3688 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3690, Set: 308}}},                 // 3689 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3692, Callee: 283}}},                // 3690 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3693, Callee: 281}}},                // 3691 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3691}, {Kind: Step, Target: 3693}}}, // 3692 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3694}}},                             // 3693 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3695, Set: 60}}},                  // 3694 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3696, Callee: 282}}},                // 3695 sqsSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                              // 3696 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3698, Set: 331}}},                 // 3697 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3702, Set: 306}}},                 // 3698 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3700, Set: 30}}},                  // 3699 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3703, Set: 114}}},                 // 3700 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3703, Callee: 127}}},                // 3701 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3699}, {Kind: Step, Target: 3701}}}, // 3702 fifoGroup
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                              // 3703 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3705, Set: 332}}},                 // 3704 sqsSinkMode
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3706, Callee: 182}}},                // 3705 sqsSinkMode
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                              // 3706 sqsSinkMode
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3712, Callee: 160}}},                // 3707 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3709, Set: 241}}},                 // 3708 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3711, Callee: 160}}},                // 3709 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3708}}},                             // 3710 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3714}}},                             // 3711 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3710}, {Kind: Step, Target: 3713}}}, // 3712 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3717}}},                             // 3713 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3712}}},                             // 3714 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3716, Set: 229}}},                 // 3715 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 331}}},                 // 3716 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3715}, {Kind: Step, Target: 3718}}}, // 3717 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3721}}},                             // 3718 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3721, Set: 20}}},                  // 3719 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3707}, {Kind: Step, Target: 3719}}}, // 3720 sqsQueue
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                              // 3721 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3723, Set: 129}}},                 // 3722 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3724, Callee: 325}}},                // 3723 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3725, Set: 60}}},                  // 3724 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3726, Callee: 304}}},                // 3725 sentrySink
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                              // 3726 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3728, Set: 72}}},                  // 3727 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3729, Callee: 325}}},                // 3728 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3730, Set: 60}}},                  // 3729 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3731, Callee: 286}}},                // 3730 syslogSink
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                              // 3731 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3733, Set: 316}}},                 // 3732 noAckMode
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3734, Callee: 182}}},                // 3733 noAckMode
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                              // 3734 noAckMode
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 3736, Set: 264}}},                 // 3735 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3737, Callee: 184}}},                // 3736 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3738, Callee: 183}}},                // 3737 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3739, Callee: 182}}},                // 3738 ackMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                              // 3739 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3743, Callee: 286}}},                // 3740 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3743, Callee: 287}}},                // 3741 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3740}, {Kind: Step, Target: 3741}}}, // 3742 brokerMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                              // 3743 brokerMode
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 3745, Set: 315}}},                 // 3744 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3748, Callee: 149}}},                // 3745 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3749, Callee: 182}}},                // 3746 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3749, Callee: 287}}},                // 3747 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3746}, {Kind: Step, Target: 3747}}}, // 3748 mqttSinkMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                              // 3749 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3754, Callee: 286}}},                // 3750 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3752, Set: 333}}},                 // 3751 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3754, Callee: 287}}},                // 3752 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3750}, {Kind: Step, Target: 3751}}}, // 3753 natsSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                              // 3754 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 292}}},                // 3755 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 293}}},                // 3756 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 294}}},                // 3757 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 295}}},                // 3758 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 296}}},                // 3759 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3755}, {Kind: Step, Target: 3756}, {Kind: Step, Target: 3757}, {Kind: Step, Target: 3758}, {Kind: Step, Target: 3759}}}, // 3760 rowSink
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 3761 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3763, Set: 140}}},                                                                         // 3762 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3764, Callee: 325}}},                                                                        // 3763 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3765, Set: 334}}},                                                                         // 3764 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3766, Set: 28}}},                                                                          // 3765 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3767, Set: 335}}},                                                                         // 3766 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3768, Callee: 154}}},                                                                        // 3767 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3769, Callee: 298}}},                                                                        // 3768 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 301}}},                                                                        // 3769 clickhouseSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3770 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3772, Set: 141}}},                                                                         // 3771 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3773, Callee: 325}}},                                                                        // 3772 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3774, Set: 334}}},                                                                         // 3773 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3775, Set: 28}}},                                                                          // 3774 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 335}}},                                                                         // 3775 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3777, Callee: 154}}},                                                                        // 3776 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3784, Callee: 298}}},                                                                        // 3777 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3779, Set: 32}}},                                                                          // 3778 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3781, Set: 336}}},                                                                         // 3779 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3782, Callee: 300}}},                                                                        // 3780 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3780}, {Kind: Step, Target: 3782}}},                                                         // 3781 postgresSink
 	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3783}}},                                                                                     // 3782 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3784, Callee: 301}}},                                                                        // 3783 postgresSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3784 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3786, Set: 142}}},                                                                         // 3785 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3787, Callee: 325}}},                                                                        // 3786 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3788, Set: 333}}},                                                                         // 3787 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3789, Set: 28}}},                                                                          // 3788 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3790, Set: 334}}},                                                                         // 3789 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3791, Callee: 154}}},                                                                        // 3790 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3795, Callee: 298}}},                                                                        // 3791 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3793, Set: 32}}},                                                                          // 3792 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3794, Set: 335}}},                                                                         // 3793 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 297}}},                                                                        // 3794 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3792}, {Kind: Step, Target: 3796}}},                                                         // 3795 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3797}}},                                                                                     // 3796 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3798, Callee: 301}}},                                                                        // 3797 mysqlSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3798 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3800, Set: 143}}},                                                                         // 3799 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3801, Callee: 325}}},                                                                        // 3800 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3802, Set: 333}}},                                                                         // 3801 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3803, Set: 28}}},                                                                          // 3802 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3804, Set: 336}}},                                                                         // 3803 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3805, Callee: 154}}},                                                                        // 3804 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3811, Callee: 298}}},                                                                        // 3805 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3807, Set: 32}}},                                                                          // 3806 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3808, Set: 335}}},                                                                         // 3807 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3809, Callee: 300}}},                                                                        // 3808 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3810, Callee: 297}}},                                                                        // 3809 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3812}}},                                                                                     // 3810 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3806}, {Kind: Step, Target: 3812}}},                                                         // 3811 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3813}}},                                                                                     // 3812 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3814, Callee: 301}}},                                                                        // 3813 mongodbSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 3814 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3816, Set: 337}}},                                                                         // 3815 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3817, Set: 32}}},                                                                          // 3816 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3818, Set: 338}}},                                                                         // 3817 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3819, Callee: 325}}},                                                                        // 3818 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3820, Set: 334}}},                                                                         // 3819 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3821, Callee: 154}}},                                                                        // 3820 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3822, Callee: 298}}},                                                                        // 3821 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3823, Set: 339}}},                                                                         // 3822 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3824, Set: 20}}},                                                                          // 3823 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3825, Set: 340}}},                                                                         // 3824 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3826, Callee: 325}}},                                                                        // 3825 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3827, Callee: 302}}},                                                                        // 3826 icebergSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 3827 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3829, Set: 341}}},                                                                         // 3828 conflictAction
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3830, Set: 342}}},                                                                         // 3829 conflictAction
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 3830 conflictAction
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3832, Set: 300}}},                                                                         // 3831 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3833, Set: 242}}},                                                                         // 3832 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3838, Callee: 299}}},                                                                        // 3833 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3835, Set: 41}}},                                                                          // 3834 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3837, Callee: 299}}},                                                                        // 3835 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3834}}},                                                                                     // 3836 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3840}}},                                                                                     // 3837 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3836}, {Kind: Step, Target: 3839}}},                                                         // 3838 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3842}}},                                                                                     // 3839 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3838}}},                                                                                     // 3840 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3843, Set: 41}}},                                                                          // 3841 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3841}, {Kind: Step, Target: 3843}}},                                                         // 3842 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3844}}},                                                                                     // 3843 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3845, Set: 243}}},                                                                         // 3844 valuesMap
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 3845 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3847, Set: 20}}},                                                                          // 3846 valueItem
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3848, Set: 182}}},                                                                         // 3847 valueItem
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3849, Callee: 127}}},                                                                        // 3848 valueItem
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 3849 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3851, Set: 40}}},                                                                          // 3850 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3856, Set: 20}}},                                                                          // 3851 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3853, Set: 41}}},                                                                          // 3852 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3855, Set: 20}}},                                                                          // 3853 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3852}}},                                                                                     // 3854 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3858}}},                                                                                     // 3855 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3854}, {Kind: Step, Target: 3857}}},                                                         // 3856 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3860}}},                                                                                     // 3857 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3856}}},                                                                                     // 3858 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3861, Set: 41}}},                                                                          // 3859 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3859}, {Kind: Step, Target: 3861}}},                                                         // 3860 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3862}}},                                                                                     // 3861 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3863, Set: 42}}},                                                                          // 3862 conflictTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 3863 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3865, Set: 6}}},                                                                           // 3864 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3866, Set: 77}}},                                                                          // 3865 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 158}}},                                                                         // 3866 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 3868, Callee: 148}}},                                                                        // 3867 maxBatch
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 3868 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3870, Set: 198}}},                                                                         // 3869 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 259}}},                                                                         // 3870 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3872, Callee: 150}}},                                                                        // 3871 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3873, Set: 77}}},                                                                          // 3872 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3874, Set: 245}}},                                                                         // 3873 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3875, Callee: 152}}},                                                                        // 3874 commitPolicy
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 3875 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3877, Set: 98}}},                                                                          // 3876 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3878, Callee: 325}}},                                                                        // 3877 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3879, Set: 343}}},                                                                         // 3878 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3880, Callee: 127}}},                                                                        // 3879 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3881, Set: 97}}},                                                                          // 3880 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3882, Callee: 127}}},                                                                        // 3881 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3883, Set: 60}}},                                                                          // 3882 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3884, Callee: 304}}},                                                                        // 3883 httpSink
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 3884 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3886, Set: 263}}},                                                                         // 3885 requestMode
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3887, Callee: 182}}},                                                                        // 3886 requestMode
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 3887 requestMode
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3889, Set: 94}}},                                                                          // 3888 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3890, Set: 39}}},                                                                          // 3889 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3891, Callee: 319}}},                                                                        // 3890 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3892, Set: 60}}},                                                                          // 3891 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3893, Callee: 287}}},                                                                        // 3892 clientSink
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 3893 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3895, Set: 158}}},                                                                         // 3894 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3896, Set: 77}}},                                                                          // 3895 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3897, Set: 280}}},                                                                         // 3896 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3898, Callee: 148}}},                                                                        // 3897 clientBatch
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3785, Callee: 297}}},                                                                        // 3783 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3778}, {Kind: Step, Target: 3785}}},                                                         // 3784 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3786}}},                                                                                     // 3785 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3787, Callee: 301}}},                                                                        // 3786 postgresSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3787 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3789, Set: 142}}},                                                                         // 3788 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3790, Callee: 325}}},                                                                        // 3789 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3791, Set: 334}}},                                                                         // 3790 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3792, Set: 28}}},                                                                          // 3791 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3793, Set: 335}}},                                                                         // 3792 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3794, Callee: 154}}},                                                                        // 3793 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3798, Callee: 298}}},                                                                        // 3794 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3796, Set: 32}}},                                                                          // 3795 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3797, Set: 336}}},                                                                         // 3796 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3799, Callee: 297}}},                                                                        // 3797 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3795}, {Kind: Step, Target: 3799}}},                                                         // 3798 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3800}}},                                                                                     // 3799 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3801, Callee: 301}}},                                                                        // 3800 mysqlSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3801 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3803, Set: 143}}},                                                                         // 3802 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3804, Callee: 325}}},                                                                        // 3803 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3805, Set: 334}}},                                                                         // 3804 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3806, Set: 28}}},                                                                          // 3805 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3807, Set: 337}}},                                                                         // 3806 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3808, Callee: 154}}},                                                                        // 3807 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3814, Callee: 298}}},                                                                        // 3808 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3810, Set: 32}}},                                                                          // 3809 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3811, Set: 336}}},                                                                         // 3810 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3812, Callee: 300}}},                                                                        // 3811 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3813, Callee: 297}}},                                                                        // 3812 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3815}}},                                                                                     // 3813 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3809}, {Kind: Step, Target: 3815}}},                                                         // 3814 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3816}}},                                                                                     // 3815 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3817, Callee: 301}}},                                                                        // 3816 mongodbSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 3817 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3819, Set: 338}}},                                                                         // 3818 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3820, Set: 32}}},                                                                          // 3819 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3821, Set: 339}}},                                                                         // 3820 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3822, Callee: 325}}},                                                                        // 3821 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3823, Set: 335}}},                                                                         // 3822 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3824, Callee: 154}}},                                                                        // 3823 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3825, Callee: 298}}},                                                                        // 3824 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3826, Set: 340}}},                                                                         // 3825 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3827, Set: 20}}},                                                                          // 3826 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3828, Set: 341}}},                                                                         // 3827 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3829, Callee: 325}}},                                                                        // 3828 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3830, Callee: 302}}},                                                                        // 3829 icebergSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 3830 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3832, Set: 342}}},                                                                         // 3831 conflictAction
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3833, Set: 343}}},                                                                         // 3832 conflictAction
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 3833 conflictAction
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3835, Set: 301}}},                                                                         // 3834 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3836, Set: 243}}},                                                                         // 3835 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3841, Callee: 299}}},                                                                        // 3836 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3838, Set: 41}}},                                                                          // 3837 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 3840, Callee: 299}}},                                                                        // 3838 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3837}}},                                                                                     // 3839 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3843}}},                                                                                     // 3840 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3839}, {Kind: Step, Target: 3842}}},                                                         // 3841 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3845}}},                                                                                     // 3842 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3841}}},                                                                                     // 3843 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3846, Set: 41}}},                                                                          // 3844 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3844}, {Kind: Step, Target: 3846}}},                                                         // 3845 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3847}}},                                                                                     // 3846 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3848, Set: 244}}},                                                                         // 3847 valuesMap
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 3848 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3850, Set: 20}}},                                                                          // 3849 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3851, Set: 182}}},                                                                         // 3850 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3852, Callee: 127}}},                                                                        // 3851 valueItem
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 3852 valueItem
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3854, Set: 40}}},                                                                          // 3853 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3859, Set: 20}}},                                                                          // 3854 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3856, Set: 41}}},                                                                          // 3855 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3858, Set: 20}}},                                                                          // 3856 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3855}}},                                                                                     // 3857 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3861}}},                                                                                     // 3858 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3857}, {Kind: Step, Target: 3860}}},                                                         // 3859 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3863}}},                                                                                     // 3860 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3859}}},                                                                                     // 3861 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3864, Set: 41}}},                                                                          // 3862 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3862}, {Kind: Step, Target: 3864}}},                                                         // 3863 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3865}}},                                                                                     // 3864 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3866, Set: 42}}},                                                                          // 3865 conflictTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 3866 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3868, Set: 6}}},                                                                           // 3867 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3869, Set: 77}}},                                                                          // 3868 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3870, Set: 158}}},                                                                         // 3869 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 3871, Callee: 148}}},                                                                        // 3870 maxBatch
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 3871 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3873, Set: 198}}},                                                                         // 3872 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3874, Set: 260}}},                                                                         // 3873 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3875, Callee: 150}}},                                                                        // 3874 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3876, Set: 77}}},                                                                          // 3875 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3877, Set: 246}}},                                                                         // 3876 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3878, Callee: 152}}},                                                                        // 3877 commitPolicy
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 3878 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3880, Set: 98}}},                                                                          // 3879 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3881, Callee: 325}}},                                                                        // 3880 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3882, Set: 344}}},                                                                         // 3881 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3883, Callee: 127}}},                                                                        // 3882 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3884, Set: 97}}},                                                                          // 3883 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3885, Callee: 127}}},                                                                        // 3884 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3886, Set: 60}}},                                                                          // 3885 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3887, Callee: 304}}},                                                                        // 3886 httpSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 3887 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3889, Set: 264}}},                                                                         // 3888 requestMode
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3890, Callee: 182}}},                                                                        // 3889 requestMode
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 3890 requestMode
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3892, Set: 94}}},                                                                          // 3891 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3893, Set: 39}}},                                                                          // 3892 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3894, Callee: 319}}},                                                                        // 3893 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3895, Set: 60}}},                                                                          // 3894 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3896, Callee: 287}}},                                                                        // 3895 clientSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 3896 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3898, Set: 158}}},                                                                         // 3897 clientBatch
 	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3899, Set: 77}}},                                                                          // 3898 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3900, Set: 245}}},                                                                         // 3899 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3901, Callee: 152}}},                                                                        // 3900 clientBatch
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 3901 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3903, Set: 165}}},                                                                         // 3902 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3904, Callee: 341}}},                                                                        // 3903 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3909, Callee: 308}}},                                                                        // 3904 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3906, Set: 41}}},                                                                          // 3905 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3908, Callee: 308}}},                                                                        // 3906 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3905}}},                                                                                     // 3907 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3911}}},                                                                                     // 3908 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3907}, {Kind: Step, Target: 3910}}},                                                         // 3909 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3913}}},                                                                                     // 3910 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3909}}},                                                                                     // 3911 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3914, Set: 344}}},                                                                         // 3912 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3912}, {Kind: Step, Target: 3914}}},                                                         // 3913 alterEmitter
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                                                      // 3914 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 199}}},                                                                        // 3915 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3917, Set: 16}}},                                                                          // 3916 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3925, Set: 28}}},                                                                          // 3917 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3926, Callee: 272}}},                                                                        // 3918 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 291}}},                                                                        // 3919 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3921, Set: 60}}},                                                                          // 3920 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3922, Callee: 304}}},                                                                        // 3921 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3926}}},                                                                                     // 3922 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3926, Callee: 303}}},                                                                        // 3923 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3926, Callee: 305}}},                                                                        // 3924 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3918}, {Kind: Step, Target: 3919}, {Kind: Step, Target: 3923}, {Kind: Step, Target: 3924}}}, // 3925 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3944}}},                                                                                     // 3926 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3928, Set: 16}}},                                                                          // 3927 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 60}}},                                                                          // 3928 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 309}}},                                                                        // 3929 emitterOperation
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3900, Set: 281}}},                                                                         // 3899 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3901, Callee: 148}}},                                                                        // 3900 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3902, Set: 77}}},                                                                          // 3901 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3903, Set: 246}}},                                                                         // 3902 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3904, Callee: 152}}},                                                                        // 3903 clientBatch
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 3904 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3906, Set: 165}}},                                                                         // 3905 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3907, Callee: 341}}},                                                                        // 3906 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3912, Callee: 308}}},                                                                        // 3907 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3909, Set: 41}}},                                                                          // 3908 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3911, Callee: 308}}},                                                                        // 3909 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3908}}},                                                                                     // 3910 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3914}}},                                                                                     // 3911 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3910}, {Kind: Step, Target: 3913}}},                                                         // 3912 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3916}}},                                                                                     // 3913 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3912}}},                                                                                     // 3914 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3917, Set: 345}}},                                                                         // 3915 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3915}, {Kind: Step, Target: 3917}}},                                                         // 3916 alterEmitter
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                                                      // 3917 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 199}}},                                                                        // 3918 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3920, Set: 16}}},                                                                          // 3919 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3928, Set: 28}}},                                                                          // 3920 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3929, Callee: 272}}},                                                                        // 3921 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3923, Callee: 291}}},                                                                        // 3922 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3924, Set: 60}}},                                                                          // 3923 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3925, Callee: 304}}},                                                                        // 3924 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3929}}},                                                                                     // 3925 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3929, Callee: 303}}},                                                                        // 3926 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3929, Callee: 305}}},                                                                        // 3927 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3921}, {Kind: Step, Target: 3922}, {Kind: Step, Target: 3926}, {Kind: Step, Target: 3927}}}, // 3928 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3947}}},                                                                                     // 3929 emitterOperation
 	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3931, Set: 16}}},                                                                          // 3930 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3932, Set: 94}}},                                                                          // 3931 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 325}}},                                                                        // 3932 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3932, Set: 60}}},                                                                          // 3931 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 309}}},                                                                        // 3932 emitterOperation
 	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3934, Set: 16}}},                                                                          // 3933 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 79}}},                                                                          // 3934 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3936, Set: 70}}},                                                                          // 3935 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 323}}},                                                                        // 3936 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 52}}},                                                                          // 3937 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3944, Set: 79}}},                                                                          // 3938 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3940, Set: 16}}},                                                                          // 3939 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 181}}},                                                                        // 3940 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3942, Set: 16}}},                                                                          // 3941 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 302}}},                                                                        // 3942 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3915}, {Kind: Step, Target: 3916}, {Kind: Step, Target: 3927}, {Kind: Step, Target: 3930}, {Kind: Step, Target: 3933}, {Kind: Step, Target: 3937}, {Kind: Step, Target: 3939}, {Kind: Step, Target: 3941}}}, // 3943 emitterOperation
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},               // 3944 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 288}}}, // 3945 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 289}}}, // 3946 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3948, Set: 332}}},  // 3947 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 287}}}, // 3948 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 282}}}, // 3949 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3952, Callee: 304}}}, // 3950 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3945}, {Kind: Step, Target: 3946}, {Kind: Step, Target: 3947}, {Kind: Step, Target: 3949}, {Kind: Step, Target: 3950}}}, // 3951 anySinkMode
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3952 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Refuse, Target: 3954, Set: 345}}},  // 3953 word
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3954 word
-	{Rule: 311, Edges: []Edge{{Kind: Refuse, Target: 3956, Set: 345}}},  // 3955 name
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3956 name
-	{Rule: 312, Edges: []Edge{{Kind: Refuse, Target: 3958, Set: 346}}},  // 3957 relayName
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3958 relayName
-	{Rule: 313, Edges: []Edge{{Kind: Refuse, Target: 3960, Set: 347}}},  // 3959 ident
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3960 ident
-	{Rule: 314, Edges: []Edge{{Kind: Refuse, Target: 3962, Set: 348}}},  // 3961 instantWord
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3962 instantWord
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 311}}}, // 3963 freshName
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3964 freshName
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3966, Callee: 312}}}, // 3965 freshRelay
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3966 freshRelay
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3968, Callee: 311}}}, // 3967 freshField
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3968 freshField
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3970, Callee: 311}}}, // 3969 field
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3970 field
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3972, Callee: 311}}}, // 3971 schemaRef
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3972 schemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3974, Callee: 311}}}, // 3973 jsonWireSchemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3974 jsonWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3976, Callee: 311}}}, // 3975 cborWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3976 cborWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3978, Callee: 311}}}, // 3977 avroWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3978 avroWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3980, Callee: 311}}}, // 3979 codecRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3980 codecRef
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 311}}}, // 3981 resourceRef
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},               // 3982 resourceRef
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 3984, Callee: 311}}}, // 3983 clientRef
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},               // 3984 clientRef
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 3986, Callee: 311}}}, // 3985 vhostRef
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},               // 3986 vhostRef
-	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 3988, Callee: 311}}}, // 3987 endpointRef
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},               // 3988 endpointRef
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 311}}}, // 3989 signalingRef
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},               // 3990 signalingRef
-	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 3992, Callee: 311}}}, // 3991 branchRef
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},               // 3992 branchRef
-	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 312}}}, // 3993 relayRef
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},               // 3994 relayRef
-	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 3996, Callee: 311}}}, // 3995 ingestorRef
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},               // 3996 ingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 3998, Callee: 311}}}, // 3997 reingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},               // 3998 reingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4000, Callee: 311}}}, // 3999 junctionRef
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},               // 4000 junctionRef
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 311}}}, // 4001 deduplicatorRef
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},               // 4002 deduplicatorRef
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4004, Callee: 311}}}, // 4003 reordererRef
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},               // 4004 reordererRef
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 311}}}, // 4005 windowRef
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},               // 4006 windowRef
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4008, Callee: 311}}}, // 4007 correlatorRef
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},               // 4008 correlatorRef
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4010, Callee: 311}}}, // 4009 inferencerRef
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},               // 4010 inferencerRef
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 311}}}, // 4011 wasmRef
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},               // 4012 wasmRef
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4014, Callee: 311}}}, // 4013 generatorRef
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},               // 4014 generatorRef
-	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4016, Callee: 311}}}, // 4015 emitterRef
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},               // 4016 emitterRef
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4018, Callee: 311}}}, // 4017 placementRef
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},               // 4018 placementRef
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4020, Callee: 311}}}, // 4019 hashMapRef
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},               // 4020 hashMapRef
-	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 311}}}, // 4021 udfRef
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},               // 4022 udfRef
-	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4024, Callee: 311}}}, // 4023 nodeMember
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},               // 4024 nodeMember
-	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 311}}}, // 4025 domainRef
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},               // 4026 domainRef
-	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4028, Callee: 311}}}, // 4027 userRef
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},               // 4028 userRef
-	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 311}}}, // 4029 tokenRef
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},               // 4030 tokenRef
-	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4032, Callee: 311}}}, // 4031 subscriptionRef
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},               // 4032 subscriptionRef
-	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4034, Callee: 158}}}, // 4033 nodeRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},               // 4034 nodeRef
-	{Rule: 350}, // 4035 nodeRef
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 94}}},                                                                          // 3934 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 325}}},                                                                        // 3935 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3937, Set: 16}}},                                                                          // 3936 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 79}}},                                                                          // 3937 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3939, Set: 70}}},                                                                          // 3938 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 323}}},                                                                        // 3939 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3941, Set: 52}}},                                                                          // 3940 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3947, Set: 79}}},                                                                          // 3941 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3943, Set: 16}}},                                                                          // 3942 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 181}}},                                                                        // 3943 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3945, Set: 16}}},                                                                          // 3944 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 302}}},                                                                        // 3945 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3918}, {Kind: Step, Target: 3919}, {Kind: Step, Target: 3930}, {Kind: Step, Target: 3933}, {Kind: Step, Target: 3936}, {Kind: Step, Target: 3940}, {Kind: Step, Target: 3942}, {Kind: Step, Target: 3944}}}, // 3946 emitterOperation
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},               // 3947 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3955, Callee: 288}}}, // 3948 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3955, Callee: 289}}}, // 3949 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3951, Set: 333}}},  // 3950 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3955, Callee: 287}}}, // 3951 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3955, Callee: 282}}}, // 3952 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3955, Callee: 304}}}, // 3953 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3948}, {Kind: Step, Target: 3949}, {Kind: Step, Target: 3950}, {Kind: Step, Target: 3952}, {Kind: Step, Target: 3953}}}, // 3954 anySinkMode
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3955 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Refuse, Target: 3957, Set: 346}}},  // 3956 word
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3957 word
+	{Rule: 311, Edges: []Edge{{Kind: Refuse, Target: 3959, Set: 346}}},  // 3958 name
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3959 name
+	{Rule: 312, Edges: []Edge{{Kind: Refuse, Target: 3961, Set: 347}}},  // 3960 relayName
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3961 relayName
+	{Rule: 313, Edges: []Edge{{Kind: Refuse, Target: 3963, Set: 348}}},  // 3962 ident
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3963 ident
+	{Rule: 314, Edges: []Edge{{Kind: Refuse, Target: 3965, Set: 349}}},  // 3964 instantWord
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3965 instantWord
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 3967, Callee: 311}}}, // 3966 freshName
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3967 freshName
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3969, Callee: 312}}}, // 3968 freshRelay
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3969 freshRelay
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3971, Callee: 311}}}, // 3970 freshField
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3971 freshField
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3973, Callee: 311}}}, // 3972 field
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3973 field
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3975, Callee: 311}}}, // 3974 schemaRef
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3975 schemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3977, Callee: 311}}}, // 3976 jsonWireSchemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3977 jsonWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3979, Callee: 311}}}, // 3978 cborWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3979 cborWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3981, Callee: 311}}}, // 3980 avroWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3981 avroWireSchemaRef
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3983, Callee: 311}}}, // 3982 codecRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3983 codecRef
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 3985, Callee: 311}}}, // 3984 resourceRef
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},               // 3985 resourceRef
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 3987, Callee: 311}}}, // 3986 clientRef
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},               // 3987 clientRef
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 3989, Callee: 311}}}, // 3988 vhostRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},               // 3989 vhostRef
+	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 3991, Callee: 311}}}, // 3990 endpointRef
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},               // 3991 endpointRef
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 3993, Callee: 311}}}, // 3992 signalingRef
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},               // 3993 signalingRef
+	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 3995, Callee: 311}}}, // 3994 branchRef
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},               // 3995 branchRef
+	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 3997, Callee: 312}}}, // 3996 relayRef
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},               // 3997 relayRef
+	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 3999, Callee: 311}}}, // 3998 ingestorRef
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},               // 3999 ingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4001, Callee: 311}}}, // 4000 reingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},               // 4001 reingestorRef
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4003, Callee: 311}}}, // 4002 junctionRef
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},               // 4003 junctionRef
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4005, Callee: 311}}}, // 4004 deduplicatorRef
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},               // 4005 deduplicatorRef
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4007, Callee: 311}}}, // 4006 reordererRef
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},               // 4007 reordererRef
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4009, Callee: 311}}}, // 4008 windowRef
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},               // 4009 windowRef
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4011, Callee: 311}}}, // 4010 correlatorRef
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},               // 4011 correlatorRef
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4013, Callee: 311}}}, // 4012 inferencerRef
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},               // 4013 inferencerRef
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4015, Callee: 311}}}, // 4014 wasmRef
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},               // 4015 wasmRef
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4017, Callee: 311}}}, // 4016 generatorRef
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},               // 4017 generatorRef
+	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4019, Callee: 311}}}, // 4018 emitterRef
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},               // 4019 emitterRef
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4021, Callee: 311}}}, // 4020 placementRef
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},               // 4021 placementRef
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4023, Callee: 311}}}, // 4022 hashMapRef
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},               // 4023 hashMapRef
+	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4025, Callee: 311}}}, // 4024 udfRef
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},               // 4025 udfRef
+	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4027, Callee: 311}}}, // 4026 nodeMember
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},               // 4027 nodeMember
+	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4029, Callee: 311}}}, // 4028 domainRef
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},               // 4029 domainRef
+	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4031, Callee: 311}}}, // 4030 userRef
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},               // 4031 userRef
+	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4033, Callee: 311}}}, // 4032 tokenRef
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},               // 4033 tokenRef
+	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4035, Callee: 311}}}, // 4034 subscriptionRef
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},               // 4035 subscriptionRef
+	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4037, Callee: 158}}}, // 4036 nodeRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},               // 4037 nodeRef
+	{Rule: 350}, // 4038 nodeRef
 }

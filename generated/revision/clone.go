@@ -425,6 +425,7 @@ func (v *StateMeaning) Clone() *StateMeaning {
 	}
 	c := *v
 	c.Released = slices.Clone(v.Released)
+	c.Optional = slices.Clone(v.Optional)
 	return &c
 }
 

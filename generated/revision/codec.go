@@ -720,9 +720,19 @@ func (v *SourceOrigin) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *StateMeaning) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if len(v.Optional) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StateMeaning) Encode() ([]byte, error) {
-	return canonical.Encode("StateMeaning", revisionwire.NewRootStateMeaning, v.ToWire)
+	return canonical.Encode("StateMeaning", canonical.Root[revisionwire.StateMeaning](v.WireSize()), v.ToWire)
 }
 
 // DecodeStateMeaning reads canonical bytes and refuses any others with a *canonical.Error.

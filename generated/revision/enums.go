@@ -977,7 +977,7 @@ type Aggregate uint8
 
 // Values of Aggregate.
 const (
-	// Rows.
+	// Values.
 	AggregateCount Aggregate = iota
 	// Checked sum.
 	AggregateSum
@@ -1001,10 +1001,12 @@ const (
 	AggregateWindowStart
 	// End of the window; it has no argument.
 	AggregateWindowEnd
+	// Number of rows; it has no argument.
+	AggregateRows
 )
 
 // aggregateTotal is the number of values of Aggregate.
-const aggregateTotal = 12
+const aggregateTotal = 13
 
 var aggregateNames = [aggregateTotal]string{
 	"COUNT",
@@ -1019,6 +1021,7 @@ var aggregateNames = [aggregateTotal]string{
 	"COUNT_DISTINCT",
 	"WINDOW_START",
 	"WINDOW_END",
+	"ROWS",
 }
 var aggregateTexts = [aggregateTotal]string{
 	"COUNT",
@@ -1033,6 +1036,7 @@ var aggregateTexts = [aggregateTotal]string{
 	"COUNT_DISTINCT",
 	"WINDOW_START",
 	"WINDOW_END",
+	"ROWS",
 }
 
 // Valid tells whether v is a declared value.

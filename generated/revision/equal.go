@@ -384,7 +384,8 @@ func (a *StateMeaning) Equal(b *StateMeaning) bool {
 		return a == b
 	}
 	return a.Text == b.Text &&
-		bytes.Equal(a.Released, b.Released)
+		bytes.Equal(a.Released, b.Released) &&
+		slices.Equal(a.Optional, b.Optional)
 }
 
 // Equal compares all fields deeply.

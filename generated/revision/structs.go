@@ -325,6 +325,8 @@ type StateMeaning struct {
 	Text string
 	// Released: The name that release 1 gave to the same state, which was a digest of a plan.
 	Released []byte
+	// Optional: The arguments of a window that may be null.
+	Optional []uint32
 }
 
 // Branch: A key space.

@@ -476,12 +476,14 @@ func (v *SourceOrigin) FromWire(w revisionwire.SourceOrigin, d *canonical.Decode
 func (v *StateMeaning) ToWire(w revisionwire.StateMeaning, e *canonical.Encoder) {
 	e.Text("text", v.Text, w.SetText)
 	e.Bytes("released", v.Released, w.SetReleased)
+	canonical.PutScalars(e, "optional", v.Optional, w.NewOptional)
 }
 
 // FromWire reads the wire form of the record.
 func (v *StateMeaning) FromWire(w revisionwire.StateMeaning, d *canonical.Decoder) {
 	v.Text = d.Text("text", w.Text)
 	v.Released = d.Bytes("released", w.Released)
+	v.Optional = canonical.Scalars[uint32](d, "optional", w.Optional)
 }
 
 // ToWire fills the wire form of the record.
@@ -491,7 +493,7 @@ func (v *Branch) ToWire(w revisionwire.Branch, e *canonical.Encoder) {
 	w.SetTtl(v.TTL)
 	w.SetMaxInstances(v.MaxInstances)
 	if v.State != nil {
-		canonical.PutStruct(e, "state", w.NewState, v.State.ToWire)
+		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
 	}
 }
 
@@ -948,7 +950,7 @@ func (v *Relay) ToWire(w revisionwire.Relay, e *canonical.Encoder) {
 	w.SetCapacity(v.Capacity)
 	w.SetMaterialized(v.Materialized)
 	if v.State != nil {
-		canonical.PutStruct(e, "state", w.NewState, v.State.ToWire)
+		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
 	}
 }
 
@@ -1621,7 +1623,7 @@ func (v *Node) ToWire(w revisionwire.Node, e *canonical.Encoder) {
 	e.Bytes("plan_identity", v.PlanIdentity, w.SetPlanIdentity)
 	canonical.PutUnion(e, "plan", v.Plan, w.NewPlan, PlanToWire)
 	if v.State != nil {
-		canonical.PutStruct(e, "state", w.NewState, v.State.ToWire)
+		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/correlate"
 	"nervix/runtime/program"
+	"nervix/runtime/store/statename"
 )
 
 func (b *processorBuilder) VisitCorrelator(plan *revision.Correlator) transform {
@@ -70,9 +71,9 @@ func (c *correlator) size() (size Size) {
 	return size
 }
 
-func (c *correlator) passTo(t *Task) bool {
+func (c *correlator) passTo(t *Task, _ statename.Carry) bool {
 	next, same := transformOf[*correlator](t)
-	if !same || t.fingerprint != c.task.fingerprint || t.branches != c.task.branches {
+	if !same || t.branches != c.task.branches {
 		return false
 	}
 	next.waiting.TakeOver(c.waiting, t.clock.Now())
@@ -83,14 +84,13 @@ func (c *correlator) passTo(t *Task) bool {
 // restoredWaiting collects the saved rows of a correlator, and is its state until a task takes them.
 type restoredWaiting struct {
 	*correlate.Restoring
-	fingerprint string
-	live        map[uint64]*branch.Key
+	live map[uint64]*branch.Key
 }
 
 func (r restorers) VisitCorrelator(plan *revision.Correlator) restoredTransform {
 	schemas := r.revision.Schemas
 	rows := correlate.NewRestoring(&schemas[r.planned.Plan.(*revision.Processor).Schema], &schemas[plan.RightSchema])
-	return &restoredWaiting{Restoring: rows, fingerprint: fingerprintOf(r.planned)}
+	return &restoredWaiting{Restoring: rows}
 }
 
 func (r *restoredWaiting) finish(live map[uint64]*branch.Key) stoppedState {
@@ -105,9 +105,9 @@ func (r *restoredWaiting) size() (size Size) {
 	return size
 }
 
-func (r *restoredWaiting) passTo(t *Task) bool {
+func (r *restoredWaiting) passTo(t *Task, _ statename.Carry) bool {
 	c, same := transformOf[*correlator](t)
-	if !same || t.fingerprint != r.fingerprint {
+	if !same {
 		return false
 	}
 	now := t.clock.Now()

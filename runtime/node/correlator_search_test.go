@@ -24,6 +24,7 @@ import (
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
+	"nervix/runtime/store/statename"
 )
 
 // predicate builds conditions over a pair of orders.
@@ -233,10 +234,10 @@ func TestCorrelatorRestoresLargeKeys(t *testing.T) {
 	key := tenantsOf(d)[0]
 	table, err := correlatorOf(d.task).waiting.Capture(true).Named[0]()
 	require.NoError(t, err)
-	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), d.task.fingerprint, map[uint64]*branch.Key{key.Life(): key}}
+	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), map[uint64]*branch.Key{key.Life(): key}}
 	restored.Add(nodestate.Section{Named: []nodestate.Named{table}})
 	d.task = d.prepare(plan)
-	require.True(t, restored.passTo(d.task))
+	require.True(t, restored.passTo(d.task, statename.Carry{}))
 	require.Equal(t, count, correlatorOf(d.task).size().Rows)
 	d.feed(right, order{tenant, 1}, order{tenant, count - 1})
 	require.Equal(t, count-2, correlatorOf(d.task).size().Rows)

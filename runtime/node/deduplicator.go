@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/dedup"
 	"nervix/runtime/program"
+	"nervix/runtime/store/statename"
 )
 
 // deduplicator forwards the first row of each key and drops its repetitions within MAX TIME. A repetition
@@ -38,8 +39,8 @@ func (b *processorBuilder) VisitDeduplicator(plan *revision.Deduplicator) transf
 	return &deduplicator{task: b.task, plan: plan, keys: keys, maxTime: plan.MaxTime, recent: dedup.NewKeys(), values: columnar.RowKeys{Fold: true}}
 }
 
-func (restorers) VisitDeduplicator(plan *revision.Deduplicator) restoredTransform {
-	return &restoredKeys{plan: plan}
+func (restorers) VisitDeduplicator(*revision.Deduplicator) restoredTransform {
+	return &restoredKeys{}
 }
 
 func (sideRelays) VisitDeduplicator(*revision.Deduplicator) []uint32 { return nil }
@@ -72,31 +73,25 @@ func (d *deduplicator) start() { d.recent.Urge(d.task.writeAhead.urge) }
 
 func (d *deduplicator) holds() (int, int64)       { return 0, d.recent.Size() }
 func (d *deduplicator) savedPart() savedTransform { return d.recent }
-func (d *deduplicator) takeState() stoppedState   { return stoppedKeys{d.plan, d.recent} }
+func (d *deduplicator) takeState() stoppedState   { return stoppedKeys{d.recent} }
 
 // restoredKeys collects saved keys, which outlive their branches.
-type restoredKeys struct {
-	dedup.Restoring
-	plan *revision.Deduplicator
-}
+type restoredKeys struct{ dedup.Restoring }
 
 func (r *restoredKeys) finish(map[uint64]*branch.Key) stoppedState {
-	return stoppedKeys{r.plan, r.Keys()}
+	return stoppedKeys{r.Keys()}
 }
 
 // stoppedKeys is the State of a deduplicator.
-type stoppedKeys struct {
-	plan   *revision.Deduplicator
-	recent *dedup.Keys
-}
+type stoppedKeys struct{ recent *dedup.Keys }
 
 func (k stoppedKeys) size() Size { return Size{Bytes: k.recent.Size()} }
 func (k stoppedKeys) discard()   {}
 
 // passTo clamps the times of the keys to now, because the domain clock may have been set back.
-func (k stoppedKeys) passTo(t *Task) bool {
+func (k stoppedKeys) passTo(t *Task, _ statename.Carry) bool {
 	d, same := transformOf[*deduplicator](t)
-	if !same || !k.plan.Keys.Equal(&d.plan.Keys) {
+	if !same {
 		return false
 	}
 	k.recent.Rewind(t.env.Clock.Now())

@@ -52,7 +52,7 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	}
 	task.stateful, _ = b.work.transform.(stateful)
 	if task.stateful != nil {
-		task.fingerprint = fingerprintOf(planned)
+		task.meaning = meaningOf(planned)
 		task.keep(newWriteAhead())
 	}
 	return task, b.err

@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -74,15 +75,18 @@ func (t *Task) untilAgain() (wait time.Duration, pending bool) {
 	return c.outbox.UntilAgain()
 }
 
-// tupleField names the columns of a tuple; no field of a schema has this name.
-const tupleField = "(by)"
+// tupleField names the columns of a tuple, and keyPrefix begins those of a branch key. No field of a schema has such a name.
+const (
+	tupleField = "(by)"
+	keyPrefix  = "(key) "
+)
 
 // savedFields returns the columns of the route's results, without a tuple.
 func (o *output) savedFields() []arrow.Field {
 	fields := outbox.ResultHead.Fields()
 	if key := o.task.key; key != nil {
 		for _, field := range columnar.ArrowSchema(key).Fields() {
-			fields = append(fields, arrow.Field{Name: "(key) " + field.Name, Type: field.Type, Nullable: true})
+			fields = append(fields, arrow.Field{Name: keyPrefix + field.Name, Type: field.Type, Nullable: true})
 		}
 	}
 	return append(fields, o.target.Schema.Fields()...)
@@ -128,18 +132,28 @@ func distinctOf[N int32 | uint32](numbers []N, count int) (distinct []N, places 
 	return distinct, places
 }
 
-// reroute binds a result to the route of the same name and shape in this task, and to living branches.
+// reroute binds a result to the route of the same name in this task, and to living branches. Its row takes the
+// columns of that route by name.
 func (t *Task) reroute(r *outbox.Result) bool {
 	table := r.Saved()
 	fields := slices.DeleteFunc(table.Schema.Fields(), func(field arrow.Field) bool { return field.Name == tupleField })
+	keys := outbox.ResultHead.NumFields()
+	row := keys
+	for row < len(fields) && strings.HasPrefix(fields[row].Name, keyPrefix) {
+		row++
+	}
 	for out := range t.buffered() {
-		if outbox.ResultsPrefix+out.name != table.Name || !slices.EqualFunc(fields, out.savedFields(), outbox.Fits) {
+		if outbox.ResultsPrefix+out.name != table.Name {
 			continue
 		}
-		keys, row := outbox.ResultHead.NumFields(), len(fields)-out.target.Schema.NumFields()
+		wanted := out.savedFields()
+		columns, fit := columnar.ByName(table.Columns[row:], r.Count, fields[row:], out.target.Schema.Fields())
+		if !fit || !slices.EqualFunc(fields[:row], wanted[:len(wanted)-len(columns)], outbox.Fits) {
+			continue
+		}
 		rows := &batch.Batch{
 			Schema: out.target.Schema, Rows: r.Count, Low: table.Integers(1), High: table.Integers(2),
-			Columns: slices.Concat(table.Columns[row:len(fields)], out.tuples(table.Columns[len(fields):], r.Count)),
+			Columns: append(columns, out.tuples(table.Columns[len(fields):], r.Count)...),
 		}
 		if t.branches != nil {
 			rows.Keys = t.revive(table.Columns[keys:row], table.Integers(3), r)

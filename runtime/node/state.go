@@ -10,13 +10,14 @@ import (
 	"nervix/runtime/node/dedup"
 	"nervix/runtime/node/outbox"
 	"nervix/runtime/store/nodestate"
+	"nervix/runtime/store/statename"
 )
 
 // State is what a stopped processor leaves to its successor. It has one owner at a time.
 type State struct {
-	transform   stoppedState
-	writeAhead  *writeAhead
-	fingerprint string
+	transform  stoppedState
+	writeAhead *writeAhead
+	name       string // of the transform's state
 }
 
 // Size is what a state holds. Rows are lost if it is discarded.
@@ -27,9 +28,9 @@ type Size struct {
 
 // stoppedState is the part of a State that belongs to one kind of processor.
 type stoppedState interface {
-	// passTo lets a task that has not started continue from the state. It returns false, and changes
-	// nothing, when the state would mean something else to that task.
-	passTo(t *Task) bool
+	// passTo lets a task that has not started continue from the state, whose name allows that. It returns false,
+	// and changes nothing, when the state would mean something else to that task all the same.
+	passTo(t *Task, carry statename.Carry) bool
 	size() Size
 	// discard unpins the branches.
 	discard()
@@ -38,7 +39,7 @@ type stoppedState interface {
 // noState is the state of a transform that has none beside its write-ahead state.
 type noState struct{}
 
-func (noState) passTo(*Task) bool                                  { return true }
+func (noState) passTo(*Task, statename.Carry) bool                 { return true }
 func (noState) size() Size                                         { return Size{} }
 func (noState) discard()                                           {}
 func (noState) Capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
@@ -52,7 +53,7 @@ func (t *Task) TakeState() *State {
 	if t.writeAhead == nil {
 		return nil
 	}
-	return &State{t.stateful.takeState(), t.writeAhead, t.fingerprint}
+	return &State{t.stateful.takeState(), t.writeAhead, t.meaning.Text}
 }
 
 // Size returns what the state holds, with the results that no consumer has taken.
@@ -74,7 +75,7 @@ func (s *State) PassTo(t *Task) (purged Size) {
 	s.writeAhead.mu.Lock()
 	defer s.writeAhead.mu.Unlock()
 	s.writeAhead.outbox.SkipWait()
-	if s.transform.passTo(t) {
+	if carry, continues := statename.Continues(s.name, t.meaning); continues && s.transform.passTo(t, carry) {
 		return Size{}
 	}
 	return s.Purge()
@@ -82,7 +83,7 @@ func (s *State) PassTo(t *Task) (purged Size) {
 
 // Follow purges the retained rows of a node that does not run if its plan means something else now, and returns them.
 func (s *State) Follow(planned *revision.Node) (purged Size) {
-	if s.fingerprint == fingerprintOf(planned) || s.transform.size().Rows == 0 {
+	if _, continues := statename.Continues(s.name, meaningOf(planned)); continues || s.transform.size().Rows == 0 {
 		return Size{}
 	}
 	return s.Purge()
@@ -119,10 +120,12 @@ func (t *Task) SavesAfterStop() bool { return t.writeAhead != nil && t.needs == 
 
 // Restoring collects the saved state of one processor.
 type Restoring struct {
-	transform   restoredTransform
-	writeAhead  *writeAhead
-	results     *outbox.Restoring
-	fingerprint string
+	transform  restoredTransform
+	writeAhead *writeAhead
+	results    *outbox.Restoring
+	name       string
+	// convert gives tables that were saved under another name their present columns; nil for the same name.
+	convert func(table string, saved nodestate.Table) nodestate.Table
 }
 
 // restoredTransform collects the part that belongs to one kind of processor.
@@ -143,15 +146,15 @@ func NewRestoring(in *revision.ExecutionRevision, planned *revision.Node) *Resto
 	if transform == nil {
 		return nil
 	}
-	return newRestoring(transform, fingerprintOf(planned))
+	return newRestoring(transform, meaningOf(planned).Text)
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
 func NewSalvaging() *Restoring { return newRestoring(noState{}, "") }
 
-func newRestoring(transform restoredTransform, fingerprint string) *Restoring {
+func newRestoring(transform restoredTransform, name string) *Restoring {
 	c := newWriteAhead()
-	return &Restoring{transform, c, c.outbox.Restore(), fingerprint}
+	return &Restoring{transform: transform, writeAhead: c, results: c.outbox.Restore(), name: name}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -160,9 +163,20 @@ type restorers struct {
 	planned  *revision.Node
 }
 
+// From tells that the state was saved under another name, from which it continues. It comes before Shape.
+func (r *Restoring) From(carry statename.Carry) {
+	type converting interface {
+		From(statename.Carry) func(string, nodestate.Table) nodestate.Table
+	}
+	if transform, is := r.transform.(converting); is {
+		r.convert = transform.From(carry)
+	}
+}
+
 // Shape returns the columns in which the state is saved.
 func (r *Restoring) Shape() nodestate.Shape {
 	shape, tables := r.transform.Shape()
+	shape.Convert = r.convert
 	shape.Named = func(name string, found *arrow.Schema) *arrow.Schema {
 		return cmp.Or(tables[name], dedup.PositionsShape(name), outbox.Shape(name, found))
 	}
@@ -184,15 +198,25 @@ func (r *Restoring) Add(from nodestate.Section) error {
 // State returns what was restored; live holds the living branches by incarnation.
 func (r *Restoring) State(live map[uint64]*branch.Key) *State {
 	r.results.Finish()
-	return &State{r.transform.finish(live), r.writeAhead, r.fingerprint}
+	return &State{r.transform.finish(live), r.writeAhead, r.name}
 }
 
-// fingerprintOf returns the name that the control plane gives to the state of a node.
-func fingerprintOf(planned *revision.Node) string {
-	if planned.State == nil {
-		return ""
+// meaningOf returns the name that the control plane gives to the state of a node. A plan without one is named by itself.
+func meaningOf(planned *revision.Node) *revision.StateMeaning {
+	if planned.State != nil {
+		return planned.State
 	}
-	return planned.State.Text
+	own := &revision.StateMeaning{}
+	if plan, is := planned.Plan.(*revision.Processor); is {
+		switch operation := plan.Operation.(type) {
+		case *revision.WindowProcessor:
+			own.Text = string(operation.StateFingerprint)
+		case *revision.Deduplicator:
+			digest, _ := operation.Keys.Digest()
+			own.Text = string(digest[:])
+		}
+	}
+	return own
 }
 
 // transformOf returns the transform of a task if it is a processor of kind T.

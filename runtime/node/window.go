@@ -24,12 +24,11 @@ type windowProcessor struct {
 	plan      *revision.WindowProcessor
 	arguments *program.Values
 	// keySchema is the branch schema when some route reads the key; nil otherwise.
-	keySchema   *revision.Schema
-	fingerprint string
-	windows     *window.Set
-	running     runningTime
-	probe       probe
-	resumed     *upstream // whose sources were told how far they had come
+	keySchema *revision.Schema
+	windows   *window.Set
+	running   runningTime
+	probe     probe
+	resumed   *upstream // whose sources were told how far they had come
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
 	nextProbe, earliestProbe int64
 	// listeners joins the readings of endpoints, and expected is up to when windows may be over after the next barrier.
@@ -135,7 +134,7 @@ func (w *windowProcessor) holdsAcknowledged() bool   { return w.windows.Pinned()
 func (w *windowProcessor) earliest() int64           { return w.windows.Earliest() }
 func (w *windowProcessor) savedPart() savedTransform { return w.windows }
 func (w *windowProcessor) forgetEnded()              { w.drop(w.windows.Evicted()) }
-func (w *windowProcessor) takeState() stoppedState   { return stoppedWindows{w.fingerprint, w.windows} }
+func (w *windowProcessor) takeState() stoppedState   { return stoppedWindows{w.windows} }
 
 func (w *windowProcessor) drop(keys []*branch.Key) {
 	w.task.discarded(w.windows.Drop(keys), ack.ErrEvicted)

@@ -2,7 +2,6 @@ package node
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"math"
 
@@ -11,6 +10,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/node/window"
 	"nervix/runtime/program"
+	"nervix/runtime/store/statename"
 )
 
 func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) transform {
@@ -20,7 +20,7 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	}
 	w := &windowProcessor{
 		task: b.task, plan: plan, arguments: b.values(&plan.Arguments, b.inputSide(), program.OperationWindow),
-		fingerprint: windowFingerprint(b.planned, plan), windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64,
+		windows: window.NewSet(plan, origin), nextProbe: math.MinInt64, earliestProbe: math.MinInt64,
 	}
 	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
 	if plan.Width.Duration > 0 {
@@ -32,17 +32,12 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	return w
 }
 
-// windowFingerprint names the retained rows as their saved form does, so that a change keeps what a restart would keep.
-func windowFingerprint(planned *revision.Node, plan *revision.WindowProcessor) string {
-	return cmp.Or(fingerprintOf(planned), string(plan.StateFingerprint))
-}
-
 // aggregateSchema is the shape of the AGGREGATE source.
 func aggregateSchema(plan *revision.WindowProcessor) *revision.Schema {
 	schema := &revision.Schema{}
 	for i := range plan.Accumulators {
 		accumulator := &plan.Accumulators[i]
-		schema.Fields = append(schema.Fields, revision.Field{Name: fmt.Sprintf("aggregate_%d", i), Type: accumulator.Type})
+		schema.Fields = append(schema.Fields, revision.Field{Name: fmt.Sprintf("aggregate_%d", i), Type: accumulator.Type, Nullable: true})
 	}
 	return schema
 }
@@ -57,10 +52,7 @@ func (w *windowProcessor) sameAs(next transform) bool {
 func (w *windowProcessor) adopt(next transform) { w.keySchema = next.(*windowProcessor).keySchema }
 
 // stoppedWindows is the state of a window processor that does not run.
-type stoppedWindows struct {
-	fingerprint string
-	windows     *window.Set
-}
+type stoppedWindows struct{ windows *window.Set }
 
 func (k stoppedWindows) discard() { k.windows.Discard() }
 
@@ -69,25 +61,22 @@ func (k stoppedWindows) size() Size {
 	return Size{k.windows.Open(), rows, bytes}
 }
 
-func (k stoppedWindows) passTo(t *Task) bool {
+func (k stoppedWindows) passTo(t *Task, carry statename.Carry) bool {
 	w, same := transformOf[*windowProcessor](t)
-	if !same || k.fingerprint != w.fingerprint {
+	if !same {
 		return false
 	}
-	w.windows.TakeOver(k.windows, t.clock.Now())
+	w.windows.TakeOver(k.windows, carry, t.clock.Now())
 	t.late.Store(w.windows.Late)
 	return true
 }
 
-type restoredWindows struct {
-	*window.Restoring
-	fingerprint string
-}
+type restoredWindows struct{ *window.Restoring }
 
 func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restoredTransform {
-	return restoredWindows{window.NewRestoring(plan), windowFingerprint(r.planned, plan)}
+	return restoredWindows{window.NewRestoring(plan)}
 }
 
 func (r restoredWindows) finish(live map[uint64]*branch.Key) stoppedState {
-	return stoppedWindows{r.fingerprint, r.Finish(live)}
+	return stoppedWindows{r.Finish(live)}
 }

@@ -86,8 +86,28 @@ func NewSaved(of *State, schema *arrow.Schema) *Saved {
 	return &Saved{state: of, shape: arrow.NewSchema(append(fields, schema.Fields()...), nil)}
 }
 
-// Shape returns the columns of saved rows.
-func (s *Saved) Shape() nodestate.Shape { return nodestate.Shape{Rows: s.shape} }
+// Shape returns the columns of saved rows. Those of an earlier schema find theirs by name.
+func (s *Saved) Shape() nodestate.Shape {
+	return nodestate.Shape{Rows: s.shape, Convert: func(_ string, saved nodestate.Table) nodestate.Table { return saved.As(s.shape, savedRow) }}
+}
+
+// Inherit fills an empty state with the rows of one whose columns fit by name. That one stays as it is, for its readers.
+func (s *Saved) Inherit(from *Saved) {
+	before, after, chunks := from.shape.Fields()[savedRow:], s.shape.Fields()[savedRow:], map[*chunk]*chunk{}
+	from.state.mu.Lock()
+	defer from.state.mu.Unlock()
+	s.state.mu.Lock()
+	defer s.state.mu.Unlock()
+	s.state.retired = from.state.retired
+	for key, row := range from.state.latest {
+		if chunks[row.chunk] == nil {
+			columns, _ := columnar.ByName(row.chunk.columns, row.chunk.columns[0].Len(), before, after)
+			chunks[row.chunk] = s.state.newChunk(columns, row.chunk.stored)
+		}
+		row.chunk = chunks[row.chunk]
+		s.state.latest[key] = row
+	}
+}
 
 // Urgent delivers when sources wait for a write.
 func (s *Saved) Urgent() <-chan struct{} { return s.state.urgent }

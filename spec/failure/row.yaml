@@ -6,7 +6,6 @@ failures:
   - {name: CastFailed, code: cast_failed, class: Row, message: "cannot cast value to {Type}", doc: "A value has no counterpart in the target type.", fields: [{name: Type, type: string}]}
   - {name: InvalidArgument, code: invalid_argument, class: Row, message: "invalid argument of {Operation}: {Reason}", doc: "An operation is not defined for the value.", fields: [{name: Operation, type: string}, {name: Reason, type: string}]}
   - {name: Finalization, code: finalization, class: Row, message: "required fields are null: {Names}", doc: "A required output field ended up null.", fields: [{name: Names, type: "[]string", doc: "The offending `output.<field>` paths."}]}
-  - {name: WindowNullArgument, code: window_null_argument, class: Row, message: "argument of {Function} is null", doc: "A window aggregate got a null; the message is not added.", fields: [{name: Function, type: string}]}
   - {name: LateRow, code: late_row, class: Row, message: "the row is late: every window that covers its time has closed", hint: "declare a larger LATENESS, or keep such rows with ON MESSAGE ERROR SEND TO", doc: "The watermark had passed all ALIGNED windows of a row when it came."}
   - {name: Tombstone, code: tombstone, class: Row, message: "the record has no value", doc: "A Kafka record is a tombstone, and its ingestor says ON TOMBSTONE FAIL."}
   - {name: NullTimestamp, code: null_timestamp, class: Row, message: "the event timestamp of ingestor '{Ingestor}' is null", doc: "A record has no event time; it is not admitted.", fields: [{name: Ingestor, type: string}]}

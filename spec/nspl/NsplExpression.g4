@@ -26,7 +26,8 @@ primary
 
 literal : NUMERAL | QUOTED | TRUE | FALSE | NULL ;
 udfCall : UDF '::' ident '(' arguments ')' ;
-call : functionName '(' arguments ')' ;
+// Only count takes the star.
+call : functionName '(' ( star = '*' | arguments ) ')' ;
 functionName : ident ;
 arguments : ( expr ( ',' expr )* ','? )? ;
 array : '[' expr ( ',' expr )* ','? ']' ;

@@ -44,7 +44,7 @@ enums:
     values: [{name: BACKPRESSURE, doc: The sender waits.}, {name: OLDEST, doc: The oldest record is dropped.}, {name: NEWEST, doc: The newest record is dropped.}]
   - name: Aggregate
     doc: Window accumulators.
-    values: [{name: COUNT, doc: Rows.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}, {name: AVG, doc: Mean.}, {name: STDDEV, doc: Sample standard deviation.}, {name: COUNT_DISTINCT, doc: Different values.}, {name: WINDOW_START, doc: Start of the window; it has no argument.}, {name: WINDOW_END, doc: End of the window; it has no argument.}]
+    values: [{name: COUNT, doc: Values.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}, {name: AVG, doc: Mean.}, {name: STDDEV, doc: Sample standard deviation.}, {name: COUNT_DISTINCT, doc: Different values.}, {name: WINDOW_START, doc: Start of the window; it has no argument.}, {name: WINDOW_END, doc: End of the window; it has no argument.}, {name: ROWS, doc: Number of rows; it has no argument.}]
   - name: StateAbsence
     doc: What happens to rows whose branch has no materialized state.
     values: [{name: WAIT, doc: They wait for it.}, {name: SKIP, doc: They are dropped and succeed.}, {name: DEFAULT, doc: A constant record stands for it.}]
@@ -83,6 +83,7 @@ structs:
     fields:
       - {name: Text, type: string, doc: "Schemas, keys and definition that the state is laid out by; equal in every release."}
       - {name: Released, type: bytes, doc: "The name that release 1 gave to the same state, which was a digest of a plan."}
+      - {name: Optional, type: "[]u32", doc: The arguments of a window that may be null.}
   - name: Branch
     doc: A key space.
     fields:

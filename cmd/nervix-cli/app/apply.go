@@ -34,7 +34,7 @@ Otherwise it is that of the failure; see nervix-cli --help.`
 // applying is one run of apply.
 type applying struct {
 	*application
-	yes, dryRun bool
+	yes, dryRun, keepState bool
 }
 
 func (a *application) applyCommand() *cobra.Command {
@@ -46,6 +46,7 @@ func (a *application) applyCommand() *cobra.Command {
 	}
 	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without a question.")
 	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
+	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards the state of a step or relay.")
 	return command
 }
 
@@ -62,7 +63,9 @@ func (r *applying) run(ctx context.Context, path string) error {
 		ctx, stop := r.Interruptible(ctx)
 		defer stop()
 		err = r.connected(ctx, func(ctx context.Context, c *client.Client, _ *runner.Runner) error {
-			return r.apply(ctx, &apply.Session{Client: c, Wait: r.settings.WaitTimeout}, file)
+			return r.apply(ctx, &apply.Session{Client: c, Wait: r.settings.WaitTimeout}, file, func(warning failure.Projection) {
+				r.printer.Warning(named(path), text, warning)
+			})
 		})
 	}
 	if _, explained := errors.AsType[*output.Problem](err); err == nil || explained {
@@ -73,17 +76,26 @@ func (r *applying) run(ctx context.Context, path string) error {
 	return problem
 }
 
-func (r *applying) apply(ctx context.Context, session *apply.Session, file *apply.File) error {
+func (r *applying) apply(ctx context.Context, session *apply.Session, file *apply.File, warn func(failure.Projection)) error {
 	plan, err := session.Plan(ctx, file)
 	if err != nil {
 		return err
+	}
+	for _, warning := range plan.Warnings {
+		warn(warning)
 	}
 	// Whoever may only read a domain can still see the difference.
 	if err := session.Preview(ctx, plan); err != nil && (!r.dryRun || !errors.Is(err, failure.CodePermissionDenied)) {
 		return err
 	}
-	if err := r.printer.Difference(plan.Difference); err != nil || r.dryRun {
+	if err := r.printer.Difference(plan.Difference); err != nil {
 		return err
+	}
+	if discards := plan.Difference.Discards; r.keepState && len(discards) > 0 {
+		return &failure.WouldDiscard{Steps: output.Joined(discards)}
+	}
+	if r.dryRun {
+		return nil
 	}
 	if len(plan.Difference.Changes) == 0 {
 		r.warn(ctx, session, file.Domain)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"nervix/cmd/nervix-cli/output"
+	"nervix/controlplane/check"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/generated/failure"
@@ -18,6 +19,8 @@ import (
 type Plan struct {
 	// Difference is what people and programs are shown.
 	Difference output.Difference
+	// Warnings have their places in the text of the file.
+	Warnings []failure.Projection
 
 	// present is the domain that was compared, prepared what the preparations make of it.
 	present, prepared *domain
@@ -42,6 +45,13 @@ func newPlan(f *File, present *domain) (*Plan, error) {
 	target, err := f.graph(p.prepared, versions)
 	if err != nil {
 		return nil, err
+	}
+	for _, parsed := range f.models {
+		if create, is := parsed.Statement.(*statement.CreateModel); is {
+			warnings := check.ModelWarnings(target, create.Model)
+			parsed.Spans.Resolve(warnings)
+			p.Warnings = append(p.Warnings, failure.Project(warnings)...)
+		}
 	}
 	change := quiesce.Classify(present.graph, target, present.running)
 	p.planModels(target, change)

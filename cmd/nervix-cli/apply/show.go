@@ -29,24 +29,15 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 		return
 	}
 	for _, key := range base.Keys() {
-		if state := stateOf(base, key); state != "" && (state != stateOf(target, key) || slices.Contains(change.Purged, key)) {
+		carry, continues := planner.Continues(base, target, key)
+		if !continues || slices.Contains(change.Purged, key) && planner.HasState(base, key) {
 			d.Discards = append(d.Discards, output.Discard{Named: nameOf(key)})
 		}
+		at := slices.IndexFunc(d.Changes, func(c output.Change) bool { return nameOf(key) == output.Named{Kind: c.Kind, Name: c.Name} })
+		if carry.AddsNulls() && at >= 0 {
+			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
+		}
 	}
-}
-
-// stateOf names what the state of a node means; empty for a model without any.
-func stateOf(graph *registry.Graph, key model.Key) string {
-	found, _ := graph.Find(key)
-	if relay, is := found.(*model.Relay); is && relay.Materialized {
-		schema, _ := graph.Find(model.Key{Kind: model.KindSchema, Name: relay.Schema})
-		fields := &model.Schema{Fields: schema.(*model.Schema).Fields}
-		return grammar.Render(fields) + relay.Branching.Branch
-	}
-	if !key.Kind.IsNode() {
-		return ""
-	}
-	return planner.StateOf(graph, key)
 }
 
 func nameOf(key model.Key) output.Named { return output.Named{Kind: key.Kind.Text(), Name: key.Name} }

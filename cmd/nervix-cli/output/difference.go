@@ -117,13 +117,13 @@ func (d Difference) summary() []string {
 			parts = append(parts, fmt.Sprintf("%d to %s", counts[action], action))
 		}
 	}
-	paused := joined(d.Paused)
+	paused := Joined(d.Paused)
 	if d.Level == "DOMAIN_PAUSE" {
 		paused = "the whole domain"
 	}
 	return []string{
 		fmt.Sprintf("domain '%s': %s", d.Domain, strings.Join(parts, ", ")),
-		"drops: " + joined(dropped), "pauses: " + paused, "discards the state of: " + joined(d.Discards),
+		"drops: " + Joined(dropped), "pauses: " + paused, "discards the state of: " + Joined(d.Discards),
 	}
 }
 
@@ -139,7 +139,8 @@ func (p *Printer) Applied(d Difference) error {
 	return p.Text(fmt.Sprintf("applied %d change(s) to domain '%s'\n", len(d.Changes), d.Domain))
 }
 
-func joined[T fmt.Stringer](list []T) string {
+// Joined lists some things for people.
+func Joined[T fmt.Stringer](list []T) string {
 	if len(list) == 0 {
 		return "nothing"
 	}

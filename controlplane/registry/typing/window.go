@@ -1,6 +1,7 @@
 package typing
 
 import (
+	"slices"
 	"strconv"
 
 	"nervix/generated/bound"
@@ -26,8 +27,12 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 	if !ok {
 		return nil
 	}
+	kind := aggregateKinds[called.ID]
 	if len(arguments) == 0 {
-		// Every aggregate has an argument to walk through. That of a window's bound is never computed.
+		if called.ID == function.Count {
+			kind = revision.AggregateRows
+		}
+		// Every aggregate has an argument to walk through. This one is never computed.
 		arguments = []Expression{&Constant{facts: facts{Facts{Type: datatype.Type{Kind: datatype.KindI64}}}}}
 	}
 	known := facts{combine(called, result, arguments[:1])}
@@ -38,7 +43,27 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		}
 		return &Percentile{facts: known, Argument: arguments[0], Histogram: histogram}
 	}
-	return &Aggregate{facts: known, Function: aggregateKinds[called.ID], Argument: arguments[0]}
+	return &Aggregate{facts: known, Function: kind, Argument: arguments[0]}
+}
+
+// MayBeEmpty reports whether an expression is null in a window where the argument of an aggregate is null in every row.
+// The types do not say so: such an aggregate may be assigned to a required field, and then only that window fails.
+func MayBeEmpty(e Expression) bool {
+	switch e := e.(type) {
+	case *Aggregate:
+		return e.Function != revision.AggregateCount && e.Function != revision.AggregateCountDistinct && e.Argument.Facts().Nullable
+	case *Percentile:
+		return e.Argument.Facts().Nullable
+	case *Call:
+		nulls := make([]bool, len(e.Arguments))
+		for i, argument := range e.Arguments {
+			nulls[i] = argument.Facts().Nullable || MayBeEmpty(argument)
+		}
+		return !e.Facts().Nullable && e.Function.Null.MayBeNull(nulls)
+	case *Choose:
+		return e.Otherwise != nil && MayBeEmpty(e.Otherwise) || slices.ContainsFunc(e.Arms, func(arm Arm) bool { return MayBeEmpty(arm.Then) })
+	}
+	return slices.ContainsFunc(Children(e), MayBeEmpty)
 }
 
 var aggregateKinds = map[function.ID]revision.Aggregate{

@@ -615,10 +615,13 @@ func StateMeaning() *rapid.Generator[*revision.StateMeaning] {
 }
 
 // DrawStateMeaning draws a value that nests freely for depth levels.
-func DrawStateMeaning(t *rapid.T, _ int) *revision.StateMeaning {
+func DrawStateMeaning(t *rapid.T, depth int) *revision.StateMeaning {
 	return &revision.StateMeaning{
 		Text:     canonicaltest.Text().Draw(t, "Text"),
 		Released: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Released"),
+		Optional: canonicaltest.List(t, "Optional", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Optional")
+		}),
 	}
 }
 
@@ -1540,7 +1543,7 @@ func DrawAccumulator(t *rapid.T, depth int) *revision.Accumulator {
 		Histogram: canonicaltest.Maybe(t, "Histogram", depth > 0, func() *revision.Histogram {
 			return DrawHistogram(t, depth-1)
 		}),
-		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 11).Draw(t, "Aggregate")),
+		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 12).Draw(t, "Aggregate")),
 		Argument:  rapid.Uint32().Draw(t, "Argument"),
 		Type:      *datatypetest.DrawType(t, depth-1),
 	}

@@ -230,7 +230,7 @@ enum Overflow {
 enum Aggregate {
   # Window accumulators.
   count @0;
-  # Rows.
+  # Values.
   sum @1;
   # Checked sum.
   min @2;
@@ -253,6 +253,8 @@ enum Aggregate {
   # Start of the window; it has no argument.
   windowEnd @11;
   # End of the window; it has no argument.
+  rows @12;
+  # Number of rows; it has no argument.
 }
 
 enum StateAbsence {
@@ -605,6 +607,8 @@ struct StateMeaning {
   # Schemas, keys and definition that the state is laid out by; equal in every release.
   released @1 :Data;
   # The name that release 1 gave to the same state, which was a digest of a plan.
+  optional @2 :List(UInt32);
+  # The arguments of a window that may be null.
 }
 
 struct Branch {

@@ -909,6 +909,7 @@ const (
 	Aggregate_countDistinct Aggregate = 9
 	Aggregate_windowStart   Aggregate = 10
 	Aggregate_windowEnd     Aggregate = 11
+	Aggregate_rows          Aggregate = 12
 )
 
 // String returns the enum's constant name.
@@ -938,6 +939,8 @@ func (c Aggregate) String() string {
 		return "windowStart"
 	case Aggregate_windowEnd:
 		return "windowEnd"
+	case Aggregate_rows:
+		return "rows"
 
 	default:
 		return ""
@@ -972,6 +975,8 @@ func AggregateFromString(c string) Aggregate {
 		return Aggregate_windowStart
 	case "windowEnd":
 		return Aggregate_windowEnd
+	case "rows":
+		return Aggregate_rows
 
 	default:
 		return 0
@@ -4287,12 +4292,12 @@ type StateMeaning capnp.Struct
 const StateMeaning_TypeID = 0xc236c27d8356b9f8
 
 func NewStateMeaning(s *capnp.Segment) (StateMeaning, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
 	return StateMeaning(st), err
 }
 
 func NewRootStateMeaning(s *capnp.Segment) (StateMeaning, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
 	return StateMeaning(st), err
 }
 
@@ -4354,12 +4359,36 @@ func (s StateMeaning) SetReleased(v []byte) error {
 	return capnp.Struct(s).SetData(1, v)
 }
 
+func (s StateMeaning) Optional() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s StateMeaning) HasOptional() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s StateMeaning) SetOptional(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewOptional sets the optional field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s StateMeaning) NewOptional(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
 // StateMeaning_List is a list of StateMeaning.
 type StateMeaning_List = capnp.StructList[StateMeaning]
 
 // NewStateMeaning creates a new list of StateMeaning.
 func NewStateMeaning_List(s *capnp.Segment, sz int32) (StateMeaning_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
 	return capnp.StructList[StateMeaning](l), err
 }
 

@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/node"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
+	"nervix/runtime/store/statename"
 )
 
 // fingerprintOf returns the fingerprint that the control plane gives to a state.
@@ -23,6 +24,17 @@ func fingerprintOf(m *revision.StateMeaning) nodestate.Fingerprint {
 		return nodestate.Fingerprint{}
 	}
 	return nodestate.Fingerprint{Text: m.Text, Released: m.Released}
+}
+
+// savedAs returns the fingerprint to load a place by: the wanted one, or an earlier one from which a meaning continues.
+func (h *Holdings) savedAs(place nodestate.Place, wanted nodestate.Fingerprint, meaning *revision.StateMeaning) (_ nodestate.Fingerprint, _ statename.Carry, earlier bool) {
+	if h.config.Store != nil {
+		saved := h.config.Store.SavedAs(place, wanted)
+		if carry, continues := statename.Continues(saved.Text, meaning); continues && saved.Text != wanted.Text {
+			return saved, carry, true
+		}
+	}
+	return wanted, statename.Carry{}, false
 }
 
 // load applies the state on disk and reports whether all of it was. Damaged state is reported and purged, place by place.

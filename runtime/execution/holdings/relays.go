@@ -7,6 +7,7 @@ import (
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
+	"nervix/runtime/store/statename"
 )
 
 // branches are the concrete branches of one declaration.
@@ -85,6 +86,7 @@ func relayFingerprint(desired *revision.ExecutionRevision, plan *revision.Relay)
 type materialized struct {
 	inMemory
 	schema     revision.Schema
+	name       string           // of the state
 	registry   *branch.Registry // nil when unbranched
 	generation generation
 	// inherited tells that a whole copy has lived through the last failover.
@@ -105,7 +107,26 @@ func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed boo
 		return nil
 	}
 	schema, registry, now := env.Schema(plan.Schema), env.Registry(plan.Branch), generationOf(desired, plan.Name)
-	if held, exists := h.entries[place].(*materialized); exists && held.registry == registry && held.schema.Equal(schema) {
+	renew := func() *materialized {
+		h.discard(place)
+		made := &materialized{
+			inMemory: h.count(revision.NodeKindRelay.String(), plan.Name, 0), schema: *schema, name: fingerprintOf(plan.State).Text,
+			registry: registry, generation: now, state: relay.NewState(),
+		}
+		made.state.Account, h.entries[place] = made.account, made
+		made.saved = relay.NewSaved(made.state, columnar.ArrowSchema(schema))
+		return made
+	}
+	held, exists := h.entries[place].(*materialized)
+	if exists && held.registry == registry && !held.schema.Equal(schema) && !held.state.Lacks() {
+		if _, continues := statename.Continues(held.name, plan.State); continues {
+			before := held
+			held = renew()
+			held.generation, held.inherited = before.generation, before.inherited
+			held.saved.Inherit(before.saved)
+		}
+	}
+	if exists && held.registry == registry && held.schema.Equal(schema) {
 		switch {
 		case desired.Mode == revision.BuildModePassive || held.generation == now:
 			return held.state
@@ -114,19 +135,13 @@ func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed boo
 			return held.state
 		}
 	}
-	renew := func() *materialized {
-		h.discard(place)
-		made := &materialized{inMemory: h.count(revision.NodeKindRelay.String(), plan.Name, 0), schema: *schema, registry: registry, generation: now, state: relay.NewState()}
-		made.state.Account, h.entries[place] = made.account, made
-		made.saved = relay.NewSaved(made.state, columnar.ArrowSchema(schema))
-		return made
-	}
 	made, live := renew(), lives(registry)
 	restore := func(section nodestate.Section) error {
 		made.saved.Restore(live, section)
 		return nil
 	}
-	if h.load(place, relayFingerprint(desired, plan), made.saved.Shape(), restore) {
+	fingerprint, _, _ := h.savedAs(place, relayFingerprint(desired, plan), plan.State)
+	if h.load(place, fingerprint, made.saved.Shape(), restore) {
 		return made.state
 	}
 	return renew().state

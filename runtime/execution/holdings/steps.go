@@ -65,7 +65,11 @@ func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.Sta
 	if restoring == nil || h.config.Store == nil {
 		return nil
 	}
-	found, err := h.config.Store.Load(place, fingerprintOf(step.State), restoring.Shape(), restoring.Add)
+	fingerprint, carry, converts := h.savedAs(place, fingerprintOf(step.State), step.State)
+	if converts {
+		restoring.From(carry)
+	}
+	found, err := h.config.Store.Load(place, fingerprint, restoring.Shape(), restoring.Add)
 	if errors.Is(err, failure.CodeForeignState) {
 		// The place stays as it is until the step runs and replaces it.
 		rest := node.NewSalvaging()

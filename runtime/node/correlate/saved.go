@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/program"
 	"nervix/runtime/store/nodestate"
+	"nervix/runtime/store/statename"
 )
 
 // saved is what a set knows of its saved form: the rows of each side, and the serials of those that
@@ -120,6 +121,16 @@ func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
 	return nodestate.Shape{}, r.shapes
 }
 
+// From returns what gives the rows of other schemas the present columns.
+func (r *Restoring) From(statename.Carry) func(string, nodestate.Table) nodestate.Table {
+	return func(name string, saved nodestate.Table) nodestate.Table {
+		if !slices.Contains(sideTables[:], name) {
+			return saved
+		}
+		return saved.As(r.shapes[name], savedHead.NumFields())
+	}
+}
+
 // Add applies one section.
 func (r *Restoring) Add(from nodestate.Section) {
 	for _, table := range from.Named {
@@ -165,7 +176,9 @@ func (r *Restoring) Into(s *Set, live map[uint64]*branch.Key, now int64, hash Ha
 	for tables := slices.Clone(r.tables); len(tables) > 0; {
 		table := tables[0]
 		tables = tables[1:]
-		side, columns := slices.Index(sideTables[:], table.Name), table.Columns[savedHead.NumFields():]
+		side := slices.Index(sideTables[:], table.Name)
+		table.Table = table.As(savedSide(s.schemas[side]), savedHead.NumFields()) // a stopped domain may have been changed since the load
+		columns := table.Columns[savedHead.NumFields():]
 		switch hashes, err := hash(side, table.Rows(), columns); {
 		case errors.Is(err, program.ErrSplit):
 			for i, selected := range (&program.Frame{Rows: table.Rows()}).Halves() {

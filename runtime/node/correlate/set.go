@@ -4,9 +4,12 @@ import (
 	"math"
 	"slices"
 
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
+	"nervix/runtime/columnar"
 	"nervix/runtime/node/timers"
 )
 
@@ -178,7 +181,17 @@ func (s *Set) Discard() {
 func (s *Set) TakeOver(from *Set, now int64) {
 	s.state = from.state
 	s.due = timers.Heap[*Waiting]{}
+	var before, after [2][]arrow.Field
+	for side := range s.schemas {
+		if !s.schemas[side].Equal(from.schemas[side]) {
+			before[side], after[side] = columnar.ArrowSchema(from.schemas[side]).Fields(), columnar.ArrowSchema(s.schemas[side]).Fields()
+		}
+	}
 	for _, w := range from.due.All() {
+		for i := 0; after[w.Side] != nil && i < len(w.parts); i++ {
+			columns, _ := columnar.ByName(w.parts[i].columns, w.parts[i].rows, before[w.Side], after[w.Side]) // the names of the states agree
+			w.parts[i] = newPart(w.parts[i].first, w.parts[i].rows, columns)
+		}
 		for row := len(w.rows) - 1; row >= 0 && w.rows[row].since > now; row-- {
 			w.rows[row].since = now
 		}

@@ -45,26 +45,33 @@ func owners(list []revision.Accumulator) []int {
 	return owner
 }
 
+// departures returns those of an accumulator in a branch.
+func (w *Set) departures(state *window, accumulator int) *departures {
+	if state.departed == nil {
+		state.departed = make([]departures, len(w.owners))
+	}
+	return &state.departed[accumulator]
+}
+
 // depart keeps the values of the rows that leave the window now.
 func (w *Set) depart(state *window, rows *pane, leaving int, at int64) {
 	for i, owner := range w.owners {
 		if owner != i {
 			continue
 		}
-		if state.departed == nil {
-			state.departed = make([]departures, len(w.owners))
-		}
 		state.rewritten = true
-		accumulator, kept := &w.plan.Accumulators[i], &state.departed[i]
+		accumulator, kept := &w.plan.Accumulators[i], w.departures(state, i)
 		kept.prune(at)
-		for row := range leaving {
-			kept.until = append(kept.until, clock.Add(at, accumulator.Histogram.Delay))
-			kept.values = append(kept.values, rows.values[accumulator.Argument].number(row))
+		for row, values := 0, &rows.values[accumulator.Argument]; row < leaving; row++ {
+			if !values.isNull(row) {
+				kept.until = append(kept.until, clock.Add(at, accumulator.Histogram.Delay))
+				kept.values = append(kept.values, values.number(row))
+			}
 		}
 	}
 }
 
-// percentile appends the midpoint of the bucket that holds the rank. There is at least one row.
+// percentile appends the midpoint of the bucket that holds the rank.
 func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *outcome) {
 	accumulator := &w.plan.Accumulators[index]
 	h := accumulator.Histogram
@@ -73,9 +80,9 @@ func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *ou
 	}
 	w.buckets = w.buckets[:h.Buckets]
 	clear(w.buckets)
-	count := len(rows.times)
-	values := &rows.values[accumulator.Argument]
-	for row := range rows.times {
+	times, values := rows.present(accumulator.Argument)
+	count := len(times)
+	for row := range times {
 		w.buckets[bucketOf(h, values.number(row))]++
 	}
 	if owner := w.owners[index]; owner >= 0 && state.departed != nil {
@@ -85,6 +92,10 @@ func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *ou
 		for _, value := range kept.values {
 			w.buckets[bucketOf(h, value)]++
 		}
+	}
+	if count == 0 {
+		out.none()
+		return
 	}
 	rank, found := nearestRank(h.Percent, count), 0
 	for passed := 0; ; found++ {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/bitutil"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
@@ -49,9 +50,10 @@ type pane struct {
 	saved       int // the leading rows that were captured
 }
 
-// series holds one argument's values of the retained rows, in the slice that fits its type. The
-// value of a null, which only COUNT admits, is never read.
+// series holds one argument's values of the retained rows, in the slice that fits its type.
 type series struct {
+	// nulls marks the rows whose values mean nothing. It ends with the last of them, so it is empty without any.
+	nulls    []bool
 	integers []int64
 	naturals []uint64
 	reals    []float64
@@ -84,11 +86,11 @@ func (p *pane) lowest() int64 {
 }
 
 func (p *pane) append(time int64, values arguments, row int) {
+	for i := range p.values {
+		p.bytes += values[i].appendTo(&p.values[i], len(p.times), row)
+	}
 	p.times = append(p.times, time)
 	p.bytes += 8
-	for i := range p.values {
-		p.bytes += values[i].appendTo(&p.values[i], row)
-	}
 }
 
 // leave removes the first rows.
@@ -111,9 +113,13 @@ func (p *pane) keep(rows []int32) {
 
 // extend appends copies of the rows of another pane, from one row on.
 func (p *pane) extend(other *pane, from int) {
+	before := p.rows()
 	p.times = append(p.times, other.times[from:]...)
 	for i := range p.values {
 		s, more := &p.values[i], &other.values[i]
+		if from < len(more.nulls) {
+			s.nulls = append(padded(s.nulls, before), more.nulls[from:]...)
+		}
 		s.integers, s.naturals = appendFrom(s.integers, more.integers, from), appendFrom(s.naturals, more.naturals, from)
 		s.reals, s.texts, s.lists = appendFrom(s.reals, more.reals, from), appendFrom(s.texts, more.texts, from), appendFrom(s.lists, more.lists, from)
 	}
@@ -121,6 +127,27 @@ func (p *pane) extend(other *pane, from int) {
 
 func appendFrom[T any](list, more []T, from int) []T {
 	return append(list, more[min(from, len(more)):]...)
+}
+
+// padded returns the marks of some rows.
+func padded(nulls []bool, rows int) []bool { return append(nulls, make([]bool, rows-len(nulls))...) }
+
+func (s *series) isNull(row int) bool { return row < len(s.nulls) && s.nulls[row] }
+
+// present returns the rows in which an argument is not null, with that argument alone.
+func (p *pane) present(argument uint32) (times []int64, values *series) {
+	s := &p.values[argument]
+	if len(s.nulls) == 0 {
+		return p.times, s
+	}
+	rows, kept := make([]int32, 0, p.rows()), *s
+	for row := range p.times {
+		if !s.isNull(row) {
+			rows = append(rows, int32(row))
+		}
+	}
+	kept.keep(rows)
+	return batch.Pick(p.times, rows), &kept
 }
 
 // shift drops the first n elements and reuses the storage.
@@ -133,6 +160,7 @@ func shift[T any](list []T, n int) []T {
 // shift drops the first n values and gives their bytes.
 func (s *series) shift(n int) int64 {
 	bytes := 8 * int64(n)
+	s.nulls = shift(s.nulls, min(n, len(s.nulls)))
 	switch {
 	case s.integers != nil:
 		s.integers = shift(s.integers, n)
@@ -162,7 +190,7 @@ type argument struct {
 	reals    []float64
 	texts    *array.String
 	lists    arrow.Array
-	nulls    arrow.Array // the column when it has nulls
+	nulls    []bool // nil without any
 }
 
 func newArguments(columns []arrow.Array) arguments {
@@ -176,7 +204,10 @@ func newArguments(columns []arrow.Array) arguments {
 func newArgument(column arrow.Array) argument {
 	var a argument
 	if columnar.HasNulls(column) {
-		a.nulls = column
+		a.nulls = make([]bool, column.Len())
+		for row, valid := 0, column.NullBitmapBytes(); row < len(a.nulls); row++ {
+			a.nulls[row] = bitutil.BitIsNotSet(valid, column.Data().Offset()+row)
+		}
 	}
 	switch c := column.(type) {
 	case *array.Int8:
@@ -224,10 +255,13 @@ func convert[To int64 | uint64 | float64, From int8 | int16 | int32 | arrow.Time
 	return wide
 }
 
-func (a *argument) isNull(row int) bool { return a.nulls != nil && a.nulls.IsNull(row) }
+func (a *argument) isNull(row int) bool { return a.nulls != nil && a.nulls[row] }
 
-// appendTo retains a value and returns its bytes.
-func (a *argument) appendTo(to *series, row int) int64 {
+// appendTo retains the value of a row behind some others, and returns its bytes.
+func (a *argument) appendTo(to *series, others, row int) int64 {
+	if a.isNull(row) {
+		to.nulls = append(padded(to.nulls, others), true)
+	}
 	switch {
 	case a.integers != nil:
 		to.integers = append(to.integers, a.integers[row])
@@ -263,34 +297,46 @@ func (o *outcome) column() (arrow.Array, error) {
 	return o.builder.NewArray(), nil
 }
 
-// aggregate appends the accumulator's value over the retained rows.
+// none appends the result over no value.
+func (o *outcome) none() {
+	if kind := o.builder.Type(); arrow.IsListLike(kind.ID()) {
+		o.lists = append(o.lists, columnar.Nulls(kind, 1))
+	} else {
+		o.builder.AppendNull()
+	}
+}
+
+// aggregate appends the accumulator's value over the retained rows in which its argument is not null.
 func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failure {
 	to := out.builder
-	s := &p.values[plan.Argument]
-	switch plan.Aggregate {
-	case revision.AggregateCount:
-		branch.AppendValue(to, plan.Type.Kind, int64(len(p.times)))
+	times, s := p.present(plan.Argument)
+	switch {
+	case plan.Aggregate == revision.AggregateCount:
+		branch.AppendValue(to, plan.Type.Kind, int64(len(times)))
 		return nil
-	case revision.AggregateSum:
-		return s.sum(plan.Type.Kind, to)
-	case revision.AggregateAvg:
-		return appendFinite(to, "AVG", s.mean(len(p.times)))
-	case revision.AggregateStddev:
-		return appendFinite(to, "STDDEV", s.deviation(len(p.times)))
-	case revision.AggregateCountDistinct:
+	case plan.Aggregate == revision.AggregateCountDistinct:
 		branch.AppendValue(to, plan.Type.Kind, int64(s.distinct()))
+		return nil
+	case len(times) == 0:
+		out.none()
 		return nil
 	}
 	var at int
 	switch plan.Aggregate {
+	case revision.AggregateSum:
+		return s.sum(plan.Type.Kind, to)
+	case revision.AggregateAvg:
+		return appendFinite(to, "AVG", s.mean(len(times)))
+	case revision.AggregateStddev:
+		return appendFinite(to, "STDDEV", s.deviation(len(times)))
 	case revision.AggregateFirst:
-		at = p.extreme(func(a, b int) bool { return p.times[a] < p.times[b] })
+		at = extreme(len(times), func(a, b int) bool { return times[a] < times[b] })
 	case revision.AggregateLast:
-		at = p.extreme(func(a, b int) bool { return p.times[a] >= p.times[b] })
+		at = extreme(len(times), func(a, b int) bool { return times[a] >= times[b] })
 	case revision.AggregateMin:
-		at = p.extreme(func(a, b int) bool { return s.compare(a, b) < 0 })
+		at = extreme(len(times), func(a, b int) bool { return s.compare(a, b) < 0 })
 	case revision.AggregateMax:
-		at = p.extreme(func(a, b int) bool { return s.compare(a, b) > 0 })
+		at = extreme(len(times), func(a, b int) bool { return s.compare(a, b) > 0 })
 	}
 	if s.lists != nil {
 		out.lists = append(out.lists, s.lists[at])
@@ -301,9 +347,9 @@ func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failu
 }
 
 // extreme finds the row that beats all others; ties keep the earlier arrival unless beats says so.
-func (p *pane) extreme(beats func(a, b int) bool) int {
+func extreme(rows int, beats func(a, b int) bool) int {
 	best := 0
-	for row := 1; row < len(p.times); row++ {
+	for row := 1; row < rows; row++ {
 		if beats(row, best) {
 			best = row
 		}

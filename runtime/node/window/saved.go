@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/store/nodestate"
+	"nervix/runtime/store/statename"
 )
 
 // savedWindows is what a set knows of its saved form: for every branch incarnation the
@@ -204,6 +205,13 @@ func (s *series) size() int64 {
 
 // keep forgets all but the given rows.
 func (s *series) keep(rows []int32) {
+	var nulls []bool
+	for i := 0; len(s.nulls) > 0 && i < len(rows); i++ {
+		if s.isNull(int(rows[i])) {
+			nulls = append(padded(nulls, i), true)
+		}
+	}
+	s.nulls = nulls
 	switch {
 	case s.integers != nil:
 		s.integers = batch.Pick(s.integers, rows)
@@ -244,24 +252,32 @@ func (s *series) column(kind arrow.DataType) (arrow.Array, error) {
 	if s.lists != nil {
 		return columnar.Concat(s.lists)
 	}
+	var valid []bool
+	if len(s.nulls) > 0 {
+		valid = make([]bool, len(s.integers)+len(s.naturals)+len(s.reals)+len(s.texts))
+		for row := range valid {
+			valid[row] = !s.isNull(row)
+		}
+	}
 	to := array.NewBuilder(memory.DefaultAllocator, kind)
 	switch b := to.(type) {
 	case *array.Int64Builder:
-		b.AppendValues(s.integers, nil)
+		b.AppendValues(s.integers, valid)
 	case *array.Uint64Builder:
-		b.AppendValues(s.naturals, nil)
+		b.AppendValues(s.naturals, valid)
 	case *array.Float64Builder:
-		b.AppendValues(s.reals, nil)
+		b.AppendValues(s.reals, valid)
 	case *array.StringBuilder:
-		b.AppendValues(s.texts, nil)
+		b.AppendValues(s.texts, valid)
 	}
 	return to.NewArray(), nil
 }
 
 // Restoring collects saved windows by incarnation.
 type Restoring struct {
-	set  *Set
-	list map[uint64]*window
+	set   *Set
+	list  map[uint64]*window
+	carry statename.Carry
 }
 
 // NewRestoring begins to restore the windows of a plan.
@@ -330,14 +346,13 @@ func (r *Restoring) addDeparted(from nodestate.Table) {
 	until, values := columns[departedUntil].(*array.Int64), columns[departedValue].(*array.Float64)
 	for row := range from.Rows() {
 		accumulator := int(accumulators.Value(row))
-		if accumulator >= len(r.set.plan.Accumulators) {
-			continue // of another plan, which the fingerprint excludes
+		if accumulator < len(r.carry.Departed) {
+			accumulator = r.carry.Departed[accumulator]
 		}
-		w := r.window(incarnations.Value(row))
-		if w.departed == nil {
-			w.departed = make([]departures, len(r.set.plan.Accumulators))
+		if accumulator < 0 || accumulator >= len(r.set.plan.Accumulators) {
+			continue
 		}
-		kept := &w.departed[accumulator]
+		kept := r.set.departures(r.window(incarnations.Value(row)), accumulator)
 		kept.until, kept.values = append(kept.until, until.Value(row)), append(kept.values, values.Value(row))
 	}
 }

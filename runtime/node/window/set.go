@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/timers"
+	"nervix/runtime/store/statename"
 	"nervix/runtime/watermark"
 )
 
@@ -169,19 +170,13 @@ func (w *Set) find(keys batch.Keys) {
 // unbranched stands for the table of a batch without branches.
 var unbranched [1]*branch.Key
 
-// unfit finds the first accumulator that cannot take its argument of a row, because it is null or no
-// bucket of a histogram has a place for it. COUNT counts rows and needs no value.
+// unfit finds the first histogram that has no bucket for its argument of a row.
 func (w *Set) unfit(values arguments, row int) (accumulator int, cause failure.Failure) {
 	for i := range w.plan.Accumulators {
-		accumulator := &w.plan.Accumulators[i]
-		switch accumulator.Aggregate {
-		case revision.AggregateCount, revision.AggregateWindowStart, revision.AggregateWindowEnd:
+		if w.plan.Accumulators[i].Aggregate != revision.AggregatePercentile {
 			continue
 		}
-		switch argument := &values[accumulator.Argument]; {
-		case argument.isNull(row):
-			return i, &failure.WindowNullArgument{Function: accumulator.Aggregate.String()}
-		case accumulator.Aggregate == revision.AggregatePercentile && argument.reals != nil && !finite(argument.reals[row]):
+		if argument := &values[w.plan.Accumulators[i].Argument]; argument.reals != nil && !argument.isNull(row) && !finite(argument.reals[row]) {
 			return i, &failure.InvalidArgument{Operation: "PERCENTILE_LINEAR_HISTOGRAM", Reason: "the value is not finite"}
 		}
 	}
@@ -262,6 +257,8 @@ func (w *Set) finish(state *window, rows *pane, at, now int64) {
 		switch accumulator, out := &w.plan.Accumulators[i], &w.emitted.columns[i]; accumulator.Aggregate {
 		case revision.AggregatePercentile:
 			w.percentile(state, rows, i, at, out)
+		case revision.AggregateRows:
+			branch.AppendValue(out.builder, accumulator.Type.Kind, int64(rows.rows()))
 		case revision.AggregateWindowStart:
 			start, _ := state.bounds(w.plan.Width)
 			branch.AppendValue(out.builder, accumulator.Type.Kind, start)
@@ -346,9 +343,12 @@ func (w *Set) Discard() {
 
 // TakeOver continues from another set. It leaves the times of the rows alone even if the domain clock was set back:
 // they are event times.
-func (w *Set) TakeOver(from *Set, now int64) {
+func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 	origin := w.origin
 	w.State = from.State
+	if carry.Arguments != nil {
+		w.rearrange(carry)
+	}
 	// START AT reads the past again on purpose, and a watermark is never later than domain time.
 	reopens := w.origin != origin || from.plan.Alignment != nil && w.Closed > now
 	if reopens {

@@ -30,6 +30,8 @@ type Shape struct {
 	Rows, Departed *arrow.Schema
 	// Named returns the columns that a table must have, given those that it has; nil for an unknown table.
 	Named func(name string, found *arrow.Schema) *arrow.Schema
+	// Convert gives a table that was saved under another name its present columns; it may be nil. The name of Rows is empty.
+	Convert func(name string, saved Table) Table
 }
 
 // Bounds of one section. A record may have canonical.MaxBytes; sections that turn out longer are
@@ -148,20 +150,24 @@ func (d *decoder) body(body []byte) (Section, error) {
 		return Section{}, nil
 	}
 	s := Section{Gone: stored.Gone}
+	var convert func(Table) Table
+	if d.shape.Convert != nil {
+		convert = func(saved Table) Table { return d.shape.Convert(stored.Table, saved) }
+	}
 	if stored.Table != "" {
 		if d.shape.Named == nil {
 			return Section{}, shapeError{}
 		}
-		table, err := decodeTable(stored.Rows, func(found *arrow.Schema) *arrow.Schema { return d.shape.Named(stored.Table, found) })
+		table, err := decodeTable(stored.Rows, convert, func(found *arrow.Schema) *arrow.Schema { return d.shape.Named(stored.Table, found) })
 		if table.Rows() > 0 {
 			s.Named = []Named{{stored.Table, table}}
 		}
 		return s, err
 	}
-	if s.Rows, err = decodeTable(stored.Rows, func(*arrow.Schema) *arrow.Schema { return d.shape.Rows }); err != nil {
+	if s.Rows, err = decodeTable(stored.Rows, convert, func(*arrow.Schema) *arrow.Schema { return d.shape.Rows }); err != nil {
 		return Section{}, err
 	}
-	s.Departed, err = decodeTable(stored.Departed, func(*arrow.Schema) *arrow.Schema { return d.shape.Departed })
+	s.Departed, err = decodeTable(stored.Departed, nil, func(*arrow.Schema) *arrow.Schema { return d.shape.Departed })
 	return s, err
 }
 

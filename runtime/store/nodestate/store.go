@@ -3,6 +3,7 @@ package nodestate
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"sync"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -82,6 +83,21 @@ func (s *Store) Load(place Place, fingerprint Fingerprint, shape Shape, apply fu
 		return false, &failure.ForeignState{State: place.String()}
 	}
 	return readSections(view, place, header, decoder{shape: shape}, apply)
+}
+
+// SavedAs returns the fingerprint under which a place holds state of the run of another one. It is that other one where
+// nothing tells them apart; Load then reports what is wrong.
+func (s *Store) SavedAs(place Place, wanted Fingerprint) Fingerprint {
+	view := s.db.Snapshot()
+	defer view.Close()
+	header, err := headerOf(view, place)
+	if err != nil || header == nil || wanted.reads(string(header.Fingerprint)) {
+		return wanted
+	}
+	if text, sameRun := strings.CutSuffix(string(header.Fingerprint), wanted.withRun(nil)); sameRun {
+		return Fingerprint{Text: text, Run: wanted.Run}
+	}
+	return wanted
 }
 
 // Salvage is Load for the named tables that a shape knows, whatever the state of the place means.

@@ -8,6 +8,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 
+	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/arrowipc"
 )
 
@@ -23,6 +24,19 @@ func (t Table) Rows() int {
 		return 0
 	}
 	return t.Columns[0].Len()
+}
+
+// As returns the rows with the columns of a schema: the first ones by their place, the others by their names. Rows that
+// do not fit stay as they are.
+func (t Table) As(schema *arrow.Schema, head int) Table {
+	if len(t.Columns) < head {
+		return t
+	}
+	rest, fit := columnar.ByName(t.Columns[head:], t.Rows(), t.Schema.Fields()[head:], schema.Fields()[head:])
+	if !fit {
+		return t
+	}
+	return Table{schema, append(t.Columns[:head:head], rest...)}
 }
 
 // slice views some of the rows.
@@ -57,7 +71,7 @@ type shapeError struct{}
 func (shapeError) Error() string { return "its rows have other columns" }
 
 // decodeTable reads rows that must have the columns of a schema.
-func decodeTable(stream []byte, expected func(found *arrow.Schema) *arrow.Schema) (Table, error) {
+func decodeTable(stream []byte, convert func(Table) Table, expected func(found *arrow.Schema) *arrow.Schema) (Table, error) {
 	if len(stream) == 0 {
 		return Table{}, nil
 	}
@@ -65,16 +79,20 @@ func decodeTable(stream []byte, expected func(found *arrow.Schema) *arrow.Schema
 	if err != nil {
 		return Table{}, err
 	}
-	schema := expected(record.Schema())
-	if schema == nil || record.Schema().NumFields() != schema.NumFields() {
+	found := Table{record.Schema(), record.Columns()}
+	if convert != nil {
+		found = convert(found)
+	}
+	schema := expected(found.Schema)
+	if schema == nil || len(found.Columns) != schema.NumFields() {
 		return Table{}, shapeError{}
 	}
 	for i, field := range schema.Fields() {
-		if found := record.Schema().Field(i); !arrow.TypeEqual(found.Type, field.Type) || record.Column(i).NullN() > 0 && !field.Nullable {
+		if column := found.Columns[i]; !arrow.TypeEqual(column.DataType(), field.Type) || column.NullN() > 0 && !field.Nullable {
 			return Table{}, shapeError{}
 		}
 	}
-	return Table{Schema: schema, Columns: record.Columns()}, nil
+	return Table{Schema: schema, Columns: found.Columns}, nil
 }
 
 // IntegerSchema returns the columns of a table of integers.

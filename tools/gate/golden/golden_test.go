@@ -29,7 +29,7 @@ const internal = "Internal"
 // The files under testdata/areas hold scripts beside their diagnostics, one file per area; each
 // finds what shop.nspl declares. "diagnose" names the code that its script provokes, as its only
 // failure. <<600 x>> stands for a text that is repeated. What no script leads to comes from
-// "provoke".
+// "provoke". "warn" is "diagnose" for a warning.
 func TestEveryFailureIsShown(t *testing.T) {
 	shown := map[string]bool{}
 	var faults []string
@@ -46,6 +46,11 @@ func TestEveryFailureIsShown(t *testing.T) {
 			case "diagnose":
 				d.ScanArgs(t, "code", &code)
 				found = projections(base.Clone().Script(text, unwatched))
+			case "warn":
+				d.ScanArgs(t, "code", &code)
+				checker := base.Clone()
+				require.Empty(t, checker.Script(text, unwatched))
+				found = projections(checker.Warnings())
 			case "provoke":
 				d.ScanArgs(t, "code", &code)
 				provoke, known := provocations[failure.Code(code)]

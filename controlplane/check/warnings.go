@@ -1,0 +1,74 @@
+package check
+
+import (
+	"errors"
+	"fmt"
+
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/clientcheck"
+	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/registry/typing"
+	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/statement"
+)
+
+// Warnings returns what the last script may do otherwise than it seems to say. None of it is a mistake.
+func (r *Checker) Warnings() []Finding { return r.warnings[:min(len(r.warnings), MaximumFindings)] }
+
+// suspect is a statement that creates a model of a kind that has warnings.
+type suspect struct {
+	entry
+	domain *domain
+	model  model.Model
+}
+
+// watch notes a statement for warn.
+func (r *Checker) watch(at *entry) {
+	if create, is := at.statement.(*statement.CreateModel); is {
+		if kind := create.Model.ModelKey().Kind; kind == model.KindClient || kind == model.KindWindowProcessor {
+			r.suspects = append(r.suspects, suspect{*at, r.selected, create.Model})
+		}
+	}
+}
+
+// warn comes at the end of a script, when all that its models name exists.
+func (r *Checker) warn() {
+	mistakes := r.findings
+	r.findings = nil
+	for _, s := range r.suspects {
+		r.report(&s.entry, ModelWarnings(s.domain.graph, s.model))
+	}
+	r.findings, r.warnings, r.suspects = mistakes, r.findings, nil
+}
+
+// ModelWarnings returns the warnings about a model in a graph, each with its path; nil for none.
+func ModelWarnings(graph *registry.Graph, m model.Model) error {
+	var all []error
+	for _, warning := range clientcheck.Warnings(m) {
+		all = append(all, warning)
+	}
+	if window, is := m.(*model.WindowProcessor); is {
+		all = append(all, emptyAggregates(graph, window)...)
+	}
+	return errors.Join(all...)
+}
+
+// emptyAggregates finds the required fields that a window without any value leaves null.
+func emptyAggregates(graph *registry.Graph, m *model.WindowProcessor) (warnings []error) {
+	report := &violation.Report{Key: m.ModelKey()}
+	resolved, is := contract.Resolve(m, graph, report).(*contract.Processor)
+	if !is || report.Count() > 0 {
+		return nil
+	}
+	for i := range resolved.Routes {
+		built := &resolved.Routes[i].Construction
+		for j, step := range built.Steps {
+			if field := &built.Output.Fields[step.Output]; step.Value != nil && !field.Nullable && typing.MayBeEmpty(step.Value) {
+				warnings = append(warnings, &failure.EmptyAggregate{Name: field.Name, Place: failure.AtPath(fmt.Sprintf("routes[%d].set[%d]", i, j))})
+			}
+		}
+	}
+	return warnings
+}

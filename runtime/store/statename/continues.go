@@ -1,0 +1,82 @@
+package statename
+
+import (
+	"slices"
+	"strings"
+
+	"nervix/generated/revision"
+)
+
+// Carry tells how the saved values of a window find their places. Both lists are nil when they have them already.
+type Carry struct {
+	// Arguments has for each argument its number before; -1 for a new one, which is null in the rows that exist.
+	Arguments []int
+	// Departed has for each aggregate before the one that takes its departed values; -1 for none.
+	Departed []int
+}
+
+// AddsNulls reports whether the rows that exist lack a value that an aggregate reads.
+func (c Carry) AddsNulls() bool { return slices.Contains(c.Arguments, -1) }
+
+// Continues reports whether state that was saved under a name goes on under a meaning, which may be nil.
+//
+//   - A window goes on if each of its arguments is saved or optional. Other columns and the aggregates may change.
+//   - A deduplicator goes on if its key is made of the same columns in the same way.
+//   - Correlators, reorderers and relays keep whole rows. They go on if each column is saved or optional.
+//
+// The kind, the branch, the bounds of a window and the condition of a correlator must stay.
+func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
+	if after == nil || before == after.Text {
+		return Carry{}, after != nil
+	}
+	was, read := parse(before)
+	is, readToo := parse(after.Text)
+	switch {
+	case !read || !readToo || was.frame != is.frame:
+		return Carry{}, false
+	case strings.HasPrefix(is.frame, "DEDUPLICATOR"):
+		return Carry{}, true
+	case strings.HasPrefix(is.frame, "WINDOW"):
+		return windows(was, is, after.Optional)
+	}
+	return Carry{}, slices.EqualFunc(was.rows, is.rows, fit)
+}
+
+func windows(was, is name, optional []uint32) (Carry, bool) {
+	carry := Carry{Arguments: make([]int, len(is.arguments)), Departed: make([]int, len(was.histograms))}
+	taken := make([]bool, len(was.arguments))
+	for i, wanted := range is.arguments {
+		// Equal arguments are volatile, and each has values of its own.
+		carry.Arguments[i] = -1
+		for j := range was.arguments {
+			if was.arguments[j] == wanted && !taken[j] {
+				carry.Arguments[i], taken[j] = j, true
+				break
+			}
+		}
+		if carry.Arguments[i] < 0 && !slices.Contains(optional, uint32(i)) {
+			return Carry{}, false
+		}
+	}
+	for i, histogram := range was.histograms {
+		if carry.Departed[i] = -1; histogram != "" {
+			carry.Departed[i] = slices.Index(is.histograms, histogram)
+		}
+	}
+	return carry, true
+}
+
+// fit reports whether rows can take other columns. No null may enter a required one, and no sensitive value a plain one.
+func fit(was, is []column) bool {
+	saved := make(map[string]column, len(was))
+	for _, c := range was {
+		saved[c.name] = c
+	}
+	return !slices.ContainsFunc(is, func(c column) bool {
+		before, exists := saved[c.name]
+		if !exists {
+			return !c.optional
+		}
+		return before.kind != c.kind || before.optional && !c.optional || before.sensitive && !c.sensitive
+	})
+}
