@@ -54,6 +54,7 @@ type emitter struct {
 	publishing int64
 	origin     origin
 	diversion  diversion
+	refusals   refusals
 	table      *tableRows // nil unless the sink takes rows
 }
 
@@ -239,6 +240,7 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 		if len(open) == b.Rows && !slices.ContainsFunc(outcomes, isFailure) {
 			// Common case: everything was confirmed at once.
 			b.Acks.Resolve(nil)
+			e.refusals.end(e.task.notices)
 			e.sent.pass(b.High, payloadBytes(messages))
 			e.ready()
 			return nil
@@ -251,11 +253,13 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 				b.Acks.Remove(int(open[i])).Resolve(nil)
 				e.times = append(e.times, b.High[open[i]])
 				bytes += messages[i].Size()
+				e.refusals.end(e.task.notices)
 				continue
 			}
 			var record *connector.RecordError
 			if errors.As(outcome, &record) {
 				failed = append(failed, e.fail(b, open[i], "publish", record.Cause))
+				e.refusals.add(e.task.notices, record.Cause)
 				continue
 			}
 			transient = outcome
@@ -437,6 +441,7 @@ func (e *emitter) publishAll(ctx context.Context) {
 }
 
 func (e *emitter) stop(err error) {
+	e.refusals.end(e.task.notices)
 	e.diversion.take(func(_ int, b *batch.Batch) { e.task.giveUp(b, err) })
 	e.task.giveUpAll(e.buffer.TakeAll(), err)
 }

@@ -2,58 +2,9 @@ package node
 
 import (
 	"context"
-	"sync"
-	"sync/atomic"
 
-	"nervix/generated/failure"
 	"nervix/runtime/connector"
 )
-
-// unopenedSink is a sink whose client could not be used when it was made.
-type unopenedSink struct {
-	emitter string
-	open    func(context.Context) (connector.Sink, error)
-
-	mu     sync.Mutex // Publish and Close exclude each other
-	opened connector.Sink
-	shown  atomic.Value // opened, for those who must not wait for Publish
-}
-
-func (s *unopenedSink) because(err error) error {
-	return (&failure.SinkNotStarted{Emitter: s.emitter}).WithCause(err)
-}
-
-// Publish opens the sink first, unless it is open.
-func (s *unopenedSink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.opened == nil {
-		opened, err := s.open(ctx)
-		if err != nil {
-			connector.Fill(outcomes, s.because(err))
-			return
-		}
-		s.opened = opened
-		s.shown.Store(opened)
-	}
-	s.opened.Publish(ctx, messages, outcomes)
-}
-
-// Close closes the sink if it was opened.
-func (s *unopenedSink) Close(ctx context.Context) error {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.opened == nil {
-		return nil
-	}
-	return s.opened.Close(ctx)
-}
-
-// Undelivered implements connector.LossySink.
-func (s *unopenedSink) Undelivered() uint64 { return undeliveredOf(s.shown.Load()) }
-
-// Trouble implements connector.TroubledSink.
-func (s *unopenedSink) Trouble() error { return troubleOf(s.shown.Load()) }
 
 // framedSink puts a header before each payload but that of a tombstone.
 type framedSink struct {

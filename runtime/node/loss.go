@@ -57,6 +57,14 @@ func (t *Task) loseUndelivered(ctx context.Context, rows int, err error) {
 	}
 }
 
+// loseQueued counts and reports the rows that a sink had accepted without a confirmation, and did not deliver.
+func (t *Task) loseQueued(rows int) {
+	if rows > 0 {
+		report.CountLost(t.env.Metrics, metric.LossStopped, rows)
+		t.tellLoss(rows, "waited in the connection that a renewed secret has replaced", ack.ErrStopped)
+	}
+}
+
 // reportLoss tells at the end of the task how many rows ended with it.
 func (t *Task) reportLoss(err error) { t.tellLoss(t.lost, "ended with the node", err) }
 

@@ -3,13 +3,10 @@ package node
 import (
 	"context"
 	"errors"
-	"sync"
-	"sync/atomic"
 
 	"nervix/generated/driver"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/clock"
 	"nervix/runtime/codec/confluent"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
@@ -40,28 +37,24 @@ func openingFailure(node revision.Identity, cause error) error {
 // openSource opens the source of an ingestor, or one that keeps trying.
 func openSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, headers bool) (connector.Source, error) {
 	task.notices = newNotices(env, task.identity)
-	open := func(ctx context.Context) (connector.Source, error) {
-		return makeSource(ctx, env, task, plan, headers)
-	}
-	opened, err := open(ctx)
-	if curable(err) {
-		return &unopenedSource{ingestor: task.identity.Name, open: open, fault: err, ready: make(chan struct{})}, nil
-	}
-	return opened, err
+	declared := driver.UseSource(plan.Source).Client
+	return newReopeningSource(ctx, task.identity.Name, opener[connector.Source]{
+		client: func() (*revision.Client, error) { return env.instantiate(declared) },
+		with: func(ctx context.Context, client *revision.Client) (connector.Source, error) {
+			return makeSource(ctx, env, task, plan, client, headers)
+		},
+	})
 }
 
-func makeSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, headers bool) (connector.Source, error) {
+func makeSource(ctx context.Context, env *Environment, task *Task, plan *revision.Ingestor, client *revision.Client, headers bool) (connector.Source, error) {
 	identity := task.identity
 	config := connector.SourceConfig{
 		Domain: env.Revision.Domain, Ingestor: identity.Name, Source: plan.Source, Delivery: plan.Delivery, Quiesce: plan.Quiesce, Progress: task.progress,
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
-		Sessions: env.Sessions, Notices: task.notices,
+		Sessions: env.Sessions, Notices: task.notices, Client: client,
 	}
 	use := driver.UseSource(plan.Source)
 	var err error
-	if config.Client, err = env.instantiate(use.Client); err != nil {
-		return nil, err
-	}
 	config.Framing = framing(&env.Revision.Codecs[plan.Codec])
 	if use.Endpoint != nil {
 		config.Endpoint = &env.Revision.Endpoints[*use.Endpoint]
@@ -76,78 +69,34 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 	return env.Connectors.Source(ctx, use.Name, config)
 }
 
-// unopenedSource is a source whose client could not be used. It says why and tries again.
-type unopenedSource struct {
-	ingestor string
-	open     func(context.Context) (connector.Source, error)
-	fault    error // of the last try; it belongs to Run
-	ready    chan struct{}
-	once     sync.Once
-	opened   atomic.Pointer[connector.Source]
-}
-
-// Ready is closed once the first failure is reported.
-func (s *unopenedSource) Ready() <-chan struct{} { return s.ready }
-
-// Run opens the source, however often it takes, and runs it.
-func (s *unopenedSource) Run(ctx context.Context, admission connector.Admission) error {
-	backoff := connector.NewBackoff(connector.DefaultRetry)
-	for {
-		delay := backoff.Next()
-		admission.Unready((&failure.SourceNotStarted{Ingestor: s.ingestor}).WithCause(s.fault), delay)
-		s.once.Do(func() { close(s.ready) })
-		if !clock.Sleep(ctx, delay) {
-			return nil
-		}
-		opened, err := s.open(ctx)
-		switch {
-		case err == nil:
-			s.opened.Store(&opened)
-			return opened.Run(ctx, admission)
-		case !curable(err):
-			return err
-		}
-		s.fault = err
-	}
-}
-
-// Assignment is that of the opened source; nil as long as there is none.
-func (s *unopenedSource) Assignment() *connector.Assignment {
-	opened := s.opened.Load()
-	if opened == nil {
-		return nil
-	}
-	partitioned, is := (*opened).(connector.Partitioned)
-	if !is {
-		return nil
-	}
-	return partitioned.Assignment()
-}
-
 // openSink opens the sink of an emitter, or one that tries with every delivery; then fault tells why.
 func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (opened connector.Sink, fault, err error) {
 	task.notices = newNotices(env, task.identity)
-	open := func(ctx context.Context) (connector.Sink, error) { return makeSink(ctx, env, task, plan) }
-	opened, err = open(ctx)
-	if curable(err) {
-		waiting := &unopenedSink{emitter: task.identity.Name, open: open}
-		return waiting, waiting.because(err), nil
+	declared := driver.UseSink(plan.Sink).Client
+	sink := &reopeningSink{emitter: task.identity.Name, lost: task.loseQueued, opener: opener[connector.Sink]{
+		client: func() (*revision.Client, error) { return env.instantiate(declared) },
+		with: func(ctx context.Context, client *revision.Client) (connector.Sink, error) {
+			return makeSink(ctx, env, task, plan, client)
+		},
+	}}
+	switch err := sink.try(ctx); {
+	case err == nil:
+		return sink, nil, nil
+	case curable(err):
+		return sink, sink.because(err), nil
+	default:
+		return nil, nil, err
 	}
-	return opened, nil, err
 }
 
-func makeSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (connector.Sink, error) {
+func makeSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter, client *revision.Client) (connector.Sink, error) {
 	config := connector.SinkConfig{
 		Domain: env.Revision.Domain, Emitter: task.identity.Name, Sink: plan.Sink, Delivery: plan.Delivery,
-		Holding: env.holding(task.identity), Notices: task.notices,
+		Holding: env.holding(task.identity), Notices: task.notices, Client: client,
 	}
 	use := driver.UseSink(plan.Sink)
 	if use.Rows {
 		config.Columns = env.Schema(env.Revision.Codecs[plan.Codec].Schema).Fields
-	}
-	var err error
-	if config.Client, err = env.instantiate(use.Client); err != nil {
-		return nil, err
 	}
 	kafka, is := plan.Sink.(*revision.KafkaSink)
 	if !is {

@@ -8,8 +8,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kadm"
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -35,6 +37,9 @@ func (fixtures) KafkaSink() SinkFixture {
 		b := newKafkaBroker(t)
 		return SinkPeer{
 			Server: b, Received: b.received, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeMessageTooLarge,
+			Obstruct: func() func() {
+				return b.cluster.Fault(kfake.Fault{Keys: []kmsg.Key{kmsg.Produce}, Topic: "t", Err: kerr.TopicAuthorizationFailed, Count: -1}).Remove
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client, config.Sink = b.client(), &revision.KafkaSink{Topic: "t"}
 				return kafka.System().OpenSink(t.Context(), config)

@@ -1,8 +1,13 @@
 package connectortest
 
 import (
+	"os"
+	"path/filepath"
+	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/stretchr/testify/require"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -42,13 +47,28 @@ func (fixtures) MQTTSource() SourceFixture {
 
 func (fixtures) MQTTSink() SinkFixture {
 	return func(t *testing.T, mode string) SinkPeer {
-		b := mqtttest.New(t, "max_packet_size 4096", "upgrade_outgoing_qos true")
+		lines := []string{"max_packet_size 4096", "upgrade_outgoing_qos true"}
+		b := mqtttest.New(t, lines...)
 		b.Record("out")
+		old := false
+		restart := func(more ...string) {
+			b.Stop()
+			b.Configure(append(more, lines...)...)
+			b.Start()
+		}
 		return SinkPeer{
 			Server: b, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeMessageTooLarge,
 			Received: func() []connector.Message { return messages(b.Recorded()...) },
+			Obstruct: func() func() {
+				// MQTT 3.1.1 cannot refuse a message, so there the broker refuses the login.
+				rights := filepath.Join(t.TempDir(), "rights")
+				require.NoError(t, os.WriteFile(rights, []byte("topic read #\n"), 0o600))
+				restart("acl_file "+rights, "allow_anonymous "+strconv.FormatBool(!old))
+				return func() { restart() }
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
-				config.Client = mqttClient(b, config.Delivery.Mode == revision.AckModeSequential)
+				old = config.Delivery.Mode == revision.AckModeSequential
+				config.Client = mqttClient(b, old)
 				config.Sink = &revision.MQTTSink{Topic: "out", QoS: mode[len("QOS ")] - '0'}
 				return mqtt.System().OpenSink(t.Context(), config)
 			},

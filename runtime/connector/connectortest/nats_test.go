@@ -35,6 +35,16 @@ func (fixtures) NatsSink() SinkFixture {
 		b := newNatsBroker(t)
 		return SinkPeer{
 			Server: b, Received: b.received, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeMessageTooLarge,
+			Obstruct: func() func() {
+				limit := func(messages int64) {
+					js := b.connect()
+					defer js.Conn().Close()
+					_, err := js.UpdateStream(t.Context(), jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, MaxMsgs: messages, Discard: jetstream.DiscardNew})
+					require.NoError(t, err)
+				}
+				limit(1)
+				return func() { limit(-1) }
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
 				config.Client, config.Sink = b.client(), &revision.NatsSink{Subject: "out"}
 				return nats.System().OpenSink(t.Context(), config)

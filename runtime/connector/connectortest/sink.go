@@ -3,6 +3,7 @@ package connectortest
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -27,6 +28,9 @@ type SinkPeer struct {
 	Refused connector.Message
 	Refusal failure.Code
 	Server  Server
+	// Obstruct lets the running system refuse every record, as a full queue or a missing right does. It is called after
+	// one record has arrived. A sink without an ACK mode needs none.
+	Obstruct func() (mend func())
 }
 
 func conformSink(t *testing.T, declared *driver.Sink, fixture SinkFixture) {
@@ -46,7 +50,11 @@ func conformSink(t *testing.T, declared *driver.Sink, fixture SinkFixture) {
 		}
 		for _, ack := range acks {
 			subject := func(t *testing.T) *sinkTest { return &sinkTest{t: t, peer: fixture(t, mode), delivery: delivery(ack)} }
-			t.Run(mode+" as "+ack.String(), func(t *testing.T) { run(t, subject, (*sinkTest).round, cases) })
+			own := maps.Clone(cases)
+			if ack != revision.AckModeNoAck {
+				own["blames no record for the state of its system"] = (*sinkTest).obstructed
+			}
+			t.Run(mode+" as "+ack.String(), func(t *testing.T) { run(t, subject, (*sinkTest).round, own) })
 		}
 	}
 }
@@ -160,6 +168,21 @@ func (s *sinkTest) restarted() {
 	s.retry("before")
 	s.peer.Server.Stop()
 	s.outage()
+}
+
+// obstructed holds a sink to the rule that only a record's own fault fails it.
+func (s *sinkTest) obstructed() {
+	s.openImpatient()
+	s.retry("before")
+	mend := s.peer.Obstruct()
+	for _, count := range []int{1, window - 1, 1} {
+		for _, outcome := range s.publish(messages(numbers(count)...)) {
+			require.Error(s.t, outcome)
+			require.False(s.t, connector.IsRecordError(outcome), "%v", outcome)
+		}
+	}
+	mend()
+	s.retry("after")
 }
 
 // outage publishes while the system is away and after it is back. Only a sink that confirms nothing may accept

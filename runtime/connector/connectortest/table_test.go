@@ -39,6 +39,10 @@ func (f fixtures) table(start func(servertest.T) *tabletest.Database, open conne
 		name, gate := database.Create(t, "place serial, payload varchar(10)"), tabletest.NewGate(t, database.Address)
 		return SinkPeer{
 			Server: gate, Refused: connector.Message{Payload: []byte("longer than ten")}, Refusal: failure.CodeRowRefused,
+			Obstruct: func() func() {
+				database.Must(t, "ALTER TABLE "+name+" ADD tenant int NOT NULL DEFAULT 0; ALTER TABLE "+name+" ALTER tenant DROP DEFAULT")
+				return func() { database.Must(t, "ALTER TABLE "+name+" DROP tenant") }
+			},
 			Received: func() []connector.Message {
 				return messages(database.Must(t, "SELECT payload FROM "+name+" ORDER BY place")...)
 			},

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -26,8 +27,12 @@ func (fixtures) HTTPSink() SinkFixture {
 		s := newWebServer(t, (*webServer).store)
 		return SinkPeer{
 			Server: s, Received: s.received, Refused: connector.Message{Payload: make([]byte, 5000)}, Refusal: failure.CodeRequestRefused,
+			Obstruct: func() func() {
+				s.deploying.Store(true)
+				return func() { s.deploying.Store(false) }
+			},
 			Open: func(config connector.SinkConfig) (connector.Sink, error) {
-				config.Client, config.Sink = s.client("http", ""), &revision.HTTPSink{MediaType: "text/plain"}
+				config.Client, config.Sink = s.client("http", ""), &revision.HTTPSink{MediaType: "text/plain", Fixed: true}
 				sink, err := web.OpenSink(t.Context(), config)
 				return posting{sink}, err
 			},
@@ -78,6 +83,8 @@ type webServer struct {
 	handle  func(*webServer, http.ResponseWriter, *http.Request)
 	address string
 	stop    func()
+	// deploying lets it answer as a proxy does while the service behind it is replaced.
+	deploying atomic.Bool
 
 	mu       sync.Mutex
 	messages []connector.Message
@@ -152,6 +159,10 @@ func (s *webServer) take(r *http.Request) (taken []connector.Message, changed <-
 
 func (s *webServer) store(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
+	if s.deploying.Load() {
+		w.WriteHeader(http.StatusNotFound)
+		return
+	}
 	if err != nil || len(body) > 4096 {
 		w.WriteHeader(http.StatusRequestEntityTooLarge)
 		return
