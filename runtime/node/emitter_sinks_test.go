@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
 
@@ -52,7 +53,10 @@ type lossySink struct{ payloadSink }
 func (s *lossySink) Undelivered() uint64 { return uint64(len(s.payloads)) }
 
 func TestASinkThatOpensLateTellsWhatItHasNotDelivered(t *testing.T) {
-	late := &unopenedSink{open: func(context.Context) (connector.Sink, error) { return &lossySink{}, nil }}
+	late := &reopeningSink{opener: opener[connector.Sink]{
+		client: func() (*revision.Client, error) { return &revision.Client{}, nil },
+		with:   func(context.Context, *revision.Client) (connector.Sink, error) { return &lossySink{}, nil },
+	}}
 	require.Zero(t, undeliveredOf(late))
 	late.Publish(t.Context(), make([]connector.Message, 2), make([]error, 2))
 	require.EqualValues(t, 2, undeliveredOf(late))

@@ -110,25 +110,23 @@ func (s *scope) check(flag, text string, clause *clauses.Clause, check checker) 
 		return "", typing.Facts{}, usage("%s calls what only a graph can declare", flag)
 	}
 	if clause == clauses.WindowSet {
-		model.WalkExpression("", expression, skipNulls)
+		model.WalkExpression("", expression, sumFromZero)
 		typed = cmp.Or(check(&report, s.environment(clause), "", expression), typed)
 	}
-	return grammar.RenderExpr(expression), typed.Facts(), nil
+	facts := typed.Facts()
+	facts.Nullable = facts.Nullable || typing.MayBeEmpty(typed)
+	return grammar.RenderExpr(expression), facts, nil
 }
 
-// nullSkipping are the aggregates that leave nulls out, as in SQL. Inferred fields are all optional, and in a
-// graph COUNT would count a null and SUM would fail its row.
-var nullSkipping = map[string]string{"count": "sum(CASE WHEN is_null(%s) THEN 0 ELSE 1 END)", "sum": "sum(coalesce(%s, 0))"}
-
-func skipNulls(_ string, e model.Expression) bool {
+// sumFromZero makes the sum of a window that has only nulls 0, where that of a graph is null. Scripts read that
+// number from the short form, whose inferred fields are all optional.
+func sumFromZero(_ string, e model.Expression) bool {
 	call, is := e.(*model.Call)
-	if !is || nullSkipping[call.Function] == "" || len(call.Arguments) != 1 {
+	if !is || call.Function != "sum" || len(call.Arguments) != 1 {
 		return true
 	}
-	if _, constant := call.Arguments[0].(*model.BoolLiteral); !constant {
-		if skipping, _, err := grammar.ParseExpr(fmt.Sprintf(nullSkipping[call.Function], grammar.RenderExpr(call.Arguments[0]))); err == nil {
-			*call = *skipping.(*model.Call)
-		}
+	if sum, _, err := grammar.ParseExpr(fmt.Sprintf("sum(coalesce(%s, 0))", grammar.RenderExpr(call.Arguments[0]))); err == nil {
+		*call = *sum.(*model.Call)
 	}
 	return false
 }
@@ -141,7 +139,6 @@ func (s *scope) predicate(text string) (string, error) {
 var (
 	target     = regexp.MustCompile(`^\s*([A-Za-z_][A-Za-z0-9_]*)\s*=\s*`)
 	nextTarget = regexp.MustCompile(`,\s*[A-Za-z_][A-Za-z0-9_]*\s*=`)
-	everyRow   = regexp.MustCompile(`(?i)^count\(\s*\*?\s*\)\s*$`)
 )
 
 // assignAll adds lists of assignments.
@@ -178,7 +175,7 @@ func (s *scope) spell(names map[string]revision.WireField) {
 // cutValue cuts a text behind its first expression. A comma in quotes or brackets leaves a part that does not parse.
 func cutValue(text string) (value, rest string) {
 	for _, comma := range nextTarget.FindAllStringIndex(text, -1) {
-		if _, _, err := grammar.ParseExpr(text[:comma[0]]); err == nil || everyRow.MatchString(text[:comma[0]]) {
+		if _, _, err := grammar.ParseExpr(text[:comma[0]]); err == nil {
 			return text[:comma[0]], text[comma[0]+1:]
 		}
 	}
@@ -191,9 +188,7 @@ func (s *scope) assign(name, value string) error {
 	}
 	clause := clauses.RouteSet
 	if s.key != nil {
-		if clause = clauses.WindowSet; everyRow.MatchString(value) {
-			value = "count(true)"
-		}
+		clause = clauses.WindowSet
 	}
 	qualified, facts, err := s.check("--set", value, clause, typing.Check)
 	if err != nil {
