@@ -270,8 +270,7 @@ func (r replayReporter) Report(event report.Event) {
 // connectors stands in for every system of a revision.
 func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Registry {
 	local := connector.System{
-		// The source of an ingestor is never run.
-		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return nil, nil },
+		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return unusedSource{}, nil },
 		OpenSink: func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
 			take := r.config.Emitters[config.Emitter]
 			if request, is := config.Sink.(*revision.HTTPSink); is && request.MediaType == "" && take != nil {
@@ -291,6 +290,12 @@ func (r *Replay) connectors(desired *revision.ExecutionRevision) connector.Regis
 	}
 	return systems
 }
+
+// unusedSource is the source of an ingestor in a replay, which is handed its records.
+type unusedSource struct{}
+
+func (unusedSource) Run(context.Context, connector.Admission) error { return nil }
+func (unusedSource) Ready() <-chan struct{}                         { return nil }
 
 // showingTargets gives requests without a body their method and path as a payload of JSON.
 func showingTargets(take func([]connector.Message) error) func([]connector.Message) error {
