@@ -39,6 +39,12 @@ func (s subject) faultsOfTheTable(t *testing.T) {
 	require.Contains(t, s.Waits(t, name, spoil, "DROP TRIGGER %s"), "error 6000")
 }
 
+func (s subject) conflicts(t *testing.T) {
+	s.WaitsBesideConflicts(t, func(event, condition string) string {
+		return "CREATE TRIGGER %[1]s " + event + " ON %[1]s FOR EACH ROW IF " + condition + " THEN SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 6000; END IF"
+	}, "DROP TRIGGER %s")
+}
+
 func (s subject) missingPartition(t *testing.T) {
 	name := s.NewName()
 	s.Must(t, "CREATE TABLE "+name+" (k bigint, v bigint) PARTITION BY RANGE (k) (PARTITION low VALUES LESS THAN (10))")

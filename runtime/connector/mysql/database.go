@@ -198,7 +198,11 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	return nil
 }
 
-func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32) error {
+func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error {
+	if tail := d.statement.tail; plain {
+		d.statement.tail = ""
+		defer func() { d.statement.tail = tail }()
+	}
 	if _, err := d.conn.ExecContext(ctx, "BEGIN", nil); err != nil {
 		return d.trouble(err)
 	}
@@ -208,6 +212,20 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32) er
 		return d.trouble(ending)
 	}
 	return err
+}
+
+func (d *database) Keys(ctx context.Context) (keys []int, _ error) {
+	if d.plan.Conflict == nil {
+		return nil, nil
+	}
+	parts, err := d.query(ctx, "SHOW INDEX FROM "+tableName(d.plan.Table)+" WHERE Non_unique = 0")
+	for i, c := range d.statement.columns {
+		// table, non_unique, key, place, column
+		if slices.ContainsFunc(parts, func(part []string) bool { return strings.EqualFold(part[4], c.name) }) {
+			keys = append(keys, i)
+		}
+	}
+	return keys, d.trouble(err)
 }
 
 func (d *database) Held() int { return cap(d.statement.buffer) + cap(d.statement.value) }

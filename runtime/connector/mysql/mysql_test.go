@@ -31,6 +31,7 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("a table without transactions gets no row twice", s.withoutTransactions)
 	t.Run("a value fails alone whatever the code", s.unlistedRefusals)
 	t.Run("a fault of the table fails no row", s.faultsOfTheTable)
+	t.Run("a fault of the table fails no row with ON CONFLICT", s.conflicts)
 	t.Run("a row may wait for its partition", s.missingPartition)
 	t.Run("a chunk that is too much gets smaller", s.fullCache)
 	t.Run("a server may lack a mode of MySQL", s.unknownMode)

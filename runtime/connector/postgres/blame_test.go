@@ -46,6 +46,13 @@ func (s subject) faultsOfTheTable(t *testing.T) {
 	require.Contains(t, s.Waits(t, name, "UPDATE rule SET path = '$.[' -- %s", "UPDATE rule SET path = '$' -- %s"), "SQLSTATE 42601")
 }
 
+func (s subject) conflicts(t *testing.T) {
+	s.WaitsBesideConflicts(t, func(event, condition string) string {
+		return "CREATE FUNCTION %[1]s() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN IF " + condition + " THEN PERFORM ('$.[' || NEW.k)::jsonpath; END IF; " +
+			"RETURN NEW; END $$; CREATE TRIGGER each " + event + " ON %[1]s FOR EACH ROW EXECUTE FUNCTION %[1]s()"
+	}, "DROP FUNCTION %s CASCADE", "k")
+}
+
 func (s subject) missingPartition(t *testing.T) {
 	partitioned := func() string {
 		name := s.NewName()

@@ -127,15 +127,18 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 }
 
 // Try also checks the deferred constraints, which a rollback would skip.
-func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32) error {
-	d.nulls = false
+func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error {
+	plan := *d.plan
+	if d.nulls = false; plain {
+		plan.Conflict = nil
+	}
 	if err := d.fill(columns, []int32{row}, rowBytes); err != nil {
 		return err
 	}
 	var batch pgconn.Batch
 	batch.ExecParams("BEGIN", nil, nil, nil, nil)
 	batch.ExecParams("SET CONSTRAINTS ALL IMMEDIATE", nil, nil, nil, nil)
-	batch.ExecParams(d.statement, d.arrays, nil, binaryFormat, nil)
+	batch.ExecParams(insertion(&plan, d.columns), d.arrays, nil, binaryFormat, nil)
 	err := d.conn.ExecBatch(ctx, &batch).Close()
 	if ending := d.conn.Exec(ctx, "ROLLBACK").Close(); ending != nil {
 		_ = d.conn.Close(ctx) // no later statement may run in the transaction
@@ -145,6 +148,32 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32) er
 		return d.judge(ctx, err, true)
 	}
 	return nil
+}
+
+// keysQuery returns the columns of the unique and exclusion constraints of a table.
+const keysQuery = `SELECT a.attname FROM pg_catalog.pg_index i JOIN pg_catalog.pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = ANY (i.indkey)
+WHERE i.indrelid = $1::pg_catalog.regclass AND (i.indisunique OR i.indisexclusion)`
+
+func (d *database) Keys(ctx context.Context) (keys []int, _ error) {
+	if d.plan.Conflict == nil {
+		return nil, nil
+	}
+	named := d.plan.Conflict.Columns
+	if len(named) == 0 {
+		found := d.conn.ExecParams(ctx, keysQuery, [][]byte{[]byte(tableName(d.plan.Table))}, nil, nil, nil).Read()
+		if found.Err != nil {
+			return nil, d.trouble(found.Err)
+		}
+		for _, row := range found.Rows {
+			named = append(named, string(row[0]))
+		}
+	}
+	for i := range d.columns {
+		if slices.Contains(named, d.columns[i].name) {
+			keys = append(keys, i)
+		}
+	}
+	return keys, nil
 }
 
 // fill writes each column of the rows as a text[] in binary form, where elements have lengths and no escapes.

@@ -33,6 +33,7 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("trouble of a trigger blames no row", s.triggerTrouble)
 	t.Run("a value fails alone whatever the code", s.unlistedRefusals)
 	t.Run("a fault of the table fails no row", s.faultsOfTheTable)
+	t.Run("a fault of the table fails no row with ON CONFLICT", s.conflicts)
 	t.Run("a row may wait for its partition", s.missingPartition)
 	t.Run("a chunk that takes too long gets smaller", s.statementTimeout)
 	t.Run("a host that only reads is passed over", s.readOnlyHost)

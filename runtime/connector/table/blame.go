@@ -38,6 +38,8 @@ func (e *Unexplained) Unwrap() error { return e.Cause }
 type row struct {
 	columns []arrow.Array
 	index   int32
+	// plain leaves ON CONFLICT out, so that the row is taken as a new one or not at all.
+	plain bool
 }
 
 // blame finds out by experiment whether the first of some rows is at fault for an answer. It is if the server takes a
@@ -47,11 +49,11 @@ func (s *sink) blame(ctx context.Context, columns []arrow.Array, rows []int32, a
 	if !s.transactional {
 		return answer
 	}
-	suspect := row{columns, rows[0]}
 	witness, found := s.witness(ctx, columns, rows)
 	if !found {
 		return answer
 	}
+	suspect := row{columns, rows[0], witness.plain}
 	for range rounds {
 		again, is := errors.AsType[*Unexplained](s.try(ctx, suspect))
 		if !is || again.Code != answer.Code || s.try(ctx, witness) != nil {
@@ -63,20 +65,43 @@ func (s *sink) blame(ctx context.Context, columns []arrow.Array, rows []int32, a
 
 // witness looks for a row that the server takes: one of those that follow, or the first with one other value. That
 // value is from the last row that was stored, or null. A whole stored row would fail on its key.
+//
+// A witness must take the same way through ON CONFLICT as the first row: a table that takes no new row may still skip
+// or update an old one. So it has the same key, or else both are tried without that clause.
 func (s *sink) witness(ctx context.Context, columns []arrow.Array, rows []int32) (found row, ok bool) {
-	var candidates []row
-	for _, later := range rows[1:min(len(rows), 1+neighbours)] {
-		candidates = append(candidates, row{columns, later})
+	var keys []int
+	if err := s.bounded(ctx, func(ctx context.Context) (err error) {
+		keys, err = s.database.Keys(ctx)
+		return err
+	}); err != nil {
+		return row{}, false
 	}
+	var sameKey, otherKey []row
 	own := columnar.TakeAll(columns, rows[:1])
-	with := func(i int, value arrow.Array) row {
-		return row{columns: slices.Replace(slices.Clone(own), i, i+1, value)}
+	for _, later := range rows[1:min(len(rows), 1+neighbours)] {
+		otherKey = append(otherKey, row{columns, later, true})
+		values := columnar.TakeAll(columns, []int32{later})
+		for _, i := range keys {
+			values[i] = own[i]
+		}
+		sameKey = append(sameKey, row{columns: values})
+	}
+	with := func(i int, value arrow.Array) {
+		if values := slices.Replace(slices.Clone(own), i, i+1, value); slices.Contains(keys, i) {
+			otherKey = append(otherKey, row{columns: values, plain: true})
+		} else {
+			sameKey = append(sameKey, row{columns: values})
+		}
 	}
 	for i := range s.example {
-		candidates = append(candidates, with(i, s.example[i]))
+		with(i, s.example[i])
 	}
 	for i := range own {
-		candidates = append(candidates, with(i, columnar.Nulls(own[i].DataType(), 1)))
+		with(i, columnar.Nulls(own[i].DataType(), 1))
+	}
+	candidates := sameKey
+	if len(keys) > 0 {
+		candidates = append(candidates, otherKey...)
 	}
 	for _, candidate := range candidates {
 		switch err := s.try(ctx, candidate); {
@@ -90,7 +115,7 @@ func (s *sink) witness(ctx context.Context, columns []arrow.Array, rows []int32)
 }
 
 func (s *sink) try(ctx context.Context, r row) error {
-	return s.bounded(ctx, func(ctx context.Context) error { return s.database.Try(ctx, r.columns, r.index) })
+	return s.bounded(ctx, func(ctx context.Context) error { return s.database.Try(ctx, r.columns, r.index, r.plain) })
 }
 
 // isAnswer reports whether an error may concern the rows. The connection is then still good.

@@ -28,8 +28,10 @@ type Database interface {
 	// Insert stores the rows in order. A *connector.RecordError tells that one of them is at fault, or that
 	// they are too large together. An *Unexplained tells that this may be so. No error shows a value.
 	Insert(ctx context.Context, columns []arrow.Array, rows []int32) error
-	// Try is Insert of one row in a transaction that is rolled back.
-	Try(ctx context.Context, columns []arrow.Array, row int32) error
+	// Try is Insert of one row in a transaction that is rolled back. plain leaves ON CONFLICT out.
+	Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error
+	// Keys returns the columns of VALUES that decide whether ON CONFLICT applies to a row; none without that clause.
+	Keys(ctx context.Context) ([]int, error)
 	// Held returns the bytes of its buffers.
 	Held() int
 	// Disconnect releases the connection and the buffers. It waits no longer than the context.

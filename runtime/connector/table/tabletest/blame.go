@@ -41,6 +41,33 @@ func (s *Subject) Waits(t *testing.T, name, spoil, mend string, settings ...revi
 	return shown.Error()
 }
 
+// WaitsBesideConflicts requires that a row is not blamed because another takes the other way through ON CONFLICT.
+// The statement of trigger lets the table %s give an unlisted answer for each row of an event that meets a condition,
+// and that of mend ends this. keys are those of ON CONFLICT.
+func (s *Subject) WaitsBesideConflicts(t *testing.T, trigger func(event, condition string) string, mend string, keys ...string) {
+	for _, conflict := range []*revision.Conflict{{}, {Columns: keys, Update: true}} {
+		name := s.Create(t, "k bigint PRIMARY KEY, v bigint NOT NULL")
+		open := func() *Sink { return s.Open(t, Target{Table: name, Columns: Pair, Conflict: conflict}) }
+		sink := open()
+		while := func(event, condition string, check func()) {
+			s.Must(t, fmt.Sprintf(trigger(event, condition), name))
+			check()
+			s.Must(t, fmt.Sprintf(mend, name))
+		}
+		sink.Store("[1,2]", "[1,2]")
+		while("AFTER INSERT", "true", func() { _ = sink.Trouble("[3,1]", "[3,1]") })
+		if conflict.Update {
+			while("AFTER UPDATE", "true", func() { _ = sink.Trouble("[1,3]", "[7,3]") })
+		}
+		while("BEFORE INSERT", "13 IN (NEW.k, NEW.v)", func() {
+			require.NotEmpty(t, sink.Reasons("[1]", "[13]")[0], "a value of a key that exists")
+			require.NotEmpty(t, open().Reasons("[1,2]", "[13,2]")[0], "before any row was stored")
+			require.NotEmpty(t, sink.Reasons("[13,4]", "[1,4]")[0], "the key itself")
+		})
+		require.Equal(t, []string{"1|1", "2|2", "4|4"}, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"))
+	}
+}
+
 // CatchesUp requires that rows which are too many for one statement are all stored, in order, when they are repeated
 // as an emitter does. The table has the columns of Worded.
 func (s *Subject) CatchesUp(t *testing.T, name string, count int, value string, settings ...revision.Setting) {
