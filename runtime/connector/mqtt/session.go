@@ -50,9 +50,9 @@ func (s *subscriber) planSessions() {
 			s.ids[n] = numbered(s.clientID, n)
 		case !s.plan.Persistent:
 			s.ids[n] = s.filterID(n)
-		case has(s.lastingID(n)) || len(own) > 0 && !has(s.filterID(n)):
+		case has(s.lastingID(n)):
 			s.ids[n] = s.lastingID(n)
-		default:
+		default: // what is known of other instances says nothing of this one
 			wanted[s.filterID(n)] = true
 		}
 		wanted[s.ids[n]] = true

@@ -8,6 +8,7 @@ import (
 	"github.com/eclipse/paho.golang/paho"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/checkpoint"
 	"nervix/generated/revision"
 	"nervix/runtime/connector/connectortest"
 	"nervix/runtime/connector/mqtt/mqtttest"
@@ -45,6 +46,25 @@ func TestTheSessionOfRelease2IsKeptUntilTheFilterChanges(t *testing.T) {
 		left.part()
 		require.False(t, left.resumed, "the earlier session has ended")
 	})
+}
+
+// A crash may come between the first connections of two instances.
+func TestAnInstanceKeepsItsSessionOfRelease2WhenOnlyAnotherIsRemembered(t *testing.T) {
+	t.Parallel()
+	b, n := mqtttest.New(t), &node{}
+	c := client("addr", b.URL())
+	shared := sharePrefix + identity("d", "i", "group ") + "-2/ships/+"
+	second := strings.TrimSuffix(releasedID, "0") + "1"
+	b.Leave(releasedID, 1, shared)
+	b.Leave(second, 1, shared)
+	_, stop := n.listen(t, c, durable("ships/+", 2))
+	stop()
+	require.NoError(t, n.sessions.Replace(func(known checkpoint.Session) bool { return known.ID == second }))
+
+	require.NoError(t, b.Send("ships/4", numbers(10)...))
+	graph, _ := n.listen(t, c, durable("ships/+", 2))
+	eventually(t, func() bool { return len(graph.Records()) >= 10 })
+	require.ElementsMatch(t, numbers(10), graph.Records())
 }
 
 func TestAnotherFilterUnderOneClientIDGivesOneRow(t *testing.T) {
