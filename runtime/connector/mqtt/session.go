@@ -42,7 +42,7 @@ func (s *subscriber) planSessions() {
 	has := func(id string) bool {
 		return slices.ContainsFunc(own, func(known checkpoint.Session) bool { return known.ID == id })
 	}
-	s.ids = make([]string, s.plan.Instances)
+	s.ids, s.asked = make([]string, s.plan.Instances), make([]bool, s.plan.Instances)
 	wanted := map[string]bool{}
 	for n := range s.ids {
 		switch {
@@ -69,16 +69,19 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 	expected := s.ids[instance]
 	if expected == "" {
 		expected = s.filterID(instance)
-		c, err := s.dial(ctx, session{clientID: expected, persistent: true})
-		if err != nil {
-			return nil, err
-		}
-		if c.resumed {
-			s.ids[instance] = expected
-			return c, nil
+		if !s.asked[instance] {
+			c, err := s.dial(ctx, session{clientID: expected, persistent: true})
+			if err != nil {
+				return nil, err
+			}
+			if c.resumed {
+				s.ids[instance] = expected
+				return c, nil
+			}
+			s.asked[instance] = true
+			c.part()
 		}
 		// The question has made the session. It must be gone before anybody asks again.
-		c.part()
 		if err := s.end(context.WithoutCancel(ctx), expected); err != nil {
 			return nil, err
 		}

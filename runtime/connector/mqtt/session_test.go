@@ -1,8 +1,11 @@
 package mqtt
 
 import (
+	"io"
+	"net"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/eclipse/paho.golang/paho"
@@ -65,6 +68,46 @@ func TestAnInstanceKeepsItsSessionOfRelease2WhenOnlyAnotherIsRemembered(t *testi
 	graph, _ := n.listen(t, c, durable("ships/+", 2))
 	eventually(t, func() bool { return len(graph.Records()) >= 10 })
 	require.ElementsMatch(t, numbers(10), graph.Records())
+}
+
+// refusingOnce passes connections on to a broker, but for the second.
+func refusingOnce(t *testing.T, b *mqtttest.Broker) (url string) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	var passing sync.WaitGroup
+	pass := func(to, from net.Conn) {
+		_, _ = io.Copy(to, from)
+		_ = to.Close()
+	}
+	passing.Go(func() {
+		for number := 1; ; number++ {
+			near, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			if number == 2 {
+				_ = near.Close()
+			} else if far, err := net.Dial("tcp", b.Address); err == nil {
+				passing.Go(func() { pass(far, near) })
+				passing.Go(func() { pass(near, far) })
+			}
+		}
+	})
+	t.Cleanup(func() {
+		_ = listener.Close()
+		passing.Wait()
+	})
+	return "mqtt://" + listener.Addr().String()
+}
+
+func TestTheQuestionForASessionOfRelease2IsNotTakenForOne(t *testing.T) {
+	t.Parallel()
+	b := mqtttest.New(t)
+	_, stop := new(node).listen(t, client("addr", b.URL()), durable("ships/+", 1))
+	stop()
+	require.NoError(t, b.Send("ships/4", "waited"))
+	graph, _ := new(node).listen(t, client("addr", refusingOnce(t, b), "protocol_version", "5"), durable("ships/+", 1))
+	expect(t, graph, "waited")
 }
 
 func TestAnotherFilterUnderOneClientIDGivesOneRow(t *testing.T) {

@@ -31,6 +31,8 @@ type subscriber struct {
 	sessions         *connector.Sessions
 	// ids has the client id of each instance, which alone uses it; it is empty while the broker must be asked.
 	ids []string
+	// asked tells for each instance that the broker had no session of release 2.
+	asked []bool
 	// leaving are the sessions of earlier definitions, one for each leaver.
 	leaving []checkpoint.Session
 }
