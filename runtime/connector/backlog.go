@@ -40,6 +40,18 @@ type Backlog struct {
 	claim  func() Link // nil without a link
 	groups []Payloads
 	bytes  atomic.Int64
+	away   atomic.Pointer[time.Time] // nil unless a gap is yet to be reported
+}
+
+// Away notes that a connection was lost to a system which keeps nothing. It is safe for concurrent use.
+func (b *Backlog) Away() { b.away.CompareAndSwap(nil, new(time.Now())) }
+
+// Back reports the gap since Away, also if that was a predecessor's. It is safe for concurrent use.
+func (b *Backlog) Back(notices *Notices) {
+	if since := b.away.Swap(nil); since != nil {
+		notices.Gap(0, "the connection was lost for at least "+time.Since(*since).Round(time.Millisecond).String()+
+			", and the other side keeps nothing; what was published meanwhile is missing")
+	}
 }
 
 // Bytes is the size of the records. It is safe for concurrent use.

@@ -111,9 +111,3 @@ func (n *Notices) Inherit(from *Notices) {
 	defer theirs.mu.Unlock()
 	theirs.tell = tell
 }
-
-// Absence reports the gap of a subscriber that is back at a system which keeps nothing for it.
-func (n *Notices) Absence(since time.Time) {
-	n.Gap(0, "the connection was lost for at least "+time.Since(since).Round(time.Millisecond).String()+
-		", and the other side keeps nothing; what was published meanwhile is missing")
-}

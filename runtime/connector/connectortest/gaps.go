@@ -1,10 +1,14 @@
 package connectortest
 
 import (
+	"errors"
 	"slices"
 	"strconv"
 
 	"github.com/stretchr/testify/require"
+
+	"nervix/generated/failure"
+	"nervix/runtime/connector"
 )
 
 // gap lets the system lose records. The source tells of that once, and goes on behind them.
@@ -30,6 +34,20 @@ func (s *sourceTest) gap() {
 		gaps := s.heard.Gaps()
 		require.Len(s.t, gaps, 1)
 		require.Equal(s.t, missing, gaps[0].Records)
+	}
+}
+
+// inheritedGap replaces a source while its system is away, as the renewal of a secret does.
+func (s *sourceTest) inheritedGap() {
+	s.config.Backlog = &connector.Backlog{}
+	server, stop := s.server(), s.start()
+	server.Stop()
+	eventually(s.t, "a report of the outage", func() bool { return errors.Is(s.graph.State(), failure.CodeSourceUnavailable) })
+	stop()
+	s.start()
+	s.recovers()
+	if s.peer.Forget == nil {
+		require.Len(s.t, s.heard.Gaps(), 1)
 	}
 }
 

@@ -83,6 +83,9 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 	}
 	if declared.Backlog {
 		cases["passes its backlog on"] = (*sourceTest).backlog
+		if declared.Name != driver.HTTP {
+			cases["reports the gap of a predecessor"] = (*sourceTest).inheritedGap
+		}
 	}
 	if mode != revision.AckModeNoAck && declared.Name != driver.Endpoint { // the sender repeats a request
 		cases["repeats a failed record"] = (*sourceTest).failed

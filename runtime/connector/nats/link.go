@@ -49,24 +49,20 @@ func (s *source) link(ctx context.Context) (*link, error) {
 // connect keeps trying in the background when the first attempt fails; only settings that can
 // never work are an error.
 func (l *link) connect(ctx context.Context, d *dialer) (err error) {
-	// The handlers run one after the other. away is the end of the last connection that stood.
-	var away time.Time
 	connected := func(*nats.Conn) {
 		s := l.owner.Load()
-		if !away.IsZero() {
-			s.notices.Absence(away)
-		}
-		away = time.Time{}
+		s.backlog.Back(s.notices)
 		s.Report(nil, 0)
 	}
 	l.connection, err = d.dial(ctx,
 		nats.RetryOnFailedConnect(true), nats.CustomReconnectDelay(l.pause),
 		nats.ConnectHandler(connected), nats.ReconnectHandler(connected),
 		nats.DisconnectErrHandler(func(conn *nats.Conn, err error) {
-			if l.lost.Store(conn); away.IsZero() {
-				away = time.Now()
+			s := l.owner.Load()
+			if l.lost.Store(conn); err != nil { // a close has none
+				s.backlog.Away()
 			}
-			if s := l.owner.Load(); err != nil && s.stopping.Err() == nil {
+			if err != nil && s.stopping.Err() == nil {
 				s.Report(err, d.delay(1))
 			}
 		}),

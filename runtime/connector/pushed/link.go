@@ -104,13 +104,12 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 	if subscription.Startup > 0 {
 		defer time.AfterFunc(subscription.Startup, tried).Stop()
 	}
-	var away time.Time // the end of the last subscription
+	backlog := l.inboxes[n].backlog
 	for backoff := connector.NewBackoff(cmp.Or(subscription.Retry, reconnect)); ; {
 		var since time.Time
 		err := subscription.Receive(ctx, n, l.inboxes[n], func() {
-			if since = time.Now(); !away.IsZero() && !subscription.Keeps {
-				l.notices.Absence(away)
-			}
+			since = time.Now()
+			backlog.Back(l.notices)
 			l.note(n, fault{})
 			stands()
 			tried()
@@ -119,7 +118,10 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			return
 		}
 		if !since.IsZero() {
-			if away = time.Now(); away.Sub(since) >= steady {
+			if !subscription.Keeps {
+				backlog.Away()
+			}
+			if time.Since(since) >= steady {
 				backoff.Reset()
 			}
 		}
