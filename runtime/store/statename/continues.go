@@ -67,6 +67,7 @@ func windows(was, is name, optional []uint32) (Carry, bool) {
 }
 
 // fit reports whether rows can take other columns. No null may enter a required one, and no sensitive value a plain one.
+// A column of another type is a new one, as it is after two changes that drop and add it without a save between.
 func fit(was, is []column) bool {
 	saved := make(map[string]column, len(was))
 	for _, c := range was {
@@ -74,9 +75,9 @@ func fit(was, is []column) bool {
 	}
 	return !slices.ContainsFunc(is, func(c column) bool {
 		before, exists := saved[c.name]
-		if !exists {
+		if !exists || before.kind != c.kind {
 			return !c.optional
 		}
-		return before.kind != c.kind || before.optional && !c.optional || before.sensitive && !c.sensitive
+		return before.optional && !c.optional || before.sensitive && !c.sensitive
 	})
 }
