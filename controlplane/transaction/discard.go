@@ -21,7 +21,7 @@ func (r *Inspection) CountDiscards(retained func(model.Key) int) {
 		rows, ends, nulls := retained(key), false, false
 		for i := 0; rows > 0 && i < len(r.changes); i++ {
 			carry, continues := planner.Continues(r.changes[i].Base, r.changes[i].Candidate, key)
-			ends, nulls = ends || !continues, nulls || carry.AddsNulls()
+			ends, nulls = ends || !continues, nulls || carry.AddsNulls() || carry.Replaces
 		}
 		if ends {
 			r.Discards = append(r.Discards, Discard{key, rows})

@@ -42,7 +42,7 @@ type Inspection struct {
 	Faults []record.Fault
 	// Discards are empty until CountDiscards, which reads the changes of a complete plan of an open transaction.
 	Discards []Discard
-	// Incomplete are rows that stay in their windows, and are null in a new argument.
+	// Incomplete are rows that stay, and are null in a new argument of their window or in a column that replaces another.
 	Incomplete []Discard
 	changes    []*topology.Step
 }

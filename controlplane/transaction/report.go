@@ -37,7 +37,11 @@ func (r *Inspection) Lines() []string {
 		t.line("discards", fmt.Sprintf("%d retained row(s) of %s", d.Rows, keyText(d.Node)))
 	}
 	for _, d := range r.Incomplete {
-		t.line("keeps", fmt.Sprintf("%d retained row(s) of %s; a new argument is null in them", d.Rows, keyText(d.Node)))
+		value := "column"
+		if d.Node.Kind == model.KindWindowProcessor {
+			value = "argument"
+		}
+		t.line("keeps", fmt.Sprintf("%d retained row(s) of %s; a new %s is null in them", d.Rows, keyText(d.Node), value))
 	}
 	operations, steps := r.ordered()
 	for _, o := range operations {

@@ -144,7 +144,7 @@ func TestBuiltIns(t *testing.T) {
 	const names = "abs acos ascii asin atan bit_length btrim ceil ceiling char_length coalesce concat contains cos count ends_with exp first " +
 		"floor initcap is_null last leak_sensitive left length ln log lookup_hash_map lower lpad ltrim md5 now nth nullif pow power read_header " +
 		"read_headers regexp_like regexp_replace regexp_substr repeat replace reverse right round rpad rtrim split_part sqrt starts_with strpos " +
-		"substr substring sum tan to_hex translate trim upper uuid_v4 uuid_v7 write_header write_key write_key_base64 write_timestamp write_tombstone " +
+		"substr substring sum tan to_hex translate trim upper uuid_v4 uuid_v7 write_header write_key write_key_base64 write_timestamp write_tombstone write_topic write_retain " +
 		"parse_time strptime try_parse_time try_strptime format_time strftime time_floor time_add time_sub time_diff to_epoch to_epoch_ms " +
 		"from_epoch from_epoch_ms url_encode"
 	known := map[string]bool{}

@@ -150,7 +150,7 @@ func TestNothingIsUnused(t *testing.T) {
 		"model":      {"Model", "Key", "Change", "Reference"},
 		"statement":  {"Statement", "Class"},
 		"revision":   {"ExecutionRevision", "ExecutionDelta"},
-		"checkpoint": {"Header", "Section", "Offsets", "Series"},
+		"checkpoint": {"Header", "Section", "Offsets", "Series", "Sessions"},
 		"sample":     {"Tree"}, // of the tests of growing shapes
 		"message": {
 			"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt", "ContentQuestion", "ContentAnswer",

@@ -432,7 +432,7 @@ type SourceGap struct {
 
 // Message gives the text of the failure itself.
 func (f *SourceGap) Message() string {
-	return f.Reason
+	return "the source has a gap: " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.

@@ -1411,7 +1411,7 @@ func All() []Description {
 			Class:   ClassExternal,
 			Code:    CodeSourceGap,
 			Meaning: "A source has learnt that its system had records for it which it will never get. It goes on behind them.",
-			Message: "{Reason}",
+			Message: "the source has a gap: {Reason}",
 			Name:    "SourceGap",
 			New: func() Failure {
 				return &SourceGap{}

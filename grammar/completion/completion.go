@@ -96,7 +96,9 @@ func (c *completer) item(item follow.Item) {
 			c.keyword(token.Text, way)
 		}
 	case token.Class == nspl.ClassMark:
-		c.add(Mark, token.Text, "")
+		if slices.ContainsFunc(item.Ways, func(way follow.Way) bool { return !c.reading(way).deadMark(token.Text) }) {
+			c.add(Mark, token.Text, "")
+		}
 	default:
 		for _, way := range item.Ways {
 			c.literal(item.Token, token.Text, c.reading(way))

@@ -32,6 +32,11 @@ func (r *reading) dead(word string) bool {
 	return false
 }
 
+// deadMark is true for a star as the argument of another function than count.
+func (r *reading) deadMark(mark string) bool {
+	return mark == "*" && r.levels[0].Rule == nspl.NsplParserRULE_call && r.behind(2) != "count"
+}
+
 // deadQuality tells which mode does not fit the quality of service of an MQTT sink.
 func (r *reading) deadQuality(word string) bool {
 	if r.behind(2) != "qos" {

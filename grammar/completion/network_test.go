@@ -1,6 +1,7 @@
 package completion_test
 
 import (
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -193,6 +194,9 @@ var fits = strings.NewReplacer("QOS 1 RETRY", "QOS 0 RETRY", "DURATION STEP 1 ME
 	"MESSAGES STEP 5s DURATION", "MESSAGES STEP 1 MESSAGES",
 	"QUEUE 1 1", "QUEUE 11", "QUEUE 1 w", "QUEUE 1w", "OR REPLACE RESOURCE ", "OR REPLACE VHOST v ")
 
+// starred is a call with a star, which only count takes.
+var starred = regexp.MustCompile(`\w+ \( \* \)`)
+
 // sentence writes pieces, with a distinct number for every question mark.
 func sentence(pieces []piece) string {
 	var text strings.Builder
@@ -202,7 +206,7 @@ func sentence(pieces []piece) string {
 		}
 		text.WriteString(strings.ReplaceAll(p.text, "?", strconv.Itoa(i)))
 	}
-	return fits.Replace(text.String())
+	return starred.ReplaceAllString(fits.Replace(text.String()), "count ( * )")
 }
 
 // branch is one alternative of the grammar: an edge, or one token of an edge that takes several.

@@ -79,7 +79,11 @@ func Version(client *revision.Client) (version [sha256.Size]byte) {
 	if client == nil {
 		return version
 	}
-	all, settings := fmt.Appendf(nil, "%q", client.Settings), SettingsOf(client)
+	var all []byte
+	for _, setting := range client.Settings {
+		all = fmt.Appendf(all, "%q", setting.Value) // a whole Setting is printed without its value
+	}
+	settings := SettingsOf(client)
 	for _, name := range driver.Files[client.System] {
 		if info, err := os.Stat(strings.TrimSpace(settings.Get(name))); err == nil {
 			all = fmt.Append(all, name, info.Size(), info.ModTime().UnixNano())

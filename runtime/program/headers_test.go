@@ -117,7 +117,7 @@ func BenchmarkHeaderWrites(b *testing.B) {
 	b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/subjectRows, "ns/row")
 }
 
-// BenchmarkAttributeWrites gives every row a key, a timestamp and a tombstone mark.
+// BenchmarkAttributeWrites gives every row a key, a timestamp, a topic and two marks.
 func BenchmarkAttributeWrites(b *testing.B) {
 	schema, frame := subjectBatch()
 	var l lowering
@@ -127,6 +127,8 @@ func BenchmarkAttributeWrites(b *testing.B) {
 			{Attribute: revision.RecordAttributeKey, Value: l.block(words())},
 			{Attribute: revision.RecordAttributeTimestamp, Position: 1, Value: l.block(call("now"))},
 			{Attribute: revision.RecordAttributeTombstone, Position: 2, Value: l.block(truthOf(false))},
+			{Attribute: revision.RecordAttributeTopic, Position: 3, Value: l.block(words())},
+			{Attribute: revision.RecordAttributeRetain, Position: 4, Value: l.block(truthOf(true))},
 		},
 	}
 	source.Registers = l.registers
@@ -135,7 +137,7 @@ func BenchmarkAttributeWrites(b *testing.B) {
 	machine := new(Machine)
 	b.ReportAllocs()
 	for b.Loop() {
-		if result, err := compiled.Run(machine, frame); err != nil || len(result.Attributes) != 3 {
+		if result, err := compiled.Run(machine, frame); err != nil || len(result.Attributes) != 5 {
 			b.Fatal(err)
 		}
 	}

@@ -215,6 +215,8 @@ var elsewhere = map[function.ID]string{
 	function.WriteKeyBase64: "BenchmarkAttributeWrites",
 	function.WriteTimestamp: "BenchmarkAttributeWrites",
 	function.WriteTombstone: "BenchmarkAttributeWrites",
+	function.WriteTopic:     "BenchmarkAttributeWrites",
+	function.WriteRetain:    "BenchmarkAttributeWrites",
 }
 
 // A new function cannot be forgotten.

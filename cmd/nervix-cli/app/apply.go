@@ -46,7 +46,7 @@ func (a *application) applyCommand() *cobra.Command {
 	}
 	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without a question.")
 	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
-	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards the state of a step or relay.")
+	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards state of a step or relay.")
 	return command
 }
 
@@ -93,6 +93,9 @@ func (r *applying) apply(ctx context.Context, session *apply.Session, file *appl
 	}
 	if discards := plan.Difference.Discards; r.keepState && len(discards) > 0 {
 		return &failure.WouldDiscard{Steps: output.Joined(discards)}
+	}
+	if replaced := plan.Difference.Replaced; r.keepState && len(replaced) > 0 {
+		return &failure.WouldDiscard{Steps: "a column or argument of " + output.Joined(replaced)}
 	}
 	if r.dryRun {
 		return nil

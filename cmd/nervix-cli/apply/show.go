@@ -32,6 +32,8 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 		carry, continues := planner.Continues(base, target, key)
 		if !continues || slices.Contains(change.Purged, key) && planner.HasState(base, key) {
 			d.Discards = append(d.Discards, output.Discard{Named: nameOf(key)})
+		} else if carry.Replaces {
+			d.Replaced = append(d.Replaced, nameOf(key))
 		}
 		at := slices.IndexFunc(d.Changes, func(c output.Change) bool { return nameOf(key) == output.Named{Kind: c.Kind, Name: c.Name} })
 		if carry.AddsNulls() && at >= 0 {

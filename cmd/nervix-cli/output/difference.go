@@ -31,6 +31,8 @@ type Difference struct {
 	Level    string    `json:"quiesce_level"`
 	Paused   []Named   `json:"paused"`
 	Discards []Discard `json:"discards"`
+	// Replaced keep their rows, but a saved value gives way to a new one that is null in them.
+	Replaced []Named `json:"replaced,omitempty"`
 	// Skipped lists the forms of the statements that are not run.
 	Skipped []string `json:"skipped"`
 }
@@ -121,10 +123,14 @@ func (d Difference) summary() []string {
 	if d.Level == "DOMAIN_PAUSE" {
 		paused = "the whole domain"
 	}
-	return []string{
+	lines := []string{
 		fmt.Sprintf("domain '%s': %s", d.Domain, strings.Join(parts, ", ")),
 		"drops: " + Joined(dropped), "pauses: " + paused, "discards the state of: " + Joined(d.Discards),
 	}
+	if len(d.Replaced) > 0 {
+		lines = append(lines, "replaces saved values by null in: "+Joined(d.Replaced))
+	}
+	return lines
 }
 
 // Applied writes that a difference was committed. The error is that of the stream.

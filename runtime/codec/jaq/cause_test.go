@@ -35,7 +35,7 @@ func TestAFailureNamesItsPlaceAndCauseWithoutAValue(t *testing.T) {
 		`{(.order.id): 1}`:                          " at `{ (.order.id): 1 }`: the name of a member is a number",
 		`def f: . / 0; {a: (.order.id | f)}`:        " at `. / 0`: a division by zero",
 		`.list | map(. * 2 | floor)`:                " at `floor`: floor cannot be applied to a string",
-		`{a: .list.x?, b: (.no[] // 1), c: -.list}`: " at `.no[]`: cannot iterate over null",
+		`{a: [.list.x?], b: .no[], c: -.list}`: " at `.no[]`: cannot iterate over null",
 		`(try .no[] catch 1) as $x | -.list`:        " at `-.list`: cannot negate an array",
 		`.order.card.x = 1`:                         " at `.order.card.x`: setpath does not accept this object, or its arguments",
 		`error("no order")`:                         " at `error(\"no order\")`: no order",

@@ -7,12 +7,16 @@ import (
 	"nervix/generated/revision"
 )
 
-// Carry tells how the saved values of a window find their places. Both lists are nil when they have them already.
+// Carry tells how the saved values of a window find their places. Both lists are nil when they have them already,
+// and for other state.
 type Carry struct {
 	// Arguments has for each argument its number before; -1 for a new one, which is null in the rows that exist.
 	Arguments []int
 	// Departed has for each aggregate before the one that takes its departed values; -1 for none.
 	Departed []int
+	// Replaces tells that a saved argument or column goes while a new one comes, as when it is renamed or gets another
+	// type. Results then lack values that they would have had without the change.
+	Replaces bool
 }
 
 // AddsNulls reports whether the rows that exist lack a value that an aggregate reads.
@@ -39,7 +43,10 @@ func Continues(before string, after *revision.StateMeaning) (Carry, bool) {
 	case strings.HasPrefix(is.frame, "WINDOW"):
 		return windows(was, is, after.Optional)
 	}
-	return Carry{}, slices.EqualFunc(was.rows, is.rows, fit)
+	if !slices.EqualFunc(was.rows, is.rows, fit) {
+		return Carry{}, false
+	}
+	return Carry{Replaces: !slices.EqualFunc(was.rows, is.rows, func(was, is []column) bool { return has(was, is) || has(is, was) })}, true
 }
 
 func windows(was, is name, optional []uint32) (Carry, bool) {
@@ -58,6 +65,7 @@ func windows(was, is name, optional []uint32) (Carry, bool) {
 			return Carry{}, false
 		}
 	}
+	carry.Replaces = carry.AddsNulls() && slices.Contains(taken, false)
 	for i, histogram := range was.histograms {
 		if carry.Departed[i] = -1; histogram != "" {
 			carry.Departed[i] = slices.Index(is.histograms, histogram)
@@ -80,4 +88,13 @@ func fit(was, is []column) bool {
 		}
 		return before.optional && !c.optional || before.sensitive && !c.sensitive
 	})
+}
+
+// has reports whether each of some columns is among all, by name and type.
+func has(all, some []column) bool {
+	kinds := make(map[string]string, len(all))
+	for _, c := range all {
+		kinds[c.name] = c.kind
+	}
+	return !slices.ContainsFunc(some, func(c column) bool { return kinds[c.name] != c.kind })
 }

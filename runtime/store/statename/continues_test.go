@@ -29,7 +29,7 @@ FROM (x F64 OPTIONAL, note STRING OPTIONAL)
 UNBRANCHED`
 	carry, continues := Continues(window, &revision.StateMeaning{Text: moved, Optional: []uint32{0, 1}})
 	require.True(t, continues)
-	require.Equal(t, Carry{Arguments: []int{1, -1}, Departed: []int{-1, 1}}, carry)
+	require.Equal(t, Carry{Arguments: []int{1, -1}, Departed: []int{-1, 1}, Replaces: true}, carry)
 	require.True(t, carry.AddsNulls())
 	_, continues = Continues(window, &revision.StateMeaning{Text: moved, Optional: []uint32{0}})
 	require.False(t, continues, "older rows have no value for a required argument")
@@ -72,6 +72,17 @@ func TestWhatEndsState(t *testing.T) {
 	} {
 		_, continues := Continues(c.before, &revision.StateMeaning{Text: c.after})
 		require.Equal(t, c.continues, continues, "%s\n\n%s", c.before, c.after)
+	}
+}
+
+func TestAValueThatGoesWhileAnotherComesIsReplaced(t *testing.T) {
+	for after, replaces := range map[string]bool{
+		"a I64 OPTIONAL, b I64, c I64 OPTIONAL": false, "b I64": false, "b I64, a I64 OPTIONAL": false,
+		"a F64 OPTIONAL, b I64": true, "renamed I64 OPTIONAL, b I64": true,
+	} {
+		carry, continues := Continues("RELAY (a I64 OPTIONAL, b I64) UNBRANCHED", &revision.StateMeaning{Text: "RELAY (" + after + ") UNBRANCHED"})
+		require.True(t, continues, after)
+		require.Equal(t, replaces, carry.Replaces, after)
 	}
 }
 
