@@ -17,6 +17,9 @@ func (s subject) unlistedRefusals(t *testing.T) {
 	s.Must(t, "CREATE TRIGGER "+name+" BEFORE INSERT ON "+name+" FOR EACH ROW IF NEW.v = 'private' THEN "+
 		"SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 6000; END IF")
 	s.FailsAlone(t, name, "fine", "private")
+	name = s.Create(t, "k bigint PRIMARY KEY, v text NOT NULL")
+	s.Must(t, "CREATE TRIGGER "+name+" BEFORE INSERT ON "+name+" FOR EACH ROW SET @found = 'a' REGEXP NEW.v")
+	s.FailsAlone(t, name, "a", "(open")
 	if mysqltest.IsMySQL() {
 		s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v json, KEY ((CAST(v->>'$.n' AS UNSIGNED)))"), `{"n":1}`, `{"n":"abc"}`)
 		s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v json, KEY ((CAST(v->'$.t' AS UNSIGNED ARRAY)))"), `{"t":[1]}`, `{"t":`+tabletest.List(counting(20000)...)+`}`)
@@ -33,6 +36,19 @@ func counting(count int) (numbers []int) {
 func (s subject) faultsOfTheTable(t *testing.T) {
 	name := s.Create(t, "id tinyint AUTO_INCREMENT PRIMARY KEY, k bigint UNIQUE, v bigint")
 	require.Contains(t, s.Waits(t, name, "INSERT INTO %s VALUES (127, 0, 0)", "ALTER TABLE %s MODIFY id int AUTO_INCREMENT"), "column 'id'")
+
+	parent := s.Create(t, "k int PRIMARY KEY")
+	for _, c := range [][2]string{
+		{"ALTER TABLE %s ADD x int DEFAULT 0 UNIQUE", "ALTER TABLE %s DROP x"},
+		{"ALTER TABLE %s ADD x int DEFAULT 0, ADD UNIQUE `k` (x)", "ALTER TABLE %s DROP x"},
+		{"ALTER TABLE %s ALTER tenant SET DEFAULT 7", "ALTER TABLE %s ALTER tenant SET DEFAULT NULL"},
+		{"ALTER TABLE %s ALTER size SET DEFAULT 0", "ALTER TABLE %s ALTER size SET DEFAULT 1"},
+		{"ALTER TABLE %s ALTER weight SET DEFAULT 0", "ALTER TABLE %s ALTER weight SET DEFAULT 1"},
+	} {
+		name = s.Create(t, "k bigint PRIMARY KEY, v bigint, tenant int, size int CHECK (size > 0), weight int, CHECK (weight > 0), "+
+			"FOREIGN KEY (tenant) REFERENCES "+parent+" (k)")
+		require.Contains(t, s.Waits(t, name, c[0], c[1]), "which VALUES does not name", c[0])
+	}
 
 	name = s.Create(t, "k bigint PRIMARY KEY, v bigint")
 	spoil := "CREATE TRIGGER %[1]s BEFORE INSERT ON %[1]s FOR EACH ROW SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 6000"

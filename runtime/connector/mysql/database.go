@@ -56,6 +56,8 @@ type database struct {
 	// defined are the columns of the table when its engine was last read on this connection.
 	defined       [][]string
 	transactional bool
+	// created are the lines of CREATE TABLE, once a refusal since Prepare has needed them.
+	created []string
 	// stale tells that a statement has failed since, perhaps because the engine has changed.
 	stale bool
 	// abandoned tells that the server may still run a statement whose connection is closed.
@@ -100,7 +102,7 @@ func read(settings connector.Settings) (*mysql.Config, table.Options, error) {
 }
 
 func (d *database) Prepare(ctx context.Context) (transactional bool, err error) {
-	if d.conn == nil {
+	if d.created = nil; d.conn == nil {
 		err = d.connect(ctx)
 	}
 	if err == nil {
@@ -193,7 +195,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	}
 	if _, err = d.conn.ExecContext(ctx, text, nil); err != nil {
 		d.stale, d.abandoned = true, !isAnswer(err)
-		return d.judge(err)
+		return d.judge(ctx, err)
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package mysql
 
 import (
 	"cmp"
+	"context"
 	"database/sql/driver"
 	"errors"
 	"fmt"
@@ -46,10 +47,10 @@ var (
 // harmless are the errors of an INSERT whose messages hold no value: about the table, privileges, locks and the server.
 var harmless = []uint16{1021, 1036, 1053, 1054, 1110, 1114, 1142, 1143, 1146, 1205, 1213, 1290, 1317, 1364, 1792, 1836, 1927}
 
-// passing are the classes of SQLSTATEs about the session and the definitions: connection, transaction state, rollback,
-// privileges and names, interruption. overloads are the errors of a statement that is too much or too slow for the server.
+// passing are the classes of SQLSTATEs about the session: connection, transaction state, rollback and interruption.
+// overloads are the errors of a statement that is too much or too slow for the server.
 var (
-	passing   = []string{"08", "25", "40", "42", "70"}
+	passing   = []string{"08", "25", "40", "70"}
 	overloads = []uint16{1037, 1038, 1041, 1197, 1206, 1969, 3024, 3170}
 )
 
@@ -64,7 +65,7 @@ var (
 )
 
 // judge turns the error of an INSERT into the refusal of a row, into trouble, or into an unexplained answer.
-func (d *database) judge(err error) error {
+func (d *database) judge(ctx context.Context, err error) error {
 	e, answered := errors.AsType[*mysql.MySQLError](err)
 	if !answered || slices.Contains(harmless, e.Number) {
 		return d.trouble(err)
@@ -72,7 +73,7 @@ func (d *database) judge(err error) error {
 	code, class := fmt.Sprint("error ", e.Number), string(e.SQLState[:2])
 	reason := cmp.Or(reasons[e.Number], classReasons[class])
 	unknown := fmt.Errorf("the server refuses the statement (%s, SQLSTATE %s)", code, e.SQLState[:])
-	switch column := d.unwritten(e); {
+	switch column := d.unwritten(ctx, e); {
 	case e.Number == 1526 && d.options.AwaitsPartition:
 		return fmt.Errorf("no partition of table '%s' takes the next row (%s)", d.plan.Table, code)
 	case reason != "" && column != "":
@@ -86,12 +87,15 @@ func (d *database) judge(err error) error {
 	return &table.Unexplained{Code: code, Cause: unknown}
 }
 
-// unwritten names the column of the table that an error is about, if VALUES lacks it and it is not generated; else it is empty.
-func (d *database) unwritten(e *mysql.MySQLError) (name string) {
-	key, column := keyName.FindStringSubmatch(e.Message), columnName.FindStringSubmatch(e.Message)
-	primary := key != nil && (key[1] == "PRIMARY" || strings.HasSuffix(key[1], ".PRIMARY"))
+// unwritten names a column of the table that an error is about, if VALUES lacks all such columns and none is
+// generated; else it is empty.
+func (d *database) unwritten(ctx context.Context, e *mysql.MySQLError) (name string) {
+	about := d.constrained(ctx, e)
+	if column := columnName.FindStringSubmatch(e.Message); column != nil && !keyName.MatchString(e.Message) {
+		about = quote(column[1] + column[2])
+	}
 	for _, defined := range d.defined { // field, type, null, key, default, extra
-		if primary && defined[3] == "PRI" || key == nil && column != nil && strings.EqualFold(defined[0], column[1]+column[2]) {
+		if strings.Contains(strings.ToLower(about), strings.ToLower(quote(defined[0]))) {
 			if d.statement.has(defined[0]) || generated.MatchString(defined[5]) {
 				return ""
 			}
@@ -99,6 +103,43 @@ func (d *database) unwritten(e *mysql.MySQLError) (name string) {
 		}
 	}
 	return name
+}
+
+// constrained returns the part of CREATE TABLE that has the columns of the key or constraint of an error; empty if that
+// is not known. SHOW CREATE TABLE has a line for each, and needs only the privilege to insert.
+func (d *database) constrained(ctx context.Context, e *mysql.MySQLError) string {
+	_, of := table.Split(d.plan.Table)
+	if key := keyName.FindStringSubmatch(e.Message); key != nil {
+		if name := strings.TrimPrefix(key[1], of+"."); name != "PRIMARY" { // MySQL puts the table before the name
+			return d.lineOf(ctx, "UNIQUE KEY "+quote(name))
+		}
+		return d.lineOf(ctx, "PRIMARY KEY ")
+	}
+	constraint := constraintName.FindStringSubmatch(e.Message)
+	if constraint == nil {
+		return ""
+	}
+	if column, is := strings.CutPrefix(constraint[1], of+"."); is { // so MariaDB names the check of a column
+		return d.lineOf(ctx, quote(column))
+	}
+	columns, _, _ := strings.Cut(d.lineOf(ctx, "CONSTRAINT "+quote(constraint[1]+constraint[2])), " REFERENCES ")
+	return columns
+}
+
+// lineOf returns the rest of the line of CREATE TABLE that starts with a text.
+func (d *database) lineOf(ctx context.Context, start string) string {
+	if d.created == nil {
+		d.created = []string{}
+		if rows, err := d.query(ctx, "SHOW CREATE TABLE "+tableName(d.plan.Table)); err == nil && len(rows) == 1 {
+			d.created = strings.Split(rows[0][1], "\n")
+		}
+	}
+	for _, line := range d.created {
+		if rest, found := strings.CutPrefix(strings.TrimSpace(line), start); found {
+			return rest
+		}
+	}
+	return ""
 }
 
 // place names the column, key or constraint of a refusal; empty when the message does not.

@@ -25,6 +25,7 @@ func (s subject) unlistedRefusals(t *testing.T) {
 	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text NOT NULL", "PERFORM NEW.v::jsonpath"), "$.a", "$.[")
 	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text", "PERFORM NEW.v::hstore"), "a=>b", "a=>")
 	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n text GENERATED ALWAYS AS (nullif(v, 'none')) STORED NOT NULL"), "some", "none")
+	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n int GENERATED ALWAYS AS (coalesce(v, 'none')::int) STORED"), "1", "many")
 }
 
 func (s subject) faultsOfTheTable(t *testing.T) {
@@ -35,10 +36,21 @@ func (s subject) faultsOfTheTable(t *testing.T) {
 		"of type known":                    {"other int", "DELETE FROM %[1]s; ALTER TABLE %[1]s ADD tenant known", "ALTER TABLE %s DROP tenant"},
 		"constraint 'listed'":              {"tenant int DEFAULT 1", "ALTER TABLE %s ADD CONSTRAINT listed FOREIGN KEY (tenant) REFERENCES tenants NOT VALID", "ALTER TABLE %s DROP CONSTRAINT listed"},
 		"constraint 'closed'":              {"other int", "ALTER TABLE %s ADD CONSTRAINT closed CHECK (false) NOT VALID", "ALTER TABLE %s DROP CONSTRAINT closed"},
+		"SQLSTATE 22003":                   {"n smallint", "CREATE SEQUENCE %[1]s_n START 32768; ALTER TABLE %[1]s ALTER n SET DEFAULT nextval('%[1]s_n')", "ALTER TABLE %s ALTER n TYPE int"},
+		"SQLSTATE 22001":                   {"n varchar(1)", "ALTER TABLE %s ALTER n SET DEFAULT current_user", "ALTER TABLE %s ALTER n TYPE text"},
 		"SQLSTATE 2200H":                   {"id smallserial", "SELECT setval('%s_id_seq', 32767)", "SELECT setval('%s_id_seq', 1)"},
 	} {
 		require.Contains(t, s.Waits(t, s.Create(t, pair+", "+c[0]), c[1], c[2]), want)
 	}
+
+	secured := s.Create(t, pair)
+	s.Must(t, "CREATE USER secured PASSWORD 'secret'; GRANT INSERT ON "+secured+" TO secured")
+	require.Contains(t, s.Waits(t, secured, "ALTER TABLE %s ENABLE ROW LEVEL SECURITY", "CREATE POLICY open ON %s TO secured WITH CHECK (true)", revision.Setting{
+		Key: "addr", Value: "postgres://secured:secret@" + s.Address + "/shop",
+	}), "no row security policy")
+
+	dynamic := s.Open(t, tabletest.Target{Table: s.triggered(t, "k bigint, v text", "EXECUTE 'TABLE ' || NEW.v"), Columns: tabletest.Worded})
+	require.NotContains(t, dynamic.Trouble("[1]", `["private"]`).Error(), "private")
 
 	// An answer that no list knows fails no row while every row gets it.
 	s.Must(t, "CREATE TABLE rule (path text); INSERT INTO rule VALUES ('$')")

@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"encoding/binary"
+	"errors"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -126,7 +127,6 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	return err
 }
 
-// Try also checks the deferred constraints, which a rollback would skip.
 func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error {
 	plan := *d.plan
 	if d.nulls = false; plain {
@@ -135,19 +135,21 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, pl
 	if err := d.fill(columns, []int32{row}, rowBytes); err != nil {
 		return err
 	}
+	return d.judge(ctx, d.rollBack(ctx, insertion(&plan, d.columns), d.arrays, binaryFormat), true)
+}
+
+// rollBack runs a statement and undoes it. It also checks the deferred constraints, which a rollback would skip.
+func (d *database) rollBack(ctx context.Context, statement string, values [][]byte, formats []int16) error {
 	var batch pgconn.Batch
 	batch.ExecParams("BEGIN", nil, nil, nil, nil)
 	batch.ExecParams("SET CONSTRAINTS ALL IMMEDIATE", nil, nil, nil, nil)
-	batch.ExecParams(insertion(&plan, d.columns), d.arrays, nil, binaryFormat, nil)
+	batch.ExecParams(statement, values, nil, formats, nil)
 	err := d.conn.ExecBatch(ctx, &batch).Close()
 	if ending := d.conn.Exec(ctx, "ROLLBACK").Close(); ending != nil {
-		_ = d.conn.Close(ctx) // no later statement may run in the transaction
-		return d.trouble(ending)
+		_ = d.conn.Close(ctx)                        // no later statement may run in the transaction
+		return errors.New(d.trouble(ending).Error()) // no answer about the rows
 	}
-	if err != nil {
-		return d.judge(ctx, err, true)
-	}
-	return nil
+	return err
 }
 
 // keysQuery returns the columns of the unique and exclusion constraints of a table.

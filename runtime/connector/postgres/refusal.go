@@ -88,8 +88,15 @@ func (d *database) judge(ctx context.Context, err error, alone bool) error {
 		return &table.Unexplained{Code: facts, Cause: fmt.Errorf("column '%s' must not be null, and VALUES does not name it (%s)", column, facts)}
 	case e.ColumnName != "":
 		facts = "column '" + e.ColumnName + "', " + facts
+	case e.Code == "42501" && d.lacksPolicy(ctx):
+		return fmt.Errorf("no row security policy of table '%s' lets the user insert (%s)", d.plan.Table, facts)
 	case alone && class(e) != "23":
-		facts = d.unfit(ctx, e.Code) + facts
+		column := d.unfit(ctx, e.Code)
+		if column == "" && class(e) == "22" && d.refusesNulls(ctx, e.Code) {
+			// Mostly a default does not fit its column. But a generated column or a trigger may fail on nulls too.
+			return &table.Unexplained{Code: facts, Cause: fmt.Errorf("%s, even in a row of nulls; check the defaults of the table (%s)", reason(e), facts)}
+		}
+		facts = column + facts
 	}
 	return table.Refused(d.plan.Table, reason(e)+" ("+facts+")")
 }
@@ -146,6 +153,23 @@ func (d *database) isUnwritten(ctx context.Context, e *pgconn.PgError) bool {
 	return unwritten
 }
 
+// policyQuery tells whether a table has row security, and no policy that could let the user insert a row.
+const policyQuery = `SELECT c.relrowsecurity AND NOT EXISTS (SELECT FROM pg_catalog.pg_policy p, pg_catalog.unnest(p.polroles) r
+  WHERE p.polrelid = c.oid AND p.polpermissive AND p.polcmd IN ('a', '*') AND (r = 0 OR pg_catalog.pg_has_role(r, 'USAGE')))
+FROM pg_catalog.pg_class c WHERE c.oid = $1::pg_catalog.regclass`
+
+func (d *database) lacksPolicy(ctx context.Context) bool {
+	rows := d.conn.ExecParams(ctx, policyQuery, [][]byte{[]byte(tableName(d.plan.Table))}, nil, nil, nil).Read().Rows
+	return len(rows) == 1 && string(rows[0][0]) == "t"
+}
+
+// refusesNulls reports whether a row of nulls gets a code. Such a row has no value that could be unfit.
+func (d *database) refusesNulls(ctx context.Context, code string) bool {
+	nulls := slices.Repeat([][]byte{[]byte("{NULL}")}, len(d.columns))
+	e, answered := errors.AsType[*pgconn.PgError](d.rollBack(ctx, d.statement, nulls, nil))
+	return answered && e.Code == code
+}
+
 // unfit names the column whose type refuses the value of the only row, which the server does not. It is empty when
 // the type takes the value and the length of the column does not.
 func (d *database) unfit(ctx context.Context, code string) string {
@@ -165,7 +189,8 @@ func (d *database) unfit(ctx context.Context, code string) string {
 }
 
 func mayShowValue(e *pgconn.PgError) bool {
-	if e.Routine == raised || class(e) == "XX" {
+	// EXECUTE runs a text that a trigger may have made of values.
+	if e.Routine == raised || class(e) == "XX" || strings.Contains(e.Where, "EXECUTE") {
 		return true
 	}
 	return e.Position == 0 && e.Where != "" && !strings.Contains(passing, class(e)) && !slices.Contains(ofDatabase, e.Code)

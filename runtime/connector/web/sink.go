@@ -147,8 +147,7 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 	}
 	answer, err := s.follow(ctx, &request)
 	if err != nil {
-		if isTimeout(err) {
-			s.chunk.Failed(len(messages))
+		if s.chunk.Failed(len(messages)); isTimeout(err) {
 			err = &failure.Unconfirmed{Waited: s.timeout}
 		}
 		return 0, s.unavailable(worded(err))

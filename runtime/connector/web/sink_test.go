@@ -125,8 +125,8 @@ func verdicts(outcomes []error) (text string) {
 func TestStatusDecidesAboutTheRecord(t *testing.T) {
 	for want, statuses := range map[string][]int{
 		"+++": {200, 201, 202, 204},
-		"+-+": {301, 303, 400, 404, 405, 409, 410, 413, 422},
-		"+??": {401, 402, 403, 407, 408, 415, 421, 423, 425, 426, 429, 500, 502, 503, 504},
+		"+-+": {301, 303, 400, 404, 405, 409, 410, 412, 413, 414, 422, 431, 451},
+		"+??": {304, 401, 402, 403, 406, 407, 408, 411, 415, 421, 423, 424, 425, 426, 428, 429, 500, 502, 503, 504},
 	} {
 		for _, status := range statuses {
 			s := receive(t, func(w http.ResponseWriter, _ *http.Request, body string) {

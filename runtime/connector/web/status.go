@@ -21,31 +21,34 @@ func (c *client) statuses(setting string) (list []int, err error) {
 
 func (s *sink) fails(status int) bool { return slices.Contains(s.failing, status) }
 
-// repeats reports whether an answer tells of the server, the address or the login, and not of the records.
+// repeats reports whether an answer leaves open that the records are good. Only a status that speaks of something which
+// they have a say in can fail them: gateways and proxies bring their own, so no list of the others is complete.
 func (s *sink) repeats(answer *http.Response) bool {
 	status := answer.StatusCode
 	switch {
 	case status/100 == 2 || s.fails(status):
 		return false
-	case status >= http.StatusInternalServerError || slices.Contains(s.repeated, status) || answer.Header.Get("Retry-After") != "":
+	case slices.Contains(s.repeated, status) || answer.Header.Get("Retry-After") != "":
 		return true
 	}
+	return !blamesContent(status) && (s.plan.Fixed || !blamesTarget(status))
+}
+
+// blamesTarget reports whether a status concerns the method or the path.
+func blamesTarget(status int) bool {
 	switch status {
-	case http.StatusUnauthorized, http.StatusPaymentRequired, http.StatusForbidden, http.StatusProxyAuthRequired, http.StatusRequestTimeout,
-		http.StatusMisdirectedRequest, http.StatusLocked, http.StatusTooEarly, http.StatusUpgradeRequired, http.StatusTooManyRequests,
-		http.StatusUnsupportedMediaType, http.StatusTemporaryRedirect, http.StatusPermanentRedirect:
+	case http.StatusMovedPermanently, http.StatusFound, http.StatusSeeOther,
+		http.StatusNotFound, http.StatusMethodNotAllowed, http.StatusGone, http.StatusRequestURITooLong:
 		return true
-	case http.StatusMovedPermanently, http.StatusFound, http.StatusNotFound, http.StatusMethodNotAllowed, http.StatusGone:
-		// They concern method and path. Only a record that has a say in those can be at fault.
-		return s.plan.Fixed
 	}
 	return false
 }
 
-// blamesContent reports whether a part of a refused body may be taken.
+// blamesContent reports whether a status concerns the body or the headers, so that a part of a batch may be taken.
 func blamesContent(status int) bool {
 	switch status {
-	case http.StatusBadRequest, http.StatusConflict, http.StatusRequestEntityTooLarge, http.StatusUnprocessableEntity:
+	case http.StatusBadRequest, http.StatusConflict, http.StatusPreconditionFailed, http.StatusRequestEntityTooLarge,
+		http.StatusUnprocessableEntity, http.StatusRequestHeaderFieldsTooLarge, http.StatusUnavailableForLegalReasons:
 		return true
 	}
 	return false

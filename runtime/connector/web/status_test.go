@@ -27,7 +27,7 @@ func always(status int, headers ...string) answer {
 func TestAStatusAboutTheAddressBlamesOnlyARecordThatChoseIt(t *testing.T) {
 	fixed := single
 	fixed.Fixed = true
-	for _, status := range []int{301, 302, 404, 405, 410} {
+	for _, status := range []int{301, 302, 303, 404, 405, 410, 414} {
 		s := receive(t, always(status))
 		require.Equal(t, "??", verdicts(publish(t, declared(s.URL), fixed, posts("a", "b")...)), status)
 		require.Equal(t, "--", verdicts(publish(t, declared(s.URL), single, posts("a", "b")...)), status)
@@ -36,6 +36,33 @@ func TestAStatusAboutTheAddressBlamesOnlyARecordThatChoseIt(t *testing.T) {
 	require.Equal(t, "--", verdicts(publish(t, declared(s.URL, "fail_on_status", "404"), fixed, posts("a", "b")...)))
 	require.Equal(t, "??", verdicts(publish(t, declared(s.URL, "retry_on_status", "409, 404"), single, posts("a", "b")...)))
 	require.ErrorIs(t, CheckSink(declared(s.URL, "retry_on_status", "404", "fail_on_status", "404"), true), failure.CodeConnectorSetting)
+}
+
+func TestAStatusThatNobodyKnowsFailsNoRecord(t *testing.T) {
+	for _, status := range []int{399, 460, 499} {
+		require.Equal(t, "??", verdicts(publish(t, declared(receive(t, always(status)).URL), single, posts("a", "b")...)), status)
+	}
+}
+
+func TestAStatusAboutOneRecordSparesItsBatch(t *testing.T) {
+	for _, status := range []int{400, 412, 451} {
+		s := receive(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+			if strings.Contains(body, "2") {
+				w.WriteHeader(status)
+			}
+		})
+		require.Equal(t, "+-++", verdicts(publish(t, declared(s.URL), batched, posts("1", "2", "3", "4")...)), status)
+	}
+}
+
+func TestABatchGetsSmallerWhenTheServerHangsUpOnIt(t *testing.T) {
+	s := receive(t, func(_ http.ResponseWriter, _ *http.Request, body string) {
+		if len(body) > 4 {
+			panic(http.ErrAbortHandler)
+		}
+	})
+	repeating(t, declared(s.URL), batched, posts("1", "2", "3", "4"))
+	require.Equal(t, []string{"POST / 1\n2\n3\n4\n", "POST / 1\n2\n", "POST / 3\n4\n"}, s.got())
 }
 
 func TestAnyStatusWithRetryAfterIsRepeated(t *testing.T) {
