@@ -26,22 +26,22 @@ func outcome(t *testing.T, text string) (string, error) {
 
 func TestAFailureNamesItsPlaceAndCauseWithoutAValue(t *testing.T) {
 	for text, want := range map[string]string{
-		`{total: ([.order.items[].price] | add)}`:   " at `.order.items[].price`: cannot iterate over null",
-		`{a: .order.card.number}`:                   " at `.order.card.number`: cannot take a member of a string",
-		`{a: (.order.id + .order.card)}`:            " at `.order.id + .order.card`: cannot add a number and a string",
-		`.list | add`:                               " at `add`: cannot add a number and a string",
-		`.order.card | tonumber`:                    " at `tonumber`: tonumber does not accept this string",
-		`.order.id | split(",")`:                    " at `split(\",\")`: split(a string) cannot be applied to a number",
-		`{(.order.id): 1}`:                          " at `{ (.order.id): 1 }`: the name of a member is a number",
-		`def f: . / 0; {a: (.order.id | f)}`:        " at `. / 0`: a division by zero",
-		`.list | map(. * 2 | floor)`:                " at `floor`: floor cannot be applied to a string",
-		`{a: [.list.x?], b: .no[], c: -.list}`: " at `.no[]`: cannot iterate over null",
-		`(try .no[] catch 1) as $x | -.list`:        " at `-.list`: cannot negate an array",
-		`.order.card.x = 1`:                         " at `.order.card.x`: setpath does not accept this object, or its arguments",
-		`error("no order")`:                         " at `error(\"no order\")`: no order",
-		`error(.order.card)`:                        " at `error(.order.card)`: it raised an error",
-		`{_failed_in: 99} | error`:                  ": it raised an error",
-		`.order | halt_error`:                       ": it halted",
+		`{total: ([.order.items[].price] | add)}`: " at `.order.items[].price`: cannot iterate over null",
+		`{a: .order.card.number}`:                 " at `.order.card.number`: cannot take a member of a string",
+		`{a: (.order.id + .order.card)}`:          " at `.order.id + .order.card`: cannot add a number and a string",
+		`.list | add`:                             " at `add`: cannot add a number and a string",
+		`.order.card | tonumber`:                  " at `tonumber`: tonumber does not accept this string",
+		`.order.id | split(",")`:                  " at `split(\",\")`: split(a string) cannot be applied to a number",
+		`{(.order.id): 1}`:                        " at `{ (.order.id): 1 }`: the name of a member is a number",
+		`def f: . / 0; {a: (.order.id | f)}`:      " at `. / 0`: a division by zero",
+		`.list | map(. * 2 | floor)`:              " at `floor`: floor cannot be applied to a string",
+		`{a: [.list.x?], b: .no[], c: -.list}`:    " at `.no[]`: cannot iterate over null",
+		`(try .no[] catch 1) as $x | -.list`:      " at `-.list`: cannot negate an array",
+		`.order.card.x = 1`:                       " at `.order.card.x`: setpath does not accept this object, or its arguments",
+		`error("no order")`:                       " at `error(\"no order\")`: no order",
+		`error(.order.card)`:                      " at `error(.order.card)`: it raised an error",
+		`{_failed_in: 99} | error`:                ": it raised an error",
+		`.order | halt_error`:                     ": it halted",
 	} {
 		_, err := outcome(t, text)
 		require.ErrorIs(t, err, failure.CodeTransformationFailed, text)
