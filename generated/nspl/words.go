@@ -920,6 +920,6 @@ var foreign = []Foreign{
 	{"IS NOT NULL", "NOT is_null(a)"},
 	{"IS NULL", "is_null(a)"},
 	{"LIKE", "contains(a, b), starts_with(a, b) or regexp_like(a, pattern)"},
-	{"BETWEEN", "a >= low AND a <= high"},
-	{"IN", "a = x OR a = y"},
+	{"BETWEEN", "(a >= low AND a <= high)"},
+	{"IN", "(a = x OR a = y)"},
 }

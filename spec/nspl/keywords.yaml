@@ -100,8 +100,8 @@ foreign:
   - {text: "IS NOT NULL", instead: "NOT is_null(a)"}
   - {text: "IS NULL", instead: "is_null(a)"}
   - {text: "LIKE", instead: "contains(a, b), starts_with(a, b) or regexp_like(a, pattern)"}
-  - {text: "BETWEEN", instead: "a >= low AND a <= high"}
-  - {text: "IN", instead: "a = x OR a = y"}
+  - {text: "BETWEEN", instead: "(a >= low AND a <= high)"}
+  - {text: "IN", instead: "(a = x OR a = y)"}
 
 # Tokens that stand for many texts, with the words that name them in a diagnostic.
 classes:
