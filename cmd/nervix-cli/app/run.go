@@ -184,7 +184,7 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 	if r.options, err = r.reading.options(given); err != nil {
 		return err
 	}
-	r.options.Notice, r.short.Formatted = r.printer.Remark, given("time-format")
+	r.options.Notice, r.short.Formatted, r.short.Times = r.printer.Remark, given("time-format"), r.options.Times
 	if r.job.Format, err = formatOf("--out-format", r.outFormat, datafile.Written); err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 type reading struct {
 	format, separator, encoding string
 	zone, timeFormat            string
-	header, noHeader            bool
+	header, noHeader, noQuotes  bool
 	skip, year                  int
 	nulls, decimals, types      []string
 }
@@ -28,6 +28,7 @@ func (r *reading) declare(flags *pflag.FlagSet) {
 	flags.BoolVar(&r.noHeader, "no-header", false, "Takes the first row of a table for a record. The columns are column_1 and so on, or the fields of a graph.")
 	flags.IntVar(&r.skip, "skip", 0, "Lines before the header or the first record. Default: titles and comments are found.")
 	flags.StringVar(&r.separator, "separator", "", "Character between the cells of a table, or tab. Default: the one that fits.")
+	flags.BoolVar(&r.noQuotes, "no-quotes", false, "Reads the double quotes in a table as text, so that each line is a row.")
 	flags.StringArrayVar(&r.nulls, "null", nil, "Text that stands for null. May be repeated. Default: NA, NULL and the like, except in columns of text.")
 	flags.StringArrayVar(&r.decimals, "decimal", nil, "Decimal mark, . or , for all columns or as COLUMN=MARK; the other one may group thousands. May be repeated.")
 	flags.StringVar(&r.encoding, "encoding", "", "Encoding of texts without a byte order mark, such as windows-1252 or shift_jis. Default: UTF-8, else Windows-1252.")
@@ -54,7 +55,7 @@ func (r *reading) options(given func(flag string) bool) (o datafile.Options, err
 	if given("header") || given("no-header") {
 		o.Header = new(r.header || given("no-header") && !r.noHeader)
 	}
-	if given("skip") {
+	if o.NoQuotes = r.noQuotes; given("skip") {
 		o.Skip = &r.skip
 	}
 	if given("null") {
@@ -83,8 +84,7 @@ func (r *reading) times(given func(flag string) bool) (t datafile.Times, err err
 		return t, misuse("--year takes a year from 1678 to 2261")
 	}
 	if given("zone") {
-		zone, known := instant.LoadZone(r.zone)
-		if t.Zone = &zone; !known {
+		if t.Zone = datafile.LoadZone(r.zone); t.Zone == nil {
 			return t, misuse("--zone takes the IANA name of a time zone, such as Europe/Berlin or UTC")
 		}
 	}

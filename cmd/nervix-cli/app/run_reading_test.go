@@ -106,7 +106,7 @@ func TestDecimalMarksThatCouldBeWrongAreTold(t *testing.T) {
 		"commas":    {"a.csv", "a;n / x;1,500", nil, 0, `{"a":"x","n":1.5}`, []string{"so 1,500 is 1.500"}},
 		"thousands": {"a.csv", "a;n / x;1,500", flags("--decimal", "."), 0, `{"a":"x","n":1500}`, nil},
 		"quoted":    {"a.csv", `id,n / 1,"1,5"`, nil, 0, `{"id":1,"n":"1,5"}`, []string{"--decimal ,"}},
-		"no groups": {"a.csv", "p;lat / 1,5;52.52 / 2;48.137", flags("--where", "lat < 50"), 0, `{"p":2.0,"lat":"48.137"}`, nil},
+		"no groups": {"a.csv", "p;lat / 1,5;52.52 / 2;48.137", flags("--where", "lat < 50"), 0, `{"p":2.0,"lat":"48.137"}`, []string{"so 1,5 is 1.5"}},
 	})
 }
 
@@ -173,8 +173,8 @@ func TestGuessesOfTheHeaderAreRightOrTold(t *testing.T) {
 		"only texts, told":     {"a.csv", "Anna,Berlin", flags("--no-header"), 0, `{"column_1":"Anna","column_2":"Berlin"}`, nil},
 		"usual names":          {"a.csv", "Name,City / Bob,Paris", nil, 0, `{"Name":"Bob","City":"Paris"}`, nil},
 		"no name of a format":  {"a.txt", "1,anna / 2,bob", nil, 0, `{"line":"1,anna"} / {"line":"2,bob"}`, doubt},
-		"comments":             {"a.csv", "# station: Roof, unit: degC / # \"more / date,amount / 2026-03-01,5", nil, 0, paid, nil},
-		"a commented header":   {"a.csv", "# Roof / # x,y / 1,2", nil, 0, `{"# x":1,"y":2}`, nil},
+		"comments":             {"a.csv", "# station: Roof, unit: degC / # \"more / date,amount / 2026-03-01,5", nil, 0, paid, title},
+		"a commented header":   {"a.csv", "# Roof / # x,y / 1,2", nil, 0, `{"# x":1,"y":2}`, title},
 		"a column named #":     {"a.csv", "#,name / 1,anna", nil, 0, `{"#":1,"name":"anna"}`, nil},
 		"a title of two cells": {"a.csv", "Account,12345 /  / date,amount / 2026-03-01,5", nil, 0, paid, title},
 		"without a gap":        {"a.csv", "Account,12345 / Owner,Ann / date,amount / 2026-03-01,5", nil, 0, paid, title},

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"net/netip"
 	"slices"
+	"strings"
+	"unicode"
 
 	"nervix/generated/failure"
 )
@@ -126,13 +128,29 @@ func parties(text []byte) (prefix, host, client, user []byte) {
 		return nil, nil, nil, nil
 	case len(front) == 0:
 		return prefix, client, client, user
-	case bytes.Contains(front, space) || anyDate.Match(front):
+	}
+	if host = hostOf(front); host == nil {
 		return bytes.TrimSpace(slices.Concat(prefix, space, front)), client, client, user
 	}
-	if name, port, has := bytes.Cut(front, []byte(":")); has && bytes.IndexByte(port, ':') < 0 {
-		front = name
+	return prefix, host, client, user
+}
+
+// hostOf returns a name or an address without its port; nil for any other text.
+func hostOf(text []byte) []byte {
+	name, port, has := bytes.Cut(text, []byte(":"))
+	if digits, rest := leadingDigits(port); has && (len(digits) == 0 || len(rest) > 0) {
+		if last := bytes.LastIndexByte(text, ':'); isAddress(text) || isAddress(bytes.Trim(text[:last], "[]")) || isAddress(bytes.Trim(text, "[]")) {
+			return text
+		}
+		return nil
 	}
-	return prefix, bytes.TrimSuffix(front, []byte(",")), client, user
+	foreign := func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune(".-_*", r)
+	}
+	if bytes.ContainsFunc(name, foreign) || anyDate.Match(text) {
+		return nil
+	}
+	return name
 }
 
 // noIdent stands between the client and the user in all but a few logs.

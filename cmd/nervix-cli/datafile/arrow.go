@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -33,17 +34,30 @@ type arrowTable struct {
 	next func() (arrow.RecordBatch, error)
 	// int96 names the columns whose twelve bytes are instants.
 	int96 map[string]bool
+	// durations holds the types of the columns whose integers are durations, by their names.
+	durations map[string]arrow.DataType
+}
+
+func (t *arrowTable) names() (names []string) {
+	for _, field := range t.schema.Fields() {
+		names = append(names, field.Name)
+	}
+	return names
 }
 
 func (t *arrowTable) typeAt(column int) arrow.DataType {
 	if t.int96[t.schema.Field(column).Name] {
 		return arrow.FixedWidthTypes.Timestamp_ns
 	}
-	return t.schema.Field(column).Type
+	return cmp.Or(t.durations[t.schema.Field(column).Name], t.schema.Field(column).Type)
 }
 
 // values returns the appender of a column of a batch.
 func (t *arrowTable) values(batch arrow.RecordBatch, column int) appender {
+	if duration := t.durations[t.schema.Field(column).Name]; duration != nil {
+		counts := batch.Column(column).Data()
+		return nullable(array.MakeFromData(array.NewData(duration, counts.Len(), counts.Buffers(), nil, counts.NullN(), counts.Offset())))
+	}
 	instants, is := batch.Column(column).(*array.FixedSizeBinary)
 	if !is || !t.int96[t.schema.Field(column).Name] {
 		return nullable(batch.Column(column))
@@ -164,11 +178,34 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 	if err != nil {
 		return err
 	}
+	durations, err := durationsAsIntegers(reader, opened.MetaData())
+	if err != nil {
+		return err
+	}
 	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
 	if err == nil {
-		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96}
+		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, durations: durations}
 	}
 	return err
+}
+
+// durationsAsIntegers lets a reader go by the schema of Parquet alone if the one of Arrow in the file has a duration, which
+// the Arrow module cannot read. It returns the types of those at the top.
+func durationsAsIntegers(reader *pqarrow.FileReader, meta *metadata.FileMetaData) (_ map[string]arrow.DataType, err error) {
+	durations := map[string]arrow.DataType{}
+	for _, top := range reader.Manifest.Fields {
+		if top.Field.Type.ID() == arrow.DURATION {
+			durations[top.Field.Name] = top.Field.Type
+		}
+	}
+	if slices.ContainsFunc(reader.Manifest.Fields, hasDuration) {
+		reader.Manifest, err = pqarrow.NewSchemaManifest(meta.Schema, nil, &reader.Props)
+	}
+	return durations, err
+}
+
+func hasDuration(field pqarrow.SchemaField) bool {
+	return field.Field.Type.ID() == arrow.DURATION || slices.ContainsFunc(field.Children, hasDuration)
 }
 
 // int96AsBytes declares the INT96 columns at the top as twelve bytes, which are encoded alike, and returns their names.
@@ -227,11 +264,7 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 	if err := in.openArrow(); err != nil {
 		return nil, err
 	}
-	var names []string
-	for _, field := range in.batches.schema.Fields() {
-		names = append(names, field.Name)
-	}
-	members, err := in.match(names, fields)
+	members, err := in.match(in.batches.names(), fields)
 	if err != nil {
 		return nil, err
 	}

@@ -23,19 +23,22 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 		return err
 	}
 	return in.guarded(func() error {
-		for i, field := range in.batches.schema.Fields() {
+		tallies := f.talliesOf(in.batches.names())
+		for i, tally := range tallies {
 			t, fits := typeOf(in.batches.typeAt(i))
 			if !fits {
 				t = text
 			}
-			f.tally(field.Name).declared(Column{Type: t, Verbatim: !fits, Instants: t.Kind == datatype.KindDatetime})
+			if in.batches.typeAt(i).ID() != arrow.NULL { // which leaves the type as open as no value does
+				tally.declared(Column{Type: t, Verbatim: !fits, Instants: t.Kind == datatype.KindDatetime})
+			}
 		}
 		batches, err := in.batches.peek(records)
 		line, most := 0, max(records, pieceRecords)
 		for _, batch := range batches {
 			rows := min(int(batch.NumRows()), most-line)
 			for i, field := range in.batches.schema.Fields() {
-				value, tally, from := in.batches.values(batch, i), f.tally(field.Name), in.batches.typeAt(i)
+				value, tally, from := in.batches.values(batch, i), tallies[i], in.batches.typeAt(i)
 				t, fits := typeOf(from)
 				for row := range rows {
 					seen, at := value(nil, row), sight{in, line + row + 1}

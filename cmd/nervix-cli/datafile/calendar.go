@@ -17,6 +17,9 @@ type stamp struct {
 	zoned   bool
 	offset  int
 	unclear []byte
+	// abbreviation is that of a zone other than UTC, and place a zone that the text names in full.
+	abbreviation []byte
+	place        *Zone
 }
 
 // speller reads the spellings of instants that mean the same in every country. A method that fails may have moved it.
@@ -202,6 +205,9 @@ var zoneHours = map[string]float64{
 // noZones are the words of logs that look like the abbreviation of a zone.
 var noZones = strings.Fields("GET PUT POST CRIT INIT EXIT TEST OUT NOT SET HOST PORT BOOT WAIT NET ROOT SENT LIST")
 
+// areas begin the names of zones, as in Europe/Berlin.
+var areas = strings.Fields("Africa America Antarctica Arctic Asia Atlantic Australia Canada Etc Europe Indian Pacific US")
+
 // zone takes an offset or the name of a zone.
 func (s *speller) zone(t *stamp) {
 	end := s.at
@@ -213,17 +219,25 @@ func (s *speller) zone(t *stamp) {
 	case len(name) == 0 && s.offset(t, false):
 		// A blank and two digits may be a number of the message. PostgreSQL writes its process behind such an offset.
 		if rest := s.text[s.at:]; detached && s.at-from == len("+01") && len(rest) > 0 && !bytes.HasPrefix(rest, []byte(" [")) && rest[0] != ']' {
-			t.zoned, t.unclear = false, s.text[from:s.at]
+			t.zoned, t.offset, t.unclear = false, 0, s.text[from:s.at]
 		} else if end = s.at; !s.blanks() || !looksLikeZone(s.word()) {
 			s.at = end
 		}
+	case slices.Contains(areas, string(name)) && s.take("/"):
+		for len(s.word()) > 0 && s.take("/_-") {
+		}
+		if t.place = placeOf(s.text[from:s.at]); t.place == nil {
+			t.unclear = s.text[from:s.at]
+		}
 	case known, len(name) == 1 && name[0]|0x20 == 'z' && (!detached || s.at == len(s.text)):
-		t.zoned, t.offset = true, int(hours*3600)
+		if t.zoned, t.offset = true, int(hours*3600); hours != 0 {
+			t.abbreviation = name
+		}
 		if end = s.at; hours != 0 || !s.offset(t, true) {
 			s.at = end
 		}
 	case looksLikeZone(name):
-		t.unclear = name
+		t.unclear, t.abbreviation = name, name
 	default:
 		s.at = end
 	}
@@ -267,6 +281,17 @@ func wholeStamp(text []byte) (stamp, bool) {
 	s := speller{text: text}
 	t, ok := s.stamp()
 	return t, ok && s.at == len(text) && t.year > 0
+}
+
+// digitClock reads a time of day that is a number of at least 2, 4 or 6 digits, whose leading zeros may be missing.
+func digitClock(text []byte, digits int) (stamp, bool) {
+	s := speller{text: text}
+	clock, found := s.number(6)
+	for digits = max(digits, found+found%2); digits < 6; digits += 2 {
+		clock *= 100
+	}
+	hour, minute, second := clock/1e4, clock/100%100, clock%100
+	return stamp{seconds: hour*3600 + minute*60 + second}, found > 0 && s.at == len(text) && hour < 24 && minute < 60 && second < 60
 }
 
 // wholeClock reads a text that is nothing but a time of day, and perhaps a zone.

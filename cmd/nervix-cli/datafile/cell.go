@@ -25,8 +25,10 @@ func (t *Times) appendCell(to []byte, field *revision.WireField, text []byte) []
 			if at, is := t.parse(text); is {
 				return appendInstant(to, at)
 			}
-			if far, is := wholeStamp(text); is && (far.year < 1677 || far.year > 2262) { // the decoder then names the range
-				return fmt.Appendf(to, `"%04d-%02d-%02dT00:00:00Z"`, far.year, far.month, far.day)
+			if written, is := wholeStamp(text); is && (written.year < 1677 || written.year > 2262) { // the decoder then names the range
+				return fmt.Appendf(to, `"%04d-%02d-%02dT00:00:00Z"`, written.year, written.month, written.day)
+			} else if is {
+				t.tellUnclear(&written)
 			}
 		}
 	case revision.WireTypeInteger, revision.WireTypeNumber:
@@ -74,6 +76,8 @@ var (
 	groupedNumber = regexp.MustCompile(`^[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?(?:[eE][-+]?\d+)?$`)
 	// decimalComma finds a comma that cannot group thousands.
 	decimalComma = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:[\d.]+,(?:\d\d?|\d{4,})|(?:0|\d{4,}|\d+\.[\d.]+),\d+)"? *(?:;|\r|$)`)
+	// decimalPoint finds a point that cannot.
+	decimalPoint = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:\d+\.(?:\d\d?|\d{4,})|(?:0|\d{4,})\.\d+)"? *(?:;|\r|$)`)
 	thousands    = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
 )
 

@@ -32,6 +32,10 @@ type Column struct {
 	Instants, Days, Dates, Respelled bool
 	// Clocks tells that most values are times of day. Ambiguous tells that most are dates such as 03/01/2026.
 	Clocks, Ambiguous bool
+	// Zone is the word that makes them so, such as IST; empty if it is their order.
+	Zone string
+	// Numbers tells that most values are or spell numbers.
+	Numbers bool
 	// Codes tells of numbers that would not come back the same from a type, such as 007.
 	Codes bool
 	// Lifted tells that the name is a path into nested objects.
@@ -106,6 +110,9 @@ func (c Column) Undecided() bool { return c.open }
 // Doubt tells what a value does to the column as it is read; empty if there is nothing to tell. used tells that
 // an expression reads it, and stored is that of Passed.
 func (c Column) Doubt(used, stored bool) string {
+	if c.odd == nil && c.points && c.example == nil && c.Type.Kind == datatype.KindString && !c.Converted {
+		return fmt.Sprintf("'%s' is read as text, because it has decimal points in a file with decimal commas; --decimal '%[1]s=.' reads numbers", c.Name)
+	}
 	if c.odd == nil {
 		return ""
 	}
@@ -121,6 +128,8 @@ func (c Column) Doubt(used, stored bool) string {
 		return fmt.Sprintf("'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s; --type '%[1]s=STRING' compares the texts", c.Name, at)
 	case c.odd != c.example && c.Codes && c.Type.Kind == datatype.KindString: // --null would lose a sound value
 		return fmt.Sprintf("not all values of '%s' are read as numbers: %s, which one would not give back; --type '%[1]s=F64' reads numbers", c.Name, at)
+	case c.Type.Kind != datatype.KindString && used: // as text, the expression would mean something else
+		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null", c.Name, c.Type.Kind, at)
 	case c.Type.Kind != datatype.KindString:
 		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null, and --type '%[1]s=STRING' reads all as text", c.Name, c.Type.Kind, at)
 	case c.Verbatim && c.stray:
@@ -132,6 +141,18 @@ func (c Column) Doubt(used, stored bool) string {
 	}
 	return fmt.Sprintf("'%s' is read as text, because %s; --null takes such a text for null, and --type '%[1]s=F64' reads numbers", c.Name, at)
 }
+
+// OrderedAs returns the type in which the values have their own order, if that of their texts may be another.
+func (c Column) OrderedAs() (datatype.Kind, bool) {
+	if c.Numbers {
+		return datatype.KindF64, true
+	}
+	declared := c.Converted && c.Readings == nil
+	return datatype.KindDatetime, (c.Instants || c.Ambiguous) && !declared
+}
+
+// Wide tells that DATETIME cannot hold all instants of the column.
+func (c Column) Wide() bool { return c.wide }
 
 // Reason tells why a column has the type that an expression was refused for; empty if no value does.
 func (c Column) Reason() string {

@@ -14,16 +14,20 @@ type delimited struct {
 	separator byte
 	// padded tells that a blank behind a separator belongs to it.
 	padded bool
+	// noQuotes tells that a quote is a character like any other.
+	noQuotes bool
 	// unquoted holds the cells of the row whose quotes were doubled.
 	unquoted []byte
 }
+
+var errQuote = &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell does not end with its quote"}
 
 func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
 	d.unquoted = d.unquoted[:0]
 	at, filled := len(text)-len(charset.TrimMark(text)), false
 	for {
 		var c cell
-		if at < len(text) && text[at] == '"' {
+		if at < len(text) && text[at] == '"' && !d.noQuotes {
 			closed := false
 			if c, at, closed = d.quotedCell(text, at+1); !closed || at < len(text) && !d.ends(text[at]) {
 				if !closed && !ended {
@@ -31,7 +35,7 @@ func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 				}
 				// The next line is likelier a row than the rest of this one.
 				_, size := firstLine(text, ended)
-				return to[:0], size, &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell does not end with its quote"}
+				return to[:0], size, errQuote
 			}
 		} else {
 			from := at

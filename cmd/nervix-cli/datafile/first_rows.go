@@ -126,12 +126,30 @@ func (r *row) filled() (count int) {
 	return count
 }
 
-// firstRows returns the first rows from an index on, without empty ones.
-func firstRows(text []byte, at int, ended bool, separator byte) []row {
+// head is the text with which a table begins.
+type head struct {
+	text            []byte
+	ended, noQuotes bool
+}
+
+// fault returns the first line between two indexes that has a fault in its quotes, and its index; nil without one.
+func (h head) fault(at, end int, separator byte) (int, []byte) {
+	scanner := &delimited{separator: separator, noQuotes: h.noQuotes}
+	for size := 1; at < end && size > 0; at += size {
+		var err error
+		if _, size, err = scanner.scan(h.text[at:], h.ended, nil); err != nil && size > 0 {
+			return at, h.text[at : at+size]
+		}
+	}
+	return 0, nil
+}
+
+// rows returns the first ones from an index on, without empty and faulty ones.
+func (h head) rows(at int, separator byte) []row {
 	var rows []row
-	scanner := &delimited{separator: separator}
+	scanner := &delimited{separator: separator, noQuotes: h.noQuotes}
 	for parted := false; len(rows) < 3*sniffedLines; {
-		cells, size, err := scanner.scan(text[at:], ended, nil)
+		cells, size, err := scanner.scan(h.text[at:], h.ended, nil)
 		if at += size; size == 0 {
 			break
 		}

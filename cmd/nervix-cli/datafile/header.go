@@ -27,6 +27,8 @@ type layout struct {
 	single bool
 	// doubts are the guesses that could be wrong.
 	doubts []string
+	// fault is the number of a line whose quotes hide how the table begins; 0 without one.
+	fault int
 }
 
 // findLayout finds the separator and the row that names the columns. wanted are the fields that tell it from a title.
@@ -40,39 +42,69 @@ func findLayout(text []byte, ended bool, format Format, wanted []revision.WireFi
 	if o.Separator != 0 {
 		separators = string([]byte{o.Separator})
 	}
-	last, end := start, start
+	top := head{text, ended, o.NoQuotes}
+	attached, last, end := start, start, start
 	if o.Skip == nil {
-		last, end = comments(text, start, ended)
+		attached, last, end = top.comments(start)
 	}
-	l := bestLayout(text, end, ended, separators, wanted, o.Skip != nil)
+	l := top.bestLayout(end, separators, wanted, o.Skip != nil)
 	if end > last {
-		commented := bestLayout(text, last, ended, separators, wanted, true)
-		if commented.isCommentedHeader(&l) {
-			l = commented
-		} else if len(l.rows) > 0 && !l.evident(l.first) && l.fit[0] == 0 {
-			l.doubt("its first lines begin with #, and were taken for comments; --skip N names the lines before the header")
+		if commented := top.bestLayout(last, separators, wanted, true); commented.beginsWithHash(&l) {
+			if l = commented; attached < last && l.fit[0] == 0 && !l.evident(0) {
+				l = top.bestLayout(attached, separators, wanted, false)
+			}
 		}
 	}
-	if len(l.rows) == 0 {
-		return l
-	}
-	if l.fit[0] == 0 && o.Skip == nil {
+	if len(l.rows) > 0 && l.fit[0] == 0 && o.Skip == nil {
 		l.passTitles()
 		if o.Separator == 0 && len(separators) > 1 && l.isOneColumn() {
-			l.doubt(fmt.Sprintf("it was read as one column, although its rows have a %s; --skip 1 takes its first line for a title", shown([]byte{l.separator})))
+			if l.separator != ',' || l.fit[1] == len(l.rows)-1 { // 1,5 and 3 are numbers for certain
+				l.doubt(fmt.Sprintf("it was read as one column, although its rows have a %s; --skip 1 takes its first line for a title, and splits the others there", shown([]byte{l.separator})))
+			}
 			l.separator, l.single, l.first, l.fit = unusedSeparator(l.separator), true, 0, [3]int{0, 0, 1}
-			l.rows = firstRows(text, l.start, ended, l.separator)
+			l.rows = top.rows(l.start, l.separator)
 		}
-	}
-	if l.first > 0 {
-		l.doubt(fmt.Sprintf("%d row(s) before the header were taken for a title; --skip N names the lines before the header", l.first))
 	}
 	if o.Header != nil {
 		l.headless = !*o.Header
-	} else if l.fit[0] == 0 {
+	} else if len(l.rows) > 0 && l.fit[0] == 0 {
 		l.judgeHeader()
 	}
+	l.judgeFault(top, o.Skip == nil)
+	// No line is left out in silence.
+	if before := text[:l.firstRow().from]; len(bytes.Trim(before[start:], " \t\r\n"+separators)) > 0 && o.Skip == nil {
+		l.doubt(fmt.Sprintf("its first %d line(s) were taken for a title or comments; --skip N names the lines before the table, and --skip 0 keeps all",
+			countLines(bytes.TrimRight(before, "\r\n"))+1))
+	}
 	return l
+}
+
+// firstRow returns the header or the first record; an empty row if there is none.
+func (l *layout) firstRow() row {
+	if len(l.rows) == 0 {
+		return row{from: l.start, end: l.start}
+	}
+	return l.rows[l.first]
+}
+
+// judgeFault decides on a line with a fault in its quotes that stands right before the first row. Above records it is
+// one of them, and fails as any other would. Above a sure header it may be a title. Else it may be the header itself.
+func (l *layout) judgeFault(top head, titles bool) {
+	from, end := l.start, len(top.text)
+	if l.first > 0 {
+		from = l.rows[l.first-1].end
+	}
+	if len(l.rows) > 0 {
+		end = l.rows[l.first].from
+	}
+	at, line := top.fault(from, end, l.separator)
+	switch narrower := bytes.Count(line, []byte{l.separator})+1 < len(l.firstRow().cells); {
+	case line == nil:
+	case len(l.rows) > 0 && l.headless:
+		l.rows[l.first].from = at
+	case len(l.rows) == 0 || !titles || !narrower && l.fit[0] == 0 && !l.evident(l.first) && !l.plausible(l.first):
+		l.fault = countLines(top.text[:at]) + 1
+	}
 }
 
 func (l *layout) doubt(text string) { l.doubts = append(l.doubts, text) }
@@ -84,27 +116,35 @@ func unusedSeparator(used byte) byte {
 	return ','
 }
 
-// comments returns the places at which the last of the leading lines with # begins and ends.
-func comments(text []byte, at int, ended bool) (last, end int) {
-	for last, end = at, at; ; {
-		line, size := firstLine(text[at:], ended)
+// comments returns the places at which the last of the leading lines with # begins and ends. From attached on, they
+// all could be rows.
+func (h head) comments(at int) (attached, last, end int) {
+	for attached, last, end = at, at, at; ; {
+		line, size := firstLine(h.text[at:], h.ended)
 		if size == 0 || len(bytes.TrimSpace(line)) > 0 && line[0] != '#' {
-			return last, end
+			return attached, last, end
 		}
 		if at += size; len(line) > 0 && line[0] == '#' {
-			last, end = at-size, at
+			if last, end = at-size, at; !isAttached(string(line)) {
+				attached = end
+			}
 		}
 	}
 }
 
-// isCommentedHeader reports whether a first row that begins with # names the columns, as in "#,name" or "# x,y".
+// isAttached reports whether the # that begins a text may be a part of a value, as in #1001.
+func isAttached(text string) bool {
+	return !strings.HasPrefix(text, "# ") && !strings.HasPrefix(text, "##")
+}
+
+// beginsWithHash reports whether a first row that begins with # belongs to the table, as "#,name", "# x,y" or "#7,5" may.
 // rest is the layout of what follows it.
-func (l *layout) isCommentedHeader(rest *layout) bool {
+func (l *layout) beginsWithHash(rest *layout) bool {
 	if len(l.rows) == 0 || l.fit[0] < rest.fit[0] {
 		return false
 	}
 	first := l.rows[0].cells[0]
-	attached := !strings.HasPrefix(first, "# ") && !strings.HasPrefix(first, "##") && !strings.Contains(first, ":")
+	attached := isAttached(first) && !strings.Contains(first, ":")
 	switch {
 	case l.fit[0] > rest.fit[0]:
 		return true
@@ -117,10 +157,10 @@ func (l *layout) isCommentedHeader(rest *layout) bool {
 }
 
 // bestLayout tries each separator, and each of the first rows as the header unless it is fixed.
-func bestLayout(text []byte, start int, ended bool, separators string, wanted []revision.WireField, fixed bool) layout {
+func (h head) bestLayout(start int, separators string, wanted []revision.WireField, fixed bool) layout {
 	best, rival := layout{separator: separators[0], start: start}, layout{}
 	for _, separator := range []byte(separators) {
-		own := layout{separator: separator, start: start, rows: firstRows(text, start, ended, separator)}
+		own := layout{separator: separator, start: start, rows: h.rows(start, separator)}
 		for i, r := range own.rows[:min(len(own.rows), sniffedLines)] {
 			fit := [3]int{r.names(wanted)}
 			if i > 0 && fixed || fit[0] == 0 && !mayBeHeader(own.rows, i) {
@@ -134,7 +174,7 @@ func bestLayout(text []byte, start int, ended bool, separators string, wanted []
 			}
 		}
 		// Where commas part the digits of numbers, they can outnumber the separators.
-		outnumbered := separator != ',' && best.separator == ',' && own.fit[1] > 1 && own.fit[0] == best.fit[0] &&
+		outnumbered := separator != ',' && best.separator == ',' && len(best.rows) > 0 && own.fit[1] > 1 && own.fit[0] == best.fit[0] &&
 			own.fit[1] >= best.fit[1] && best.rows[best.first].splits(separator) && own.rows[own.first].hasValue()
 		if slices.Compare(own.fit[:], best.fit[:]) > 0 || outnumbered {
 			best, own = own, best
@@ -201,7 +241,7 @@ func (l *layout) judgeHeader() {
 	case like && (len(below) == 0 || !first.numbersColumns(&below[0])):
 		l.headless = true
 		l.doubt("its first row has the types of the others, and is read as a record with the columns column_1, column_2 and so on; --header takes it for their names")
-	case first.hasValue() && (like || !l.contrasts(l.first)), len(below) > 0 && !l.contrasts(l.first) && !l.plausible(l.first):
+	case first.hasValue(), len(below) > 0 && !l.contrasts(l.first) && !l.plausible(l.first):
 		l.doubt("its first row is taken for the header, and could be a record; --no-header reads it as one, and --header confirms it")
 	}
 }
@@ -233,11 +273,14 @@ func (l *layout) evident(index int) bool {
 	return false
 }
 
+// nameLike tells a name from an odd value such as <5, ? or 5 kg.
+var nameLike = regexp.MustCompile(`^[^\pL\pN]*\pL`)
+
 // contrasts reports whether a row has a name above a column that is mostly numbers, dates or truths.
 func (l *layout) contrasts(index int) bool {
 	for column, own := range l.rows[index].kinds {
 		for kind := numberKind; kind < mixedKind && own == textKind; kind++ {
-			if mostly(l.rows[index+1:], column, kind) {
+			if mostly(l.rows[index+1:], column, kind) && nameLike.MatchString(l.rows[index].cells[column]) {
 				return true
 			}
 		}
@@ -271,7 +314,7 @@ var noName = regexp.MustCompile(`^[0-9<[]|\d\d:\d\d|: `)
 
 // isTable reports whether a text of an unknown format has a header of short names without numbers, and rows of its width.
 func (l *layout) isTable(text []byte) bool {
-	if len(l.rows) == 0 {
+	if len(l.rows) == 0 || l.fault > 0 {
 		return false
 	}
 	below := len(l.rows) - l.first - 1

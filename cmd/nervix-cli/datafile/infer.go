@@ -44,7 +44,7 @@ func (f *Inference) Sample(in *Input, records int) error {
 	for i, t := range f.tallies {
 		before[i] = t.values()
 	}
-	switch f.late = nil; in.Format {
+	switch f.late, in.inference = nil, f; in.Format {
 	case Arrow, Parquet:
 		err = f.sampleArrow(in, records)
 	case JSON:
@@ -101,6 +101,22 @@ func (f *Inference) tally(name string) *tally {
 		at, f.index[name], f.tallies = len(f.tallies), len(f.tallies), append(f.tallies, newTally(name))
 	}
 	return f.tallies[at]
+}
+
+// talliesOf returns those of the columns of a table. One that an earlier input spells in another way, as V and v, is the same.
+func (f *Inference) talliesOf(names []string) []*tally {
+	tallies := make([]*tally, len(names))
+	for _, earlier := range f.tallies {
+		if at := Find(names, earlier.all.Name); at >= 0 && tallies[at] == nil && f.column(names[at]) == nil {
+			tallies[at] = earlier
+		}
+	}
+	for i, name := range names {
+		if tallies[i] == nil {
+			tallies[i] = f.tally(name)
+		}
+	}
+	return tallies
 }
 
 func (f *Inference) named(name string) bool { return f.Named != nil && f.Named(name) }
@@ -212,7 +228,6 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 	if err != nil {
 		return err
 	}
-	table.inference = f
 	for _, column := range table.known {
 		if !table.rare[column.Name] || f.named(column.Name) {
 			t := f.tally(column.Name)
@@ -223,10 +238,9 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 	if table.known != nil {
 		return nil
 	}
-	members, tallies := make([]member, len(table.names)), make([]*tally, len(table.names))
-	for i, name := range table.names {
+	members, tallies := make([]member, len(table.names)), f.talliesOf(table.names)
+	for i := range table.names {
 		members[i].mark, members[i].guessed = in.mark(i)
-		tallies[i] = f.tally(name)
 		tallies[i].tabled = true
 	}
 	var cells []cell

@@ -66,6 +66,9 @@ type Input struct {
 	// lines counts those before text.
 	lines int
 
+	// inference has guessed the types, so that 007 is not taken for 7; nil where they are declared.
+	inference *Inference
+
 	table   *textTable  // nil until its header is read
 	batches *arrowTable // nil until it is opened
 	closers []func()
@@ -86,6 +89,7 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 	} else {
 		in.reader = in.file
 	}
+	in.options.Times.doubt = func(text string) { in.notice("%s", text) }
 	defer func() {
 		if err != nil {
 			in.Close()
@@ -114,7 +118,7 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 	if err := in.fillLines(sniffedLines); err != nil {
 		return nil, err
 	}
-	if in.Format == "" && (o.Header != nil || o.Separator != 0) {
+	if in.Format == "" && (o.Header != nil || o.Separator != 0 || o.NoQuotes) {
 		in.Format = CSV
 	}
 	if in.Declared = in.Format != ""; !in.Declared {

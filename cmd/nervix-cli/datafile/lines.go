@@ -126,7 +126,7 @@ func (p *plainLines) read(text []byte) (stamp, bool) {
 		if end < len(text) && text[end]-'0' <= 9 {
 			continue
 		}
-		if at, outcome := times.Pattern.Parse(text[:end], times.zone()); outcome == instant.Parsed {
+		if at, is := times.patterned(text[:end]); is {
 			t := time.Unix(0, at).UTC()
 			return stamp{
 				year: t.Year(), month: int(t.Month()), day: t.Day(),

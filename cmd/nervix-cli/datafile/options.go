@@ -21,6 +21,8 @@ type Options struct {
 	// Skip counts the lines before the first row or record.
 	Skip      *int
 	Separator byte
+	// NoQuotes reads the quotes of a table as a part of its cells.
+	NoQuotes bool
 	// Nulls are the texts that stand for null in every column. Without any, the usual ones do where a column is not text.
 	Nulls []string
 	// Decimals holds the decimal mark of a column by its name, and that of all others under the empty name.

@@ -21,6 +21,8 @@ type Reshaping struct {
 	Converted []revision.WireField
 	// Clock is the key of a time of day, which is added to the date at the key Day; empty for none.
 	Day, Clock string
+	// ClockDigits are those of a time of day that is a number: 2 for hours, 4 with minutes, 6 with seconds. 0 takes no number.
+	ClockDigits int
 }
 
 // Objects is that of an input, with the changes. What is no valid object stays as it is, for the decoder to name.
@@ -103,7 +105,7 @@ func (r *reshaper) convert(to []byte, field *revision.WireField, value, record [
 		return r.options.Times.appendCell(to, field, text)
 	}
 	clock, _ := r.member(record, r.Clock)
-	if at, is := r.options.Times.onDay(text, spelling(clock)); is {
+	if at, is := r.options.Times.onDay(text, spelling(clock), r.ClockDigits); is {
 		return appendInstant(to, at)
 	}
 	return appendText(to, noNumber)

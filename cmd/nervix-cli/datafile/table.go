@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -36,13 +37,14 @@ type textTable struct {
 	names []string
 	// header holds the cells of the header. It comes again where files were joined.
 	header []string
-	// inference has guessed the types, so that 007 is not taken for 7; nil where they are declared.
-	inference *Inference
 	// known are the columns of a format that fixes them. The first lines have no value for the rare ones.
 	known []Column
 	rare  map[string]bool
-	// commas tells that numbers are guessed to have decimal commas, and sure that one of those cannot group thousands.
-	commas, sure bool
+	// commas tells that numbers are guessed to have decimal commas. doubtful tells that the first ones leave room for the
+	// other mark: a table with semicolons has both marks, or none that cannot group thousands.
+	commas, doubtful bool
+	// tabs tells that the separator is a tab. Many writers of such tables know no quoting.
+	tabs bool
 }
 
 // openTable reads the header. wanted are the fields that tell it from a title.
@@ -62,18 +64,38 @@ func (in *Input) openTable(wanted []revision.WireField) (*textTable, error) {
 			in.notice("it is read as lines, and could be a table without a header; --no-header reads it as one, and --in-format text confirms the lines")
 		}
 	default:
-		in.table = in.delimitedTable(wanted)
+		l, err := in.layout(wanted)
+		if err != nil {
+			return nil, err
+		}
+		in.table = in.delimitedTable(&l, wanted)
 	}
 	return in.table, nil
 }
 
-func (in *Input) delimitedTable(wanted []revision.WireField) *textTable {
-	l := findLayout(in.text, in.ended || in.idle, in.Format, wanted, &in.options)
-	first := row{from: l.start, end: l.start}
-	if len(l.rows) > 0 {
-		first = l.rows[l.first]
+// layout reads on until the table has begun, or the input ends.
+func (in *Input) layout(wanted []revision.WireField) (layout, error) {
+	for {
+		l := findLayout(in.text, in.ended || in.idle, in.Format, wanted, &in.options)
+		if l.fault > 0 {
+			return l, unusable(in.Name, fmt.Sprintf("line %d has a quoted cell whose closing quote is missing, or is not followed by the separator %s; "+
+				"--separator names another separator, --no-quotes reads quotes as text, and --skip N passes a title", in.lines+l.fault, shown([]byte{l.separator})))
+		}
+		if len(l.rows) > 0 || in.ended {
+			return l, nil
+		}
+		if err := in.more(firstPatience); err != nil {
+			return l, err
+		}
 	}
-	table := &textTable{scanner: &delimited{separator: l.separator, padded: first.padded}, header: first.cells}
+}
+
+func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTable {
+	first := l.firstRow()
+	table := &textTable{scanner: &delimited{separator: l.separator, padded: first.padded, noQuotes: in.options.NoQuotes}, header: first.cells, tabs: l.separator == '\t'}
+	if table.tabs && slices.ContainsFunc(first.cells, func(cell string) bool { return strings.ContainsAny(cell, "\r\n") }) {
+		in.doubtQuotes(table, in.lines+countLines(in.text[:first.from]))
+	}
 	if l.headless {
 		table.header, first.end, first.cells = nil, first.from, make([]string, len(first.cells))
 		// A graph names the columns by their order, but never by a guess.
@@ -93,11 +115,23 @@ func (in *Input) delimitedTable(wanted []revision.WireField) *textTable {
 	for _, doubt := range l.doubts {
 		in.notice("%s", doubt)
 	}
-	table.commas = l.separator == ';' && commaNumber.Match(in.text)
-	table.sure = table.commas && decimalComma.Match(in.text)
+	if l.separator == ';' {
+		points := decimalPoint.Match(in.text)
+		if table.commas, table.doubtful = commaNumber.Match(in.text), !points; table.commas {
+			table.doubtful = points || !decimalComma.Match(in.text)
+		}
+	}
 	in.text, in.lines = in.text[first.end:], in.lines+countLines(in.text[:first.end])
 	return table
 }
+
+// doubtQuotes tells of the first row of a table with tabs whose quotes may be meant as text. It stands behind some lines.
+func (in *Input) doubtQuotes(table *textTable, lines int) {
+	table.tabs = false
+	in.notice("the quote that begins a cell in line %d is read up to the next one, across tabs and lines; --no-quotes reads quotes as text", lines+1)
+}
+
+func (c cell) joinsLines() bool { return c.quoted && bytes.ContainsAny(c.text, "\r\n") }
 
 func fixedTable(rows scanner, columns []Column) *textTable {
 	table := &textTable{scanner: rows, known: columns}
@@ -134,7 +168,7 @@ func (in *Input) mark(column int) (mark byte, guessed bool) {
 		}
 	}
 	if mark, given := in.options.Decimals[""]; given || !in.table.commas {
-		return mark, false
+		return mark, !given && in.table.doubtful
 	}
 	return ',', true
 }
@@ -162,6 +196,9 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			var err error
 			if !full {
 				cells, size, err = table.row(in.text, in.ended, cells)
+			}
+			if table.tabs && size > 0 && (errors.Is(err, errQuote) || slices.ContainsFunc(cells, cell.joinsLines)) {
+				in.doubtQuotes(table, in.lines)
 			}
 			switch {
 			case size == 0 && len(group.list)+len(group.refused) > 0:
@@ -199,13 +236,13 @@ func (in *Input) prepare(members []member) (unread []int) {
 	for i := range members {
 		m := &members[i]
 		m.mark, m.guessed = in.mark(m.column)
-		if table.inference == nil || table.known != nil {
+		if in.inference == nil || table.known != nil {
 			continue
 		}
-		m.inferred = table.inference.column(table.names[m.column])
+		m.inferred = in.inference.column(strings.TrimPrefix(m.field.Name, Original))
 		m.usual = m.inferred.Usual().Type.Kind
 		if m.inferred.points && m.guessed {
-			m.mark = 0
+			m.mark, m.guessed = 0, false
 		}
 		// A flag that asks for a number of a column that has codes gets their values.
 		m.refusesCodes = m.inferred.Type.Kind <= datatype.KindF64 && !m.inferred.Converted
@@ -214,7 +251,7 @@ func (in *Input) prepare(members []member) (unread []int) {
 		lines.unread = !slices.ContainsFunc(members, func(m member) bool { return m.column > 0 })
 	}
 	for column, name := range table.names {
-		if table.inference != nil && len(members) >= usualColumns && table.rare[name] && table.inference.column(name) == nil {
+		if in.inference != nil && len(members) >= usualColumns && table.rare[name] && in.inference.column(name) == nil {
 			unread = append(unread, column)
 		}
 	}
@@ -258,7 +295,7 @@ func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte 
 		case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
 		case m.refusesCodes && isCode(value):
 			value = noNumber
-		case m.mark != 0:
+		case m.mark != 0 || m.guessed:
 			value = in.plain(m, value)
 		}
 		to = options.Times.appendCell(to, m.field, value)
@@ -269,8 +306,16 @@ func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte 
 // plain returns a number without the marks of its country, and tells where those could mean something else.
 func (in *Input) plain(m *member, value []byte) []byte {
 	plain := plainNumber(value, m.mark)
-	if comma := bytes.IndexByte(value, ',') >= 0; m.guessed && !bytes.Equal(plain, noNumber) && (comma && !in.table.sure || !comma && len(plain) < len(value)) {
-		name, example := in.table.names[m.column], ""
+	if !m.guessed || bytes.Equal(plain, noNumber) {
+		return plain
+	}
+	switch name, comma := in.table.names[m.column], bytes.IndexByte(value, ',') >= 0; {
+	case m.mark == 0 && !comma && bytes.IndexByte(value, '.') >= 0:
+		if m.guessed = false; groupedNumber.Match(value) {
+			in.notice("'%s' is read with decimal points, which could stand between thousands; --decimal '%[1]s=,' reads them so, and --decimal . confirms it", name)
+		}
+	case m.mark == ',' && (comma && in.table.doubtful || !comma && len(plain) < len(value)):
+		example := ""
 		if m.inferred != nil { // a graph may declare the field sensitive
 			example = fmt.Sprintf(", so %s is %s", value, plain)
 		}
@@ -339,6 +384,8 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 			return nil, unusable(in.Name, fmt.Sprintf("it has no header that names '%s'; --no-header takes its columns in the order of the fields", field.Name))
 		case !field.Optional:
 			return nil, unusable(in.Name, fmt.Sprintf("it has no column '%s' among its %d; it was read as %s", field.Name, len(names), in.Format))
+		case in.inference != nil && in.inference.named(field.Name):
+			in.notice("it has no column '%s', so the flags see null in all its rows", field.Name)
 		case slices.ContainsFunc(foldersOf(in.Name, func(string) bool { return false }), func(f folder) bool { return strings.EqualFold(f.name, field.Name) }):
 			in.notice("only its folder has '%s', which a graph does not read; a run without a graph adds the column", field.Name)
 		}

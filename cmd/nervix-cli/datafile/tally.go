@@ -43,6 +43,8 @@ type tally struct {
 	texts, instants, days, dates, clocks, slashed int
 	largest, smallest                             float64
 	lifted, respelled, wide, points, tabled       bool
+	// zone is a word behind the times that names none for certain.
+	zone string
 	// marked counts the texts that are numbers with the marks of another country.
 	marked int
 	// fixed tells that a file declares the type.
@@ -161,6 +163,8 @@ func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 		t.instant(when, !bytes.ContainsAny(value, ":T") && (at.in.options.Times.Pattern == nil || isMidnight(when)))
 	} else if _, is := wholeClock(value); is {
 		t.clocks++
+	} else if written, is := wholeStamp(value); is && written.unclear != nil {
+		t.slashed, t.zone = t.slashed+1, string(written.unclear)
 	} else if anyDate.Match(value) {
 		t.slashed++
 	}
@@ -231,6 +235,7 @@ func (t *tally) column() Column {
 		t.mixed(&c, values)
 	}
 	c.example, c.declared, c.Codes = t.first[other], t.fixed, t.count[code]+t.count[signed]+t.count[inexact] > 0
+	c.Numbers, c.Zone = 2*(t.count[number]+t.count[quoted]) > values, t.zone
 	c.Instants = t.dated || 2*t.instants > values
 	c.Days, c.Clocks, c.Ambiguous = c.Instants && t.days > 0 && t.days == t.instants, t.clocks > 0 && 2*t.clocks >= values, t.slashed > 0 && 2*t.slashed >= values
 	if c.Dates = c.Days && t.dates == t.instants; c.Instants && c.Readings == nil && c.Type.Kind == datatype.KindString {

@@ -1,6 +1,7 @@
 package datafile
 
 import (
+	"cmp"
 	"strconv"
 	"time"
 
@@ -10,13 +11,16 @@ import (
 // Times says how instants are read. The zero value reads the usual spellings, in UTC where they have no offset.
 type Times struct {
 	// Zone is that of the instants without an offset.
-	Zone *instant.Zone
+	Zone *Zone
 	// Pattern is the spelling of all instants that are not RFC 3339.
 	Pattern *instant.Pattern
 	// Unit is that of numbers; 0 goes by their size.
 	Unit instant.Unit
 	// Year is that of the first line of a log whose dates have none; 0 takes the latest that is not ahead.
 	Year int
+
+	// doubt gets what a reading leaves open; it may be nil.
+	doubt func(string)
 }
 
 // Units are those of numbers that tell a time, by their names.
@@ -29,13 +33,49 @@ func (t *Times) zone() instant.Zone {
 	if t.Zone == nil {
 		return instant.Zone{}
 	}
-	return *t.Zone
+	return t.Zone.Zone
+}
+
+// Literal reads an instant that a flag has: as the inputs spell theirs, or in one of the usual spellings.
+func (t *Times) Literal(text string) (int64, bool) {
+	if at, is := t.spelled([]byte(text)); is {
+		return at, true
+	}
+	return (&Times{Zone: t.Zone}).spelled([]byte(text))
+}
+
+func (t *Times) tell(doubt string) {
+	if t.doubt != nil {
+		t.doubt(doubt)
+	}
+}
+
+const repeatedHour = "it has times that the clocks of their zone show twice, and all are read as the earlier ones; only an offset, or an abbreviation such as CET, tells them apart"
+
+// tellUnclear reports whether the zone of a stamp is unknown, so that it gives no instant.
+func (t *Times) tellUnclear(written *stamp) bool {
+	unclear := written.unclear != nil && t.Zone == nil
+	if unclear { // a graph may declare the field sensitive
+		t.tell("a time ends in a word such as 'IST', which names no zone for certain; --zone names one, such as Europe/London")
+	}
+	return unclear
+}
+
+// patterned reads an instant by the pattern.
+func (t *Times) patterned(text []byte) (int64, bool) {
+	at, outcome := t.Pattern.Parse(text, t.zone())
+	if outcome == instant.Parsed && t.Zone.repeats(at) {
+		if inUTC, _ := t.Pattern.Parse(text, instant.Zone{}); inUTC != at { // the text has no offset
+			t.tell(repeatedHour)
+		}
+	}
+	return at, outcome == instant.Parsed
 }
 
 // spelled reads an instant that is no count.
 func (t *Times) spelled(text []byte) (int64, bool) {
 	if t.Pattern != nil {
-		if at, outcome := t.Pattern.Parse(text, t.zone()); outcome == instant.Parsed {
+		if at, is := t.patterned(text); is {
 			return at, true
 		}
 	}
@@ -52,11 +92,19 @@ func (t *Times) spelled(text []byte) (int64, bool) {
 // of returns the instant of a stamp; false if there is none, or DATETIME cannot hold it.
 func (t *Times) of(written *stamp) (int64, bool) {
 	local, exists := written.local()
-	zone := t.zone()
-	if written.zoned {
-		zone, local = instant.Zone{}, local-int64(written.offset)
+	zone := cmp.Or(written.place, t.Zone)
+	offset, own := zone.offsetOf(written.abbreviation, local)
+	if !own {
+		offset = written.offset
+	}
+	if own || written.zoned || zone == nil {
+		at, fits := instant.Zone{}.Instant(local-int64(offset), int64(written.nanoseconds))
+		return at, exists && fits
 	}
 	at, fits := zone.Instant(local, int64(written.nanoseconds))
+	if zone.repeats(at) {
+		t.tell(repeatedHour)
+	}
 	return at, exists && fits
 }
 
@@ -82,14 +130,17 @@ func (t *Times) parse(text []byte) (int64, bool) {
 	return at, fits && (number[0] != '-' || t.Unit != 0)
 }
 
-// onDay returns the instant of a date and a time of day that are written apart.
-func (t *Times) onDay(date, clock []byte) (int64, bool) {
+// onDay returns the instant of a date and a time of day that are written apart. digits are those of digitClock.
+func (t *Times) onDay(date, clock []byte, digits int) (int64, bool) {
 	day, dated := (&Times{Pattern: t.Pattern, Unit: t.Unit}).parse(date)
 	written, timed := wholeClock(clock)
+	if !timed && digits > 0 {
+		written, timed = digitClock(clock, digits)
+	}
 	year, month, dayOfMonth := time.Unix(0, day).UTC().Date()
 	written.year, written.month, written.day = year, int(month), dayOfMonth
 	at, fits := t.of(&written)
-	return at, dated && isMidnight(day) && timed && fits && (written.unclear == nil || t.Zone != nil)
+	return at, dated && isMidnight(day) && timed && fits && !t.tellUnclear(&written)
 }
 
 func isMidnight(at int64) bool { return at%int64(24*time.Hour) == 0 }

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/revision"
+	"nervix/runtime/text/instant"
 )
 
 // People bring the habits of SQL to the flags. This file takes those that have one meaning, and refuses those that
@@ -49,10 +50,10 @@ func (s *scope) judgeQuotes(flag, text string, e model.Expression) (err error) {
 	return err
 }
 
-var comparisons = []model.BinaryOperator{
-	model.BinaryOperatorEqual, model.BinaryOperatorNotEqual, model.BinaryOperatorLess, model.BinaryOperatorLessOrEqual,
-	model.BinaryOperatorGreater, model.BinaryOperatorGreaterOrEqual,
-}
+var (
+	orderings   = []model.BinaryOperator{model.BinaryOperatorLess, model.BinaryOperatorLessOrEqual, model.BinaryOperatorGreater, model.BinaryOperatorGreaterOrEqual}
+	comparisons = append([]model.BinaryOperator{model.BinaryOperatorEqual, model.BinaryOperatorNotEqual}, orderings...)
+)
 
 func fieldsOf(e model.Expression) (fields []*model.FieldReference) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
@@ -75,8 +76,75 @@ func (s *scope) noteReads(e model.Expression) {
 	}
 }
 
-// widen adds the casts with which an operator takes numbers of two types, as in q * p. check types the expression.
-func widen(e model.Expression, check func(*violation.Report)) {
+// noteOrder tells of dates and numbers that an expression orders as texts.
+func (s *scope) noteOrder(e model.Expression) {
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		var operands []model.Expression
+		switch part := part.(type) {
+		case *model.Binary:
+			if slices.Contains(orderings, part.Operator) {
+				operands = []model.Expression{part.Left, part.Right}
+			}
+		case *model.Call:
+			if part.Function == "min" || part.Function == "max" {
+				operands = part.Arguments
+			}
+		}
+		var names, types []string
+		further := ""
+		for _, at := range s.columnsOf(operands) {
+			column := &s.drawn.short.columns[at]
+			if kind, has := column.OrderedAs(); has && s.input[at].Type.Kind == datatype.KindString {
+				names, types = append(names, column.field), append(types, column.field+"="+kind.String())
+				if column.Zone != "" {
+					further = ", with --zone for their zone"
+				} else if column.Ambiguous && !column.Instants {
+					further = ", with --time-format for their spelling"
+				}
+			}
+		}
+		if len(names) > 0 {
+			s.drawn.remark("the texts of '%s' are ordered letter by letter; --type %s orders their values%s", strings.Join(names, "' and '"), strings.Join(types, ","), further)
+		}
+		return true
+	})
+}
+
+// columnsOf returns the indexes of the columns whose values expressions may have as they are.
+func (s *scope) columnsOf(expressions []model.Expression) (columns []int) {
+	for _, e := range expressions {
+		switch e := e.(type) {
+		case *model.FieldReference:
+			if at := slices.IndexFunc(s.input, func(f revision.Field) bool { return f.Name == e.Field }); at >= 0 && e.Scope == model.ScopeInput {
+				columns = append(columns, at)
+			}
+		case *model.Call:
+			if e.Function == "coalesce" || e.Function == "trim" {
+				columns = append(columns, s.columnsOf(e.Arguments)...)
+			}
+		}
+	}
+	return columns
+}
+
+// readInstant makes an instant of a text that is compared with one, as in at > '2026-02-01'. A column with years that
+// DATETIME cannot hold is rather compared as text, which fails no row.
+func (s *scope) readInstant(binary *model.Binary) bool {
+	wide := slices.ContainsFunc(s.columnsOf([]model.Expression{binary.Left, binary.Right}), func(at int) bool { return s.drawn.short.columns[at].Wide() })
+	for _, side := range []*model.Expression{&binary.Left, &binary.Right} {
+		if literal, is := (*side).(*model.StringLiteral); is && !wide {
+			if at, is := s.drawn.short.Times.Literal(literal.Value); is {
+				*side = &model.Cast{Operand: &model.StringLiteral{Value: string(instant.Append(nil, at))}, Target: datatype.KindDatetime}
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// widen adds the casts with which an operator takes numbers of two types, as in q * p, or an instant and a text.
+// check types the expression.
+func (s *scope) widen(e model.Expression, check func(*violation.Report)) {
 	first := func() (*failure.TypeMismatch, string) {
 		var report violation.Report
 		if check(&report); report.Count() == 0 {
@@ -95,6 +163,9 @@ func widen(e model.Expression, check func(*violation.Report)) {
 		})
 		expected, known := datatype.ParseKind(mismatch.Expected)
 		found, other := datatype.ParseKind(mismatch.Found)
+		if binary != nil && known && other && (expected == datatype.KindDatetime || found == datatype.KindDatetime) && s.readInstant(binary) {
+			continue
+		}
 		if binary == nil || !known || !other || max(expected, found) > datatype.KindF64 {
 			return
 		}

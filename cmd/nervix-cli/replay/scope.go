@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/registry/typing"
 	"nervix/controlplane/registry/violation"
 	clauses "nervix/generated/clause"
@@ -99,7 +98,8 @@ func (s *scope) check(flag, text string, clause *clauses.Clause, check checker) 
 		return "", typing.Facts{}, err
 	}
 	s.noteReads(expression)
-	widen(expression, func(report *violation.Report) { check(report, s.environment(clause), "", expression) })
+	s.noteOrder(expression)
+	s.widen(expression, func(report *violation.Report) { check(report, s.environment(clause), "", expression) })
 	var report violation.Report
 	typed := check(&report, s.environment(clause), "", expression)
 	if found := report.Violations(); len(found) > 0 {
@@ -167,7 +167,7 @@ func (s *scope) spell(names map[string]revision.WireField) {
 	for _, field := range s.output {
 		at := slices.Index(s.assigned, field.Name)
 		if _, named := names[field.Name]; !named && at >= 0 {
-			names[field.Name] = datafile.WireOf(s.spelled[at], &field.Type)
+			names[field.Name] = computed(s.spelled[at], &field.Type)
 		}
 	}
 }

@@ -30,6 +30,8 @@ type Short struct {
 	Time string
 	// Formatted tells that a flag says how times are spelled.
 	Formatted bool
+	// Times says how the instants in the texts of expressions are read.
+	Times datafile.Times
 	// Passing is JSON or CSV if all inputs and outputs are, so that fields can pass without a type.
 	Passing datafile.Format
 	// Stored tells that an output gives each column one type.
@@ -175,6 +177,11 @@ func withInfinity(wire revision.WireField, t *datatype.Type) revision.WireField 
 		wire.Type = revision.WireTypeString
 	}
 	return wire
+}
+
+// computed returns the external side of a field that an expression makes.
+func computed(name string, t *datatype.Type) revision.WireField {
+	return withInfinity(datafile.WireOf(name, t), t)
 }
 
 var word = regexp.MustCompile(`[a-z_][a-z0-9_]*`)

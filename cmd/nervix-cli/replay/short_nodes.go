@@ -33,7 +33,7 @@ func (s *Short) junction(d *Drawn) (string, error) {
 	var inherited []string
 	for i, field := range d.input.schema {
 		if slices.Contains(scope.assigned, field.Name) {
-			d.names[field.Name] = datafile.WireOf(d.input.wire[i].Name, &scope.output[i].Type)
+			d.names[field.Name] = computed(d.input.wire[i].Name, &scope.output[i].Type)
 		} else {
 			inherited = append(inherited, field.Name)
 		}

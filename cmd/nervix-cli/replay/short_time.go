@@ -77,13 +77,31 @@ func (s *Short) timeless() (int, error) {
 		return 0, ErrNoValue
 	}
 	if at := slices.IndexFunc(s.columns, func(c inferred) bool { return c.Ambiguous }); at >= 0 {
-		return 0, ambiguous(s.columns[at].field)
+		return 0, ambiguous(&s.columns[at])
 	}
 	return 0, usage("windows need the time of each record, and no field looks like one; --time FIELD names it, and --time-format its spelling")
 }
 
-func ambiguous(field string) error {
-	return usage("the dates of '%s' do not tell day, month and year apart; --time-format names their spelling, such as '%%d/%%m/%%Y %%H:%%M' or '%%m/%%d/%%y'", field)
+func ambiguous(column *inferred) error {
+	if column.Zone != "" {
+		return usage("'%s' behind the times of '%s' names no zone for certain; --zone names one, such as Europe/London", column.Zone, column.field)
+	}
+	return usage("the dates of '%s' do not tell day, month and year apart; --time-format names their spelling, such as '%%d/%%m/%%Y %%H:%%M' or '%%m/%%d/%%y'", column.field)
+}
+
+// clockDigits tells by the largest number of a column how many digits its times of day have; 0 if they are no numbers.
+func (d *Drawn) clockDigits(clock *inferred) int {
+	if clock.Clocks {
+		return 0
+	}
+	digits, parts := 2, "hours"
+	if clock.Largest >= 1e4 {
+		digits, parts = 6, "hours, minutes and seconds"
+	} else if clock.Largest > 24 {
+		digits, parts = 4, "hours and minutes"
+	}
+	d.remark("the digits of '%s' are read as %s; --time t --set 't = parse_time(…)' reads them in another way", clock.field, parts)
+	return digits
 }
 
 // date makes the field of the event time a DATETIME.
@@ -94,7 +112,7 @@ func (s *Short) date(d *Drawn) error {
 	}
 	field, column := &d.input.schema[at], &s.columns[at]
 	if column.Ambiguous && !column.Instants && !s.Formatted {
-		return ambiguous(field.Name)
+		return ambiguous(column)
 	}
 	if column.Clocks && !s.Formatted {
 		return usage("'%s' has times of day without a date; --time DATE,%[1]s adds them to the field DATE", field.Name)
@@ -103,6 +121,7 @@ func (s *Short) date(d *Drawn) error {
 	d.input.wire[at] = datafile.WireOf(column.Name, &field.Type)
 	if clock >= 0 {
 		d.input.clock, d.reshaping.Day, d.reshaping.Clock = s.columns[clock].field, column.Name, s.columns[clock].Name
+		d.reshaping.ClockDigits = d.clockDigits(&s.columns[clock])
 	}
 	unit, isNumber := datafile.UnitOf(column.Largest), column.Type.Kind <= datatype.KindF64
 	if how := datafile.DoubtfulCount(&column.Column); how != "" && !s.Formatted && !column.Instants {

@@ -75,7 +75,7 @@ func (s *Short) checkTiming(d *Drawn) error {
 }
 
 func (d *Drawn) timingGraph() (*timing, []check.Finding) {
-	s := Short{Set: []string{d.short.Time + " = " + d.short.timing}, Fields: []string{rowField, d.short.Time}, loose: true}
+	s := Short{Set: []string{d.short.Time + " = " + d.short.timing}, Fields: []string{rowField, d.short.Time}, Times: d.short.Times, loose: true}
 	s.columns = []inferred{{Column: datafile.Column{Name: rowField, Type: datatype.Type{Kind: datatype.KindI64}}, field: rowField}}
 	made := &timing{}
 	for _, column := range d.short.columns {
