@@ -103,3 +103,11 @@ func FuzzExpand(f *testing.F) {
 		require.Equal(t, strings.TrimSpace(strings.SplitN(strings.SplitN(text, "{{", 2)[1], "}}", 2)[0]), names[0])
 	})
 }
+
+func TestAVersionChangesWithTheValueOfASetting(t *testing.T) {
+	with := func(key string) *revision.Client {
+		return &revision.Client{System: "HTTP", Settings: []revision.Setting{{Key: "authorization", Value: key}}}
+	}
+	require.Equal(t, Version(with("first")), Version(with("first")))
+	require.NotEqual(t, Version(with("first")), Version(with("other")))
+}
