@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
@@ -211,6 +212,10 @@ func (e *RecordError) Error() string { return e.Cause.Error() }
 
 // Unwrap returns the cause.
 func (e *RecordError) Unwrap() error { return e.Cause }
+
+// Final reports whether the record is done once its failure is reported. That holds for every cause but a
+// failure.Internal: a record is not given up for a defect of the product.
+func (e *RecordError) Final() bool { return !errors.Is(e.Cause, failure.CodeInternal) }
 
 // IsRecordError reports whether an outcome is the failure of one record rather than of the connection.
 func IsRecordError(outcome error) bool {

@@ -13,6 +13,7 @@ import (
 	"go.uber.org/goleak"
 
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
@@ -317,8 +318,8 @@ func tenantKeys() revision.Values {
 	}}
 }
 
-// errRecord refuses one record for a cause of no class, so that its source hears of a failure.
-var errRecord = &connector.RecordError{Cause: errBroken}
+// errRecord refuses one record for a defect, so that its source hears of a failure.
+var errRecord = &connector.RecordError{Cause: (&failure.Internal{}).WithCause(errBroken)}
 
 // runBudget watches a budget until the returned function is called.
 func runBudget(b *budget.Budget) (stop func()) {

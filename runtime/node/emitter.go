@@ -258,7 +258,9 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 			}
 			var record *connector.RecordError
 			if errors.As(outcome, &record) {
-				failed = append(failed, e.fail(b, open[i], "publish", record.Cause))
+				refused := e.fail(b, open[i], "publish", record.Cause)
+				refused.final = record.Final()
+				failed = append(failed, refused)
 				e.refusals.add(e.task.notices, record.Cause)
 				continue
 			}

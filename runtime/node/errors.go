@@ -31,6 +31,8 @@ type failedRow struct {
 	fields    []string
 	cause     error
 	share     ack.Share
+	// final tells that the row would fail on every delivery, whatever the class of its cause.
+	final bool
 }
 
 // detail is the text of the failure: where in the node it happened, its code and its cause.
@@ -115,7 +117,11 @@ func (e *errorRoute) log(f *failedRow, reference, text string) {
 	e.task.report(report.Warning, report.Event{
 		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.cause), Reference: reference, Message: text, Rows: 1,
 	})
-	f.share.Resolve(unlessFinal(f.cause))
+	if f.final {
+		f.share.Resolve(nil)
+	} else {
+		f.share.Resolve(unlessFinal(f.cause))
+	}
 }
 
 // unlessFinal returns the acknowledgement of a row whose failure was reported. A row that fails by its own

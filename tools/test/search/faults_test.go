@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nervix/generated/checkpoint"
+	"nervix/generated/failure"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 )
@@ -151,7 +152,7 @@ func (s sink) Publish(ctx context.Context, messages []connector.Message, outcome
 		case state == hangs, state == fails && i >= len(messages)/2:
 			outcomes[i] = errInjected
 		case state == refuses && i%3 == 0:
-			outcomes[i] = &connector.RecordError{Cause: errInjected}
+			outcomes[i] = &connector.RecordError{Cause: (&failure.Internal{}).WithCause(errInjected)}
 			s.ledger.arrive(s.name, message.Payload, refused)
 		default:
 			s.ledger.arrive(s.name, message.Payload, delivered)
