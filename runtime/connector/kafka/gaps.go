@@ -2,28 +2,56 @@ package kafka
 
 import (
 	"fmt"
+	"sync"
 
 	"nervix/runtime/connector"
 )
 
-// gaps reports the records of a topic that a source will never get.
+// gaps reports the records of a topic that a source will never get. A gap is reported before the offset behind it is
+// stored, since nothing shows it afterwards. A store that fails finds it again, and only what it has grown by is news.
 type gaps struct {
 	notices *connector.Notices
 	topic   string
+
+	mu   sync.Mutex
+	last map[int32]jump // by partition
+}
+
+// jump leads from the offset that was due to that at which reading goes on.
+type jump struct{ from, to int64 }
+
+// note returns the last jump of a partition, and keeps another.
+func (g *gaps) note(partition int32, next jump) (last jump) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	last, g.last[partition] = g.last[partition], next
+	return last
 }
 
 // deleted reports that retention has passed an offset. Markers of transactions and compacted records count too.
-func (g gaps) deleted(partition int32, from, to int64) {
+func (g *gaps) deleted(partition int32, from, to int64) {
+	if last := g.note(partition, jump{from, to}); last.from == from {
+		from = max(from, last.to)
+	}
+	if from >= to {
+		return
+	}
 	g.notices.Gap(to-from, fmt.Sprintf("topic '%s' partition %d no longer has offset %d; reading goes on at offset %d, and %d record(s) are missing",
 		g.topic, partition, from, to, to-from))
 }
 
 // cut reports a log that the broker has shortened. Nobody knows what lay behind the offset.
-func (g gaps) cut(partition int32, from, to int64) {
+func (g *gaps) cut(partition int32, from, to int64) {
+	if g.note(partition, jump{from, to}) == (jump{from, to}) {
+		return
+	}
 	g.notices.Gap(0, fmt.Sprintf("the log of topic '%s' partition %d was cut before offset %d; reading goes on at offset %d, and records may be missing",
 		g.topic, partition, from, to))
 }
 
-func (g gaps) replaced() {
+func (g *gaps) replaced() {
+	g.mu.Lock()
+	clear(g.last)
+	g.mu.Unlock()
 	g.notices.Gap(0, fmt.Sprintf("topic '%s' was deleted and made anew; what had not been read of the earlier one is missing", g.topic))
 }

@@ -2,14 +2,19 @@ package kafka
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"nervix/generated/revision"
 	"nervix/runtime/clock"
@@ -22,13 +27,15 @@ type reader struct {
 	connectortest.Heard
 	t       *testing.T
 	config  connector.SourceConfig
+	cluster *kfake.Cluster
 	foreign *kgo.Client
 }
 
 // newReader returns one that has read the records 0 and 1. Without reset the client has no auto.offset.reset.
 func newReader(t *testing.T, group *string, reset string) *reader {
-	at := address(broker(t, topic(1)))
-	r := &reader{t: t, foreign: admin(t, at), config: connector.SourceConfig{
+	cluster := broker(t, topic(1))
+	at := address(cluster)
+	r := &reader{t: t, cluster: cluster, foreign: admin(t, at), config: connector.SourceConfig{
 		Client: client(at), Delivery: acknowledged(revision.AckModeSequential, 1), Offsets: &saved{}, Clock: clock.Wall{},
 		Source: &revision.KafkaSource{Topic: "t", ConsumerGroup: group},
 	}}
@@ -82,6 +89,45 @@ func TestAnOffsetThatRetentionHasPassed(t *testing.T) {
 			require.Contains(t, r.Gaps()[0].Text, "topic 't' partition 0 no longer has offset 2; reading goes on at offset "+numbers(c.first, 11)[0])
 		})
 	}
+}
+
+// A commit that seems to fail may have been stored, and then nothing shows the gap again.
+func TestAGapIsToldBeforeItsEndIsCommittedAndOnlyOnce(t *testing.T) {
+	t.Parallel()
+	r := newReader(t, new("g"), "")
+	produce(t, r.foreign, 0, numbers(2, 10)...)
+	r.deleteBefore(4)
+	var told atomic.Int64
+	r.cluster.ControlKey(int16(kmsg.OffsetCommit), func(request kmsg.Request) (kmsg.Response, error, bool) {
+		told.Store(int64(len(r.Gaps())))
+		response := request.ResponseKind().(*kmsg.OffsetCommitResponse)
+		response.Topics = []kmsg.OffsetCommitResponseTopic{{
+			Topic: "t", TopicID: request.(*kmsg.OffsetCommitRequest).Topics[0].TopicID,
+			Partitions: []kmsg.OffsetCommitResponseTopicPartition{{ErrorCode: kerr.UnknownServerError.Code}},
+		}}
+		return response, nil, true
+	})
+	graph, _ := r.start()
+	delivers(t, graph, numbers(4, 10)...)
+	require.EqualValues(t, 1, told.Load())
+	require.Len(t, r.Gaps(), 1)
+}
+
+func TestAGapIsToldBeforeItsEndIsSavedAndNoRecordCountsTwice(t *testing.T) {
+	t.Parallel()
+	r := newReader(t, nil, "")
+	produce(t, r.foreign, 0, numbers(2, 10)...)
+	r.deleteBefore(4)
+	store := r.config.Offsets.(*saved)
+	store.fail(errors.New("no answer"))
+	graph, _ := r.start()
+	require.Len(t, r.Gaps(), 1)
+	r.deleteBefore(7)
+	require.Eventually(t, func() bool { return len(r.Gaps()) > 1 }, patience, time.Millisecond)
+	store.fail(nil)
+	delivers(t, graph, numbers(7, 10)...)
+	require.Len(t, r.Gaps(), 2)
+	require.Equal(t, []int64{2, 3}, []int64{r.Gaps()[0].Records, r.Gaps()[1].Records})
 }
 
 func TestAShorterLogIsAGapOfUnknownSize(t *testing.T) {

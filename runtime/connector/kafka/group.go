@@ -119,7 +119,6 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 	starts, resumes := g.bounds(ctx, offsets)
 	var before []*kgo.Record
 	var unknown []int32
-	deleted := map[int32]int64{}
 	for partition, offset := range offsets {
 		committed := offset.EpochOffset().Offset
 		at := committed
@@ -131,7 +130,8 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 				at = g.ends[partition]
 			}
 		case at < starts[partition]:
-			at, deleted[partition] = max(starts[partition], resumes[partition]), committed
+			at = max(starts[partition], resumes[partition])
+			s.partitions.gaps.deleted(partition, committed, at)
 		}
 		if at != committed {
 			offsets[partition] = kgo.NewOffset().At(at)
@@ -143,9 +143,6 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 		if err := g.client.CommitRecords(ctx, before...); err != nil {
 			return nil, err
 		}
-	}
-	for partition, committed := range deleted {
-		s.partitions.gaps.deleted(partition, committed, offsets[partition].EpochOffset().Offset)
 	}
 	if len(unknown) > 0 {
 		// A broker also forgets the offsets of a group that has long been empty, and nothing tells that from a new one.

@@ -157,23 +157,19 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		at = min(max(at, starts[partition]), ends[partition])
 		next.Partitions = append(next.Partitions, checkpoint.PartitionOffset{Partition: partition, Next: at})
 	}
-	if err := o.ledger.adopt(ctx, next, busy); err != nil || len(remembered) == 0 {
-		return err
-	}
-	if !same {
+	if !same && len(remembered) > 0 {
 		o.partitions.replace(topic.ID)
-		return nil
 	}
 	for _, p := range next.Partitions {
 		switch at, known := remembered[p.Partition]; {
-		case !known || slices.Contains(busy, p.Partition):
+		case !same || !known || slices.Contains(busy, p.Partition):
 		case at < p.Next:
 			o.partitions.gaps.deleted(p.Partition, at, p.Next)
 		case at > p.Next:
 			o.partitions.gaps.cut(p.Partition, at, p.Next)
 		}
 	}
-	return nil
+	return o.ledger.adopt(ctx, next, busy)
 }
 
 // version is the start version that the offsets belong to.

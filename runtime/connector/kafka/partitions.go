@@ -24,7 +24,7 @@ const surveyInterval = 100 * time.Millisecond
 // partitions knows how far the members of a source have come in each partition. It outlives their tenures.
 type partitions struct {
 	progress *watermark.Source
-	gaps     gaps
+	gaps     *gaps
 	// reader names who reads what. It is hashed into stored positions, and must not change.
 	reader       string
 	acknowledged bool
@@ -51,7 +51,7 @@ type partition struct {
 
 func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
 	p := &partitions{progress: config.Progress, reader: plan.Topic, acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}}
-	p.elsewhere, p.gaps = map[int32]int64{}, gaps{config.Notices, plan.Topic}
+	p.elsewhere, p.gaps = map[int32]int64{}, &gaps{notices: config.Notices, topic: plan.Topic, last: map[int32]jump{}}
 	if plan.ConsumerGroup != nil {
 		p.reader += " group " + *plan.ConsumerGroup
 	} else if config.Origin != nil {
