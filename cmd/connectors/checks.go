@@ -12,7 +12,12 @@ import (
 )
 
 // Checks returns the checks of settings. They stand apart from the openers, so that the linker leaves those out of the client.
-func Checks() connector.Checks { return connector.NewChecks(checks{}) }
+func Checks() connector.Checks {
+	c := connector.NewChecks(checks{})
+	c.SourceRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SourceRules(), nats.Name: nats.SourceRules()}
+	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
+	return c
+}
 
 type checks struct{}
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/check"
@@ -90,7 +91,7 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 		require.Contains(t, refusal[0], "setting '"+u.setting+"' of client 'c' ")
 		require.NotContains(t, refusal[0], "private")
 		misspelt := u.setting[:1] + u.setting[2:]
-		require.Equal(t, []string{fmt.Sprintf("warning at '%[1]s' = 'a': setting '%[1]s' of client 'c' has no effect: %s has no such setting did you mean '%s'?",
+		require.Equal(t, []string{fmt.Sprintf("warning at '%[1]s' = 'a': setting '%[1]s' of client 'c' has no effect: Nervix has no such setting for %s did you mean '%s'?",
 			misspelt, u.client, u.setting)}, said(u.with(misspelt, "a")))
 		if u.client != "KAFKA" {
 			require.Empty(t, said(u.with("tls_ca_file", "/is/on/the/server")), "%s read a file", name)
@@ -126,21 +127,117 @@ func TestSettingsThatCannotWorkOrHaveNoEffect(t *testing.T) {
 		poll.with("headers", "A: {{ secret a }}"):     "",
 		poll.with("headers", "{{ secrets a }}"):       "setting 'headers' of client 'c' has a template that names no mounted resource",
 		poll.with("authorization", "{{secret ../s}}"): "setting 'authorization' of client 'c' names no possible secret",
-		sinks["POSTGRES"].with("sslmode", "require"):  "POSTGRES has no such setting did you mean 'addr'?",
+		sinks["POSTGRES"].with("sslmode", "require"):  "Nervix has no such setting for POSTGRES did you mean 'addr'?",
 
 		kafka.with("security.protocol", "SSL", "ssl.key.pem", "{{ secret k }}", "ssl.certificate.location", "/c"): "",
 		poll.script("endpoint", "http://h/{{ secret a }}"):                                                        "cannot hold a secret there",
 		poll.script("endpoint", "http://h/?{{ secret a }}=1"):                                                     "cannot hold a secret there",
 		sinks["POSTGRES"].script("addr", "postgres://u@h?host={{ secret a }}"):                                    "cannot hold a secret there",
 	} {
-		got := said(script)
-		if want == "" {
-			require.Empty(t, got, script)
+		says(t, script, want)
+	}
+}
+
+// says requires one finding that contains a text, or none for an empty text.
+func says(t *testing.T, script, want string) {
+	t.Helper()
+	if got := said(script); want == "" {
+		assert.Empty(t, got, script)
+	} else if assert.Len(t, got, 1, script) {
+		assert.Contains(t, got[0], want)
+	}
+}
+
+func TestParametersOfAnAddressAreJudgedBeforehand(t *testing.T) {
+	mqtt, nats := sources["MQTT"], sinks["NATS"]
+	const ignored, plain = "has no effect: Nervix does not read it from an address", "asks for TLS in a parameter"
+	for script, want := range map[string]string{
+		mqtt.script("addr", "mqtt://{{ secret a }}@h?clean_session=false"): "setting 'clean_session' of client 'c' " + ignored,
+		mqtt.script("addr", "h?keepAlive=7&client_id=a"):                   "",
+		mqtt.script("addr", "h?clientId=a", "client_id", "b"):              "setting 'clientId' of client 'c' has no effect: 'client_id' is given too",
+		mqtt.script("addr", "mqtt://h?ssl=true"):                           plain,
+		mqtt.script("addr", "mqtt://h?tls_ca_file=/x"):                     plain,
+		mqtt.script("addr", "mqtts://h?ssl=true"):                          ignored,
+		nats.script("addr", "nats://h?tls=true"):                           plain,
+		nats.script("addr", "nats://h?tls=false"):                          ignored,
+		nats.script("addr", "tls://h?tls=true"):                            ignored,
+		nats.script("addr", "h?tls=true", "tls_ca_file", "/x"):             ignored,
+		nats.script("addr", "nats://g, nats://h?name=a"):                   "setting 'name' of client 'c' " + ignored,
+		sinks["REDIS PUBSUB"].script("addr", "redis://h?protocol=3"):       ignored,
+	} {
+		// A refused client has its warning too.
+		if want == plain {
+			assert.Contains(t, strings.Join(said(script), "\n"), "setting 'addr' of client 'c' "+plain)
 		} else {
-			require.Len(t, got, 1, script)
-			require.Contains(t, got[0], want)
+			says(t, script, want)
 		}
 	}
+}
+
+func TestATopicThatCanNeverWorkIsAMistake(t *testing.T) {
+	named := func(u use, name string) string {
+		return strings.NewReplacer("TOPIC t", "TOPIC '"+name+"'", "SUBJECT t", "SUBJECT '"+name+"'").Replace(u.with())
+	}
+	for script, want := range map[string]string{
+		named(sinks["MQTT"], "a/+"):              "TOPIC holds + or #",
+		named(sinks["MQTT"], "a/b"):              "",
+		named(sources["MQTT"], "a/#/b"):          "TOPIC goes on after #",
+		named(sources["MQTT"], "$share/g/+/b/#"): "",
+		named(sinks["NATS"], "a.*"):              "SUBJECT has * or >",
+		named(sinks["NATS"], "a*b.c"):            "",
+		named(sinks["NATS"], "a b"):              "SUBJECT holds white space",
+		named(sources["NATS"], "a.*.>"):          "",
+		named(sources["NATS"], "a.>.b"):          "SUBJECT goes on after >",
+		named(sources["NATS"], "a..b"):           "SUBJECT has an empty token",
+		named(sinks["KAFKA"], "a/b"):             "TOPIC may hold only",
+		named(sources["KAFKA"], "a b"):           "TOPIC may hold only",
+		named(sources["KAFKA"], "A.b_c-9"):       "",
+	} {
+		says(t, script, want)
+	}
+}
+
+// beside returns a step of the MQTT client c as y of the client d.
+func beside(u use, config string) string {
+	step := strings.NewReplacer(" x FROM", " y FROM", "MQTT c", "MQTT d").Replace(u.step)
+	return "CREATE CLIENT d TYPE MQTT CONFIG {" + config + "};" + step
+}
+
+func TestTwoStepsCannotShareAClientID(t *testing.T) {
+	in, out := sources["MQTT"], sinks["MQTT"]
+	several := in
+	several.step = strings.Replace(in.step, "TOPIC t", "TOPIC t INSTANCES 2", 1)
+	const taken = "of client 'd' gives the same client id as "
+	for script, want := range map[string]string{
+		in.script("addr", "h", "client_id", "k") + beside(in, "'addr' = 'mqtt://H:1883?clientId=k'"):                  "setting 'client_id' " + taken + "ingestor 'x'",
+		out.script("addr", "h", "emitter_client_id", "k") + beside(out, "'addr' = 'h', 'emitter_client_id' = 'k'"):    "setting 'emitter_client_id' " + taken + "emitter 'x'",
+		out.script("addr", "h", "client_id", "k") + beside(in, "'addr' = 'h', 'client_id' = 'k-x'"):                   taken + "emitter 'x'",
+		several.script("addr", "h", "client_id", "k{{instance}}") + beside(in, "'addr' = 'h', 'client_id' = 'k1'"):    taken + "ingestor 'x'",
+		several.script("addr", "h", "client_id", "k{{instance}}") + beside(in, "'addr' = 'h', 'client_id' = 'k2'"):    "",
+		in.script("addr", "h", "client_id", "k") + beside(in, "'addr' = 'h:1884', 'client_id' = 'k'"):                 "",
+		in.script("addr", "a:p@h", "client_id", "k") + beside(in, "'addr' = 'b:p@h', 'client_id' = 'k'"):              "",
+		in.script("addr", "h", "client_id", "k") + beside(out, "'addr' = 'h', 'client_id' = 'k'"):                     "",
+		in.script("addr", "h") + beside(in, "'addr' = 'h'"):                                                           "",
+		in.with("client_id", "k") + beside(in, "'addr' = 'mqtt://{{ secret b }}@h', 'client_id' = 'k'"):               "",
+		in.with("client_id", "k") + strings.Replace(in.step, "INGESTOR x", "INGESTOR y", 1):                           "gives the same client id as ingestor 'x'",
+		in.with("client_id", "k") + "BEGIN;" + strings.Replace(in.step, " x ", " y ", 1) + "DROP INGESTOR x; COMMIT;": "",
+	} {
+		if got := strings.Join(said(script), "\n"); want == "" {
+			assert.Empty(t, got, script)
+		} else {
+			assert.Contains(t, got, want, script)
+		}
+	}
+
+	empty, _ := registry.NewGraph("d", nil)
+	stored, err := empty.Apply(statements(t, in.script("addr", "h", "client_id", "k")+beside(in, "'addr' = 'h', 'client_id' = 'k'")), registry.Options{})
+	require.NoError(t, err)
+	checker := clientcheck.Checker{Connectors: Checks()}
+	changed := strings.NewReplacer("CREATE", "CREATE OR REPLACE", "TOPIC t", "TOPIC u").Replace(in.step)
+	_, err = stored.Graph.Apply(statements(t, changed), registry.Options{ContentCheck: checker})
+	require.NoError(t, err)
+	m, _ := stored.Graph.Find(model.Key{Kind: model.KindIngestor, Name: "y"})
+	require.Equal(t, []string{"setting 'client_id' " + taken + "ingestor 'x' has, and the broker allows one connection for each"}, checker.Stored(stored.Graph, m))
 }
 
 func statements(t *testing.T, script string) (list []statement.Statement) {
@@ -170,7 +267,7 @@ func TestAStoredDefinitionKeepsWhatANewOneIsRefused(t *testing.T) {
 		texts = append(texts, checker.Stored(stored.Graph, m)...)
 	}
 	require.Equal(t, []string{
-		"setting 'linger' of client 'c' has no effect: KAFKA has no such setting; did you mean 'linger.ms'?",
+		"setting 'linger' of client 'c' has no effect: Nervix has no such setting for KAFKA; did you mean 'linger.ms'?",
 		"setting 'acks' of client 'c' is 0, so no broker confirms a record; MODE ACK needs all or 1",
 	}, texts)
 }

@@ -658,6 +658,78 @@ func (f *UnfitRequest) Locate(place Place) {
 	f.Place = place
 }
 
+// UnfitTopic reports: no broker takes the topic, filter or subject that a step names.
+//
+// Code unfit_topic, class Validation.
+type UnfitTopic struct {
+	// Clause: the keyword before the name.
+	Clause string
+	// Reason: the rule it breaks, as a predicate.
+	Reason string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitTopic) Message() string {
+	return f.Clause + " " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitTopic) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_topic.
+func (f *UnfitTopic) Code() Code {
+	return CodeUnfitTopic
+}
+
+// Class gives Validation.
+func (f *UnfitTopic) Class() Class {
+	return ClassValidation
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnfitTopic) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitTopic) Fields() []Field {
+	return []Field{
+		{"Clause", f.Clause},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitTopic) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitTopic) Is(target error) bool {
+	return target == CodeUnfitTopic || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitTopic) WithCause(cause error) *UnfitTopic {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UnfitTopic) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UnfitTopic) Locate(place Place) {
+	f.Place = place
+}
+
 // MissingTimestamp reports: the clock of a paced domain needs the event time of every ingestor.
 //
 // Code missing_timestamp, class Validation.

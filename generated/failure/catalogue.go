@@ -150,6 +150,7 @@ const (
 	CodeUnfitClient            Code = "unfit_client"
 	CodeUnfitEntity            Code = "unfit_entity"
 	CodeUnfitRequest           Code = "unfit_request"
+	CodeUnfitTopic             Code = "unfit_topic"
 	CodeMissingTimestamp       Code = "missing_timestamp"
 	CodeMissingColumn          Code = "missing_column"
 	CodePlacementMember        Code = "placement_member"
@@ -1887,6 +1888,17 @@ func All() []Description {
 			Name:    "UnfitRequest",
 			New: func() Failure {
 				return &UnfitRequest{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeUnfitTopic,
+			Meaning: "No broker takes the topic, filter or subject that a step names.",
+			Message: "{Clause} {Reason}",
+			Name:    "UnfitTopic",
+			New: func() Failure {
+				return &UnfitTopic{}
 			},
 		},
 		{

@@ -20,7 +20,31 @@ const Unread = "unread-until-start"
 type Check = func(client *revision.Client, confirmed bool) error
 
 // Checks has the Check of each source and sink that runs, by its name in spec/connector. Those without a client have nil.
-type Checks struct{ Sources, Sinks map[string]Check }
+type Checks struct {
+	Sources, Sinks map[string]Check
+	// SourceRules and SinkRules have only the systems that demand more of a step.
+	SourceRules, SinkRules map[string]Rules
+}
+
+// Rules judge a step beside the settings of its client. Each may be nil.
+type Rules struct {
+	// Topic returns why the system never takes a topic or subject, as a predicate; empty when it may.
+	Topic func(name string) string
+	// Claim returns the client ids that a step takes with an outline of its client. No other step can have them.
+	Claim func(outline *revision.Client, step string, instances uint64) Claim
+}
+
+// Claim is client ids at one broker.
+type Claim struct {
+	// Setting gives the ids. Broker is the same for two steps only if their ids are sure to meet.
+	Setting, Broker string
+	IDs             []string
+}
+
+// Meets reports whether two claims have an id in common.
+func (c Claim) Meets(other Claim) bool {
+	return c.Broker == other.Broker && slices.ContainsFunc(c.IDs, func(id string) bool { return slices.Contains(other.IDs, id) })
+}
 
 // NewChecks lists the checks of a set.
 func NewChecks(set driver.Set[Check, Check]) Checks {

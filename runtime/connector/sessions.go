@@ -3,6 +3,7 @@ package connector
 import (
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"nervix/generated/checkpoint"
 )
@@ -14,7 +15,8 @@ const mostSessions = 4096
 // node has its own, so a source must also work where it is empty or out of date. It is safe for concurrent use, and
 // its zero value lives in memory.
 type Sessions struct {
-	save func(*checkpoint.Sessions) error // nil without a disk
+	save      func(*checkpoint.Sessions) error // nil without a disk
+	ingestors atomic.Pointer[[]string]         // nil before Declare
 
 	mu   sync.Mutex
 	list []checkpoint.Session
@@ -30,6 +32,31 @@ func (s *Sessions) List() []checkpoint.Session {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.list
+}
+
+// Declare names the ingestors that the domain has now, on any node.
+func (s *Sessions) Declare(ingestors []string) { s.ingestors.Store(&ingestors) }
+
+// Abandoned reports whether a session belongs to no ingestor of the domain.
+func (s *Sessions) Abandoned(session checkpoint.Session) bool {
+	ingestors := s.ingestors.Load()
+	return session.Ingestor == "" || ingestors != nil && !slices.Contains(*ingestors, session.Ingestor)
+}
+
+// Assign gives the chosen ones among the abandoned sessions to an ingestor, or to none. No two ingestors get the same.
+func (s *Sessions) Assign(chosen func(checkpoint.Session) bool, ingestor string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	list, changed := slices.Clone(s.list), false
+	for i, session := range list {
+		if s.Abandoned(session) && chosen(session) {
+			list[i].Ingestor, changed = ingestor, true
+		}
+	}
+	if !changed {
+		return nil
+	}
+	return s.store(list)
 }
 
 // Replace forgets the chosen sessions and remembers others. It returns when that is durable.
@@ -48,12 +75,16 @@ func (s *Sessions) Replace(chosen func(checkpoint.Session) bool, with ...checkpo
 		return nil
 	}
 	kept = append(kept, with...)
-	kept = kept[max(0, len(kept)-mostSessions):]
+	return s.store(kept[max(0, len(kept)-mostSessions):])
+}
+
+// store makes a list durable, then current. s.mu is held.
+func (s *Sessions) store(list []checkpoint.Session) error {
 	if s.save != nil {
-		if err := s.save(&checkpoint.Sessions{List: kept}); err != nil {
+		if err := s.save(&checkpoint.Sessions{List: list}); err != nil {
 			return err
 		}
 	}
-	s.list = kept
+	s.list = list
 	return nil
 }

@@ -134,7 +134,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
 		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.Evicted,
 		Flow: summaries.Flow, Replayed: d.config.replayed,
-		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(),
+		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
 	}
 	if d.config.Gather {
 		env.Reporter = d.failures

@@ -20,12 +20,12 @@ type Checker struct{ Connectors connector.Checks }
 
 // Check refuses a fault unless the stored model has the same one.
 func (c Checker) Check(base, graph *registry.Graph, m model.Model, report *violation.Report) {
-	faults := c.faults(graph, m)
+	faults := c.faults(graph, m, report.Provisional)
 	if len(faults) == 0 {
 		return
 	}
 	stored, _ := base.Find(m.ModelKey())
-	before := c.faults(base, stored)
+	before := c.faults(base, stored, report.Provisional)
 	for _, fault := range faults {
 		if !slices.ContainsFunc(before, func(known failure.Placed) bool { return known.Error() == fault.Error() }) {
 			report.Add(fault.Where().Path, fault)
@@ -38,27 +38,30 @@ func (c Checker) Stored(graph *registry.Graph, m model.Model) (texts []string) {
 	for _, warning := range Warnings(m) {
 		texts = append(texts, Text(warning))
 	}
-	for _, fault := range c.faults(graph, m) {
-		texts = append(texts, fault.Error())
+	for _, fault := range c.faults(graph, m, false) {
+		text := fault.Error()
+		if errors.Is(fault, failure.CodeUnfitTopic) {
+			text = violation.Owner(m.ModelKey()) + ": " + text
+		}
+		texts = append(texts, text)
 	}
 	return texts
 }
 
-func (c Checker) faults(graph *registry.Graph, m model.Model) []failure.Placed {
-	switch m := m.(type) {
-	case *model.Client:
-		return templates(graph.Domain(), m)
-	case *model.Ingestor:
-		use := catalogue.UseSource(m.Source)
-		_, sequential := use.Mode.(*model.AckSequential)
-		_, parallel := use.Mode.(*model.AckParallel)
-		return unfit(graph, "source.", use.Clients, c.Connectors.Sources[use.Name], sequential || parallel)
-	case *model.Emitter:
-		use := catalogue.UseSink(m.Sink)
-		_, unconfirmed := use.Mode.(*model.SinkNoAck)
-		return unfit(graph, "sink.", use.Clients, c.Connectors.Sinks[use.Name], !unconfirmed)
+// faults leaves out what a later statement can repair if the graph is provisional.
+func (c Checker) faults(graph *registry.Graph, m model.Model, provisional bool) []failure.Placed {
+	if client, is := m.(*model.Client); is {
+		return templates(graph.Domain(), client)
 	}
-	return nil
+	s, is := c.step(m)
+	if !is {
+		return nil
+	}
+	faults := append(s.unfitClient(graph), s.unfitTopic()...)
+	if !provisional {
+		faults = append(faults, c.sharedIDs(graph, s)...)
+	}
+	return faults
 }
 
 // templates judges each setting by itself. Secrets must stay out of what errors and logs repeat, such as host names.
@@ -92,31 +95,4 @@ func allowed(setting catalogue.Setting) connector.Secrets {
 		return connector.InLogins
 	}
 	return connector.NoSecrets
-}
-
-// unfit returns why a connector could never use its client. A client that is missing or of another type has a violation of its own.
-func unfit(graph *registry.Graph, path string, clients []catalogue.Client, check connector.Check, confirms bool) []failure.Placed {
-	if check == nil || len(clients) == 0 {
-		return nil
-	}
-	found, _ := graph.Find(model.Key{Kind: model.KindClient, Name: clients[0].Name})
-	client, is := found.(*model.Client)
-	if !is || client.Type != clients[0].Type {
-		return nil
-	}
-	outline, err := connector.Outline(planner.Client(client), graph.Domain())
-	if err == nil {
-		err = connector.Judge(check, outline, confirms)
-	}
-	fault := &failure.UnfitClient{Client: client.Name, Place: failure.AtPath(path + clients[0].Path)}
-	if refused, is := errors.AsType[*failure.ConnectorSetting](err); is {
-		fault.Setting, fault.Requirement = refused.Setting, refused.Reason
-	} else if missing, is := errors.AsType[*failure.ConnectorSettingMissing](err); is {
-		fault.Setting, fault.Requirement = missing.Setting, "is required"
-	} else if template, is := errors.AsType[*failure.ClientTemplate](err); is {
-		fault.Setting, fault.Requirement = template.Setting, "has a template that "+template.Reason
-	} else {
-		return nil
-	}
-	return []failure.Placed{fault}
 }

@@ -3,13 +3,17 @@ package clientcheck
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"net/url"
 	"slices"
 	"strings"
 
-	"nervix/generated/connector"
+	"nervix/controlplane/planner"
+	catalogue "nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/grammar/near"
+	"nervix/runtime/connector"
 )
 
 // Warnings returns the settings of a client that have no effect, each with its path.
@@ -18,17 +22,17 @@ func Warnings(m model.Model) (warnings []*failure.SettingWithoutEffect) {
 	if !is {
 		return nil
 	}
-	names, closed := connector.Names[client.Type]
+	names, closed := catalogue.Names[client.Type]
 	last := make(map[string]int, len(client.Config))
 	for i, entry := range client.Config {
 		last[nameOf(client, entry)] = i
 	}
 	for i, entry := range client.Config {
 		name, w := nameOf(client, entry), failure.SettingWithoutEffect{Client: client.Name, Setting: entry.Key}
-		need, needs := connector.Needs[connector.Setting{Client: client.Type, Name: name}]
+		need, needs := catalogue.Needs[catalogue.Setting{Client: client.Type, Name: name}]
 		switch {
 		case closed && !slices.Contains(names, name):
-			w.Reason, w.Suggestion = client.Type.Text()+" has no such setting", nearest(name, names)
+			w.Reason, w.Suggestion = "Nervix has no such setting for "+client.Type.Text(), nearest(name, names)
 		case slices.ContainsFunc(client.Config[i+1:last[name]+1], func(later model.ConfigEntry) bool { return strings.EqualFold(later.Key, entry.Key) }):
 			w.Reason = "it is given again, and the last value counts"
 		case needs && !met(client, last, need):
@@ -38,6 +42,41 @@ func Warnings(m model.Model) (warnings []*failure.SettingWithoutEffect) {
 		}
 		w.Place = failure.AtPath(fmt.Sprintf("config[%d]", i))
 		warnings = append(warnings, &w)
+	}
+	if at, given := last["addr"]; given {
+		warnings = append(warnings, parameters(client, failure.AtPath(fmt.Sprintf("config[%d]", at)))...)
+	}
+	return warnings
+}
+
+// parameters returns those of the address of a client that have no effect.
+func parameters(client *model.Client, place failure.Place) (warnings []*failure.SettingWithoutEffect) {
+	outline, err := connector.Outline(planner.Client(client), "")
+	if err != nil {
+		return nil
+	}
+	names, judged := connector.Parameters[outline.System]
+	if !judged {
+		return nil
+	}
+	settings := connector.SettingsOf(outline)
+	addresses := []string{settings.Get("addr")}
+	if client.Type == model.ClientTypeNats {
+		addresses = strings.Split(addresses[0], ",")
+	}
+	query := url.Values{}
+	for _, address := range addresses {
+		maps.Copy(query, connector.ParametersOf(address))
+	}
+	for _, parameter := range slices.Sorted(maps.Keys(query)) {
+		w := &failure.SettingWithoutEffect{Client: client.Name, Setting: parameter, Reason: "Nervix does not read it from an address", Place: place}
+		if name, known := names[strings.ToLower(parameter)]; known {
+			if settings.Get(name) == "" {
+				continue
+			}
+			w.Reason = "'" + name + "' is given too, and counts in place of this parameter"
+		}
+		warnings = append(warnings, w)
 	}
 	return warnings
 }
@@ -53,10 +92,10 @@ func Text(w *failure.SettingWithoutEffect) string {
 // nameOf returns the name under which the spec lists a setting.
 func nameOf(client *model.Client, entry model.ConfigEntry) string {
 	name := strings.ToLower(entry.Key)
-	return cmp.Or(connector.Aliases[connector.Setting{Client: client.Type, Name: name}], name)
+	return cmp.Or(catalogue.Aliases[catalogue.Setting{Client: client.Type, Name: name}], name)
 }
 
-func met(client *model.Client, last map[string]int, need connector.Need) bool {
+func met(client *model.Client, last map[string]int, need catalogue.Need) bool {
 	at, given := last[need.Name]
 	return given && slices.Contains(need.Values, strings.ToLower(strings.TrimSpace(client.Config[at].Value)))
 }

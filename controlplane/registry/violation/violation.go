@@ -48,8 +48,10 @@ func Owner(key model.Key) string { return key.Kind.Text() + " '" + key.Name + "'
 // Report gathers the violations of one model. The zero value with its Key is ready for use; it is
 // not safe for concurrent use.
 type Report struct {
-	Key   model.Key
-	found []*Violation
+	Key model.Key
+	// Provisional tells that later statements of a transaction may still change the other models.
+	Provisional bool
+	found       []*Violation
 }
 
 // Add records a failure at the path in the model.

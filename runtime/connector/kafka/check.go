@@ -1,6 +1,8 @@
 package kafka
 
 import (
+	"regexp"
+
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
@@ -21,4 +23,16 @@ func CheckSink(client *revision.Client, confirmed bool) error {
 		return settings.Invalid("acks", "is 0, so no broker confirms a record; MODE ACK needs all or 1")
 	}
 	return nil
+}
+
+var topicName = regexp.MustCompile(`^[a-zA-Z0-9._-]{1,249}$`)
+
+// Rules are those of ingestors and emitters.
+func Rules() connector.Rules {
+	return connector.Rules{Topic: func(name string) string {
+		if topicName.MatchString(name) {
+			return ""
+		}
+		return "may hold only 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'"
+	}}
 }

@@ -50,12 +50,17 @@ type node struct {
 	connectortest.Heard
 	sessions connector.Sessions
 	notices  *connector.Notices // of the last source
+	// ingestors are those of the domain, of which the first listens; nil stands for i alone.
+	ingestors []string
 }
 
 func (n *node) listen(t *testing.T, c *revision.Client, plan *revision.MQTTSource) (graph *connectortest.Graph, stop func()) {
-	n.notices = n.Notices()
+	if n.notices = n.Notices(); n.ingestors == nil {
+		n.ingestors = []string{"i"}
+	}
+	n.sessions.Declare(n.ingestors)
 	source, err := openSource(t.Context(), connector.SourceConfig{
-		Domain: "d", Ingestor: "i", Client: c, Source: plan, Sessions: &n.sessions, Notices: n.notices,
+		Domain: "d", Ingestor: n.ingestors[0], Client: c, Source: plan, Sessions: &n.sessions, Notices: n.notices,
 		Delivery: revision.Delivery{Mode: revision.AckModeNoAck}, Quiesce: revision.Quiesce{Mode: revision.QuiesceModeSuspend},
 	})
 	require.NoError(t, err)

@@ -50,6 +50,9 @@ type receiver struct {
 	open     int    // requests without an answer
 	lastID   uint16
 	pongs    atomic.Uint64
+	// ending has the filters of each UNSUBSCRIBE, unless it is nil. ended are those that the session had; only MQTT 5 tells.
+	ending map[uint16][]string
+	ended  []string
 
 	// mark is the subscription identifier of this connection; 0 without one. A broker sends a copy of a message for each
 	// subscription that it fits. A copy without the mark is the only one if it waited from before the subscription,
@@ -67,7 +70,7 @@ type receiver struct {
 }
 
 func (s *subscriber) newReceiver(c *connection, inbox *pushed.Inbox) *receiver {
-	r := &receiver{connection: c, source: s, inbox: inbox, kept: s.plan.Persistent}
+	r := &receiver{connection: c, source: s, inbox: inbox, kept: s.plan.Persistent || c.resumed}
 	// A filter with $ may mean more to a broker than its levels say.
 	if plain := unshared(s.plan.Topic); c.resumed && !strings.HasPrefix(plain, "$") {
 		r.sift = plain
@@ -104,6 +107,9 @@ func (r *receiver) unsubscribe(filters []string) {
 	slices.Sort(filters)
 	for some := range slices.Chunk(slices.Compact(filters), filtersPerPacket) {
 		body := r.request(nil)
+		if r.ending != nil {
+			r.ending[r.lastID] = some
+		}
 		for _, filter := range some {
 			body = appendText(body, filter)
 		}
@@ -113,7 +119,7 @@ func (r *receiver) unsubscribe(filters []string) {
 
 // sweep ends the unknown subscription that has brought a topic. MQTT cannot list those of a session.
 func (r *receiver) sweep(topic []byte) {
-	if r.filter == "" || r.open > 0 || time.Since(r.swept) < sweepPause || checkTopic(string(topic)) != nil {
+	if r.filter == "" || r.open > 0 || time.Since(r.swept) < sweepPause || topicFault(string(topic)) != "" {
 		return
 	}
 	filters := covering(string(topic))
@@ -172,6 +178,7 @@ func (r *receiver) take(ctx context.Context) error {
 		return r.granted(&p)
 	case p.first == unsuback:
 		r.open--
+		r.unsubscribed(&p)
 	case p.first == pingresp:
 		r.pongs.Add(1)
 	default:
@@ -192,6 +199,16 @@ func (r *receiver) granted(p *packet) error {
 		return &failure.BrokerRefusal{Request: "the subscription", Reason: "it grants only QoS 0"}
 	}
 	return nil
+}
+
+func (r *receiver) unsubscribed(p *packet) {
+	filters := r.ending[uint16(p.number(2))]
+	p.properties(r.version)
+	for _, filter := range filters {
+		if code := p.number(1); code == 0 && !p.short {
+			r.ended = append(r.ended, filter)
+		}
+	}
 }
 
 // message takes a PUBLISH. One of QoS 2 has waited in a session that another program made.

@@ -150,14 +150,14 @@ func TestRecordsChooseTheirTopicsUnderAnExactClientID(t *testing.T) {
 	b := script(t, "")
 	outcomes := b.publish(t, 1, nil, []connector.Message{
 		to("", false), to("v/+", false), to("v/\uffff", false), to(strings.Repeat("/", 201), false),
-		to("v/1", true),
+		to("$SYS/x", false), to("$share/g/x", false), to("v/1", true),
 		{Payload: []byte("x"), Attributes: &connector.Attributes{}},
 	}, "client_id", "other", "emitter_client_id", "device-7")
-	for _, outcome := range outcomes[:4] {
+	for _, outcome := range outcomes[:6] {
 		require.ErrorIs(t, outcome, failure.CodeInvalidTopic)
 		require.True(t, connector.IsRecordError(outcome))
 	}
-	require.Equal(t, []error{nil, nil}, outcomes[4:])
+	require.Equal(t, []error{nil, nil}, outcomes[6:])
 	require.Equal(t, []string{"v/1 retained x", "t x"}, b.got("publish"))
 	require.Equal(t, []string{"device-7"}, b.got("connect"))
 }

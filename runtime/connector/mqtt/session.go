@@ -2,6 +2,7 @@ package mqtt
 
 import (
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"sync"
@@ -32,15 +33,33 @@ func (s *subscriber) own() []checkpoint.Session {
 	return slices.DeleteFunc(slices.Clone(s.sessions.List()), func(known checkpoint.Session) bool { return known.Ingestor != s.ingestor })
 }
 
+// has reports whether a session of the ingestor with a client id is remembered.
+func (s *subscriber) has(id string) bool {
+	return slices.ContainsFunc(s.own(), func(known checkpoint.Session) bool { return known.ID == id })
+}
+
+// inherits reports whether an abandoned session is that of this ingestor under an earlier name. One that has
+// sessions of its own, or keeps none, may have read the same messages already.
+func (s *subscriber) inherits(known checkpoint.Session) bool {
+	switch {
+	case known.Address != s.address:
+		return false
+	case known.Template != "":
+		return known.Template == s.clientID
+	}
+	return s.newcomer && s.plan.Persistent &&
+		slices.ContainsFunc(known.Filters, func(filter string) bool { return unshared(filter) == unshared(s.plan.Topic) })
+}
+
 // planSessions chooses the client ids, and the sessions to end. Those of another client_id stay: another ingestor
 // or program may have been given it.
-func (s *subscriber) planSessions() {
+func (s *subscriber) planSessions() error {
 	if s.sessions == nil {
 		s.sessions = &connector.Sessions{}
 	}
-	own := s.own()
-	has := func(id string) bool {
-		return slices.ContainsFunc(own, func(known checkpoint.Session) bool { return known.ID == id })
+	s.newcomer = len(s.own()) == 0
+	if err := s.sessions.Assign(s.inherits, s.ingestor); err != nil {
+		return err
 	}
 	s.ids, s.asked = make([]string, s.plan.Instances), make([]bool, s.plan.Instances)
 	wanted := map[string]bool{}
@@ -50,18 +69,19 @@ func (s *subscriber) planSessions() {
 			s.ids[n] = numbered(s.clientID, n)
 		case !s.plan.Persistent:
 			s.ids[n] = s.filterID(n)
-		case has(s.lastingID(n)):
+		case s.has(s.lastingID(n)):
 			s.ids[n] = s.lastingID(n)
 		default: // what is known of other instances says nothing of this one
 			wanted[s.filterID(n)] = true
 		}
 		wanted[s.ids[n]] = true
 	}
-	for _, known := range own {
+	for _, known := range s.own() {
 		if !wanted[known.ID] && (known.Template == "" || known.Template == s.clientID) {
 			s.leaving = append(s.leaving, known)
 		}
 	}
+	return nil
 }
 
 // resume connects an instance, and reports the sessions whose messages it will not get.
@@ -87,13 +107,15 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 		}
 		s.ids[instance] = s.lastingID(instance)
 	}
-	c, err := s.dial(ctx, session{clientID: s.ids[instance], persistent: s.plan.Persistent})
+	// A clean start would discard what waits in a persistent session of the same id. See conclude.
+	persistent := s.plan.Persistent || s.has(expected)
+	c, err := s.dial(ctx, session{clientID: s.ids[instance], persistent: persistent})
 	if err != nil {
 		return nil, err
 	}
 	for _, known := range s.own() {
 		switch {
-		case known.ID == expected && !c.resumed && s.plan.Persistent:
+		case known.ID == expected && !c.resumed:
 			s.notices.Gap(0, "the broker no longer has the session of client id '"+known.ID+"'; what waited there, and what was published since, is missing")
 			err = s.forget(known.ID)
 		case known.ID == expected && expected != s.ids[instance]:
@@ -107,7 +129,53 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 			return nil, c.close(err)
 		}
 	}
+	if instance == 0 && s.newcomer {
+		if err := s.tellAbandoned(); err != nil {
+			return nil, c.close(err)
+		}
+	}
+	if persistent && !s.plan.Persistent && !c.resumed {
+		c.part()
+		return s.dial(ctx, session{clientID: expected})
+	}
 	return c, nil
+}
+
+// tellAbandoned reports, once, the sessions of dropped ingestors that nobody has inherited. This one may be their successor.
+func (s *subscriber) tellAbandoned() error {
+	for _, known := range s.sessions.List() {
+		if known.Ingestor == "" || !s.sessions.Abandoned(known) || len(known.Filters) == 0 {
+			continue
+		}
+		s.notices.Gap(0, "the session of client id '"+known.ID+"' of the dropped ingestor '"+known.Ingestor+"' stays at the broker, with what waits there")
+		if err := s.sessions.Assign(func(other checkpoint.Session) bool { return other.Equal(&known) }, ""); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tellRemoved reports the sessions of removed instances that the node does not remember. The session of instance 0 shows
+// them by the group that it has just left. Their client ids may be another's by now, so they are left alone.
+func (s *subscriber) tellRemoved(ended, remembered []string) {
+	var counts []uint64
+	for n := s.plan.Instances + 1; n <= formerCounts; n++ {
+		if filter := s.filter(n); slices.Contains(ended, filter) && !slices.Contains(remembered, filter) {
+			counts = append(counts, n)
+		}
+	}
+	if len(counts) == 1 { // some brokers confirm the end of every filter
+		s.notices.Gap(0, fmt.Sprintf("the sessions of %d removed instance(s) stay at the broker, with what waits there; INSTANCES %d reads them",
+			counts[0]-s.plan.Instances, counts[0]))
+	}
+}
+
+// conclude removes the persistent session that a clean ingestor has used, when its source ends. One with unacknowledged
+// messages may hold more from before the change. It stays for the next source, as does one that cannot be removed.
+func (s *subscriber) conclude(ctx context.Context, r *receiver, id string) {
+	if _, settled := r.progress(); settled && s.end(context.WithoutCancel(ctx), id) == nil {
+		_ = s.forget(id)
+	}
 }
 
 // names chooses the remembered sessions of a client id. Other ingestors may use the same one at other brokers.
@@ -127,8 +195,8 @@ func (s *subscriber) recall(c *connection, id string) checkpoint.Session {
 }
 
 // remember notes the subscriptions of an instance. A clean session leaves none.
-func (s *subscriber) remember(known checkpoint.Session) error {
-	if !s.plan.Persistent {
+func (s *subscriber) remember(r *receiver, known checkpoint.Session) error {
+	if !r.kept {
 		return s.forget(known.ID)
 	}
 	known.Ingestor, known.Address, known.Template = s.ingestor, s.address, s.clientID

@@ -24,14 +24,6 @@ const Name = driver.MQTT
 // defaultKeepAlive is in seconds.
 const defaultKeepAlive = 30
 
-// parameters are those of an address that stand for a setting, in the spellings of common client libraries.
-var parameters = map[string]string{
-	"client_id": "client_id", "clientid": "client_id", "emitter_client_id": "emitter_client_id", "read_retained": "read_retained",
-	"keep_alive_seconds": "keep_alive_seconds", "keep_alive_secs": "keep_alive_seconds", "keep_alive": "keep_alive_seconds",
-	"keepalive": "keep_alive_seconds", "protocol_version": "protocol_version", "protocolversion": "protocol_version",
-	"max_packet_bytes": "max_packet_bytes",
-}
-
 // System offers sources and sinks for MQTT.
 func System() connector.System { return connector.System{OpenSource: openSource, OpenSink: openSink} }
 
@@ -58,7 +50,7 @@ func newDialer(client *revision.Client, notices *connector.Notices) (*dialer, er
 	if err != nil {
 		return nil, err
 	}
-	settings = settings.WithQuery(query, parameters, notices)
+	settings = settings.WithQuery(query, connector.Parameters[Name], notices)
 	for key, id := range map[string]*string{"client_id": &d.clientID, "emitter_client_id": &d.emitterID} {
 		if *id = strings.TrimSpace(settings.Get(key)); textFault(*id) != "" {
 			return nil, settings.Invalid(key, textFault(*id))

@@ -1,6 +1,7 @@
 package mqtt
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net"
@@ -41,17 +42,20 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if err != nil {
 		return nil, err
 	}
-	s := &sink{
+	_, id := d.givenEmitterID(config.Emitter)
+	return &sink{
 		dialer: d, plan: plan, notices: config.Notices, emitter: config.Emitter,
-		clientID: identity(config.Domain, config.Emitter, "emitter"), window: connector.NewWindow(config.Delivery, flushTimeout),
-	}
-	if d.emitterID != "" {
-		s.clientID = d.emitterID
-	} else if d.clientID != "" {
+		clientID: cmp.Or(id, identity(config.Domain, config.Emitter, "emitter")), window: connector.NewWindow(config.Delivery, flushTimeout),
+	}, nil
+}
+
+// givenEmitterID returns the client id that the settings give to an emitter, and which of them does; empty for none.
+func (d *dialer) givenEmitterID(emitter string) (setting, id string) {
+	if d.emitterID == "" && d.clientID != "" {
 		// A broker ends a connection when another has the same id, and one client may serve several nodes.
-		s.clientID = numbered(d.clientID, 0) + "-" + config.Emitter
+		return "client_id", numbered(d.clientID, 0) + "-" + emitter
 	}
-	return s, nil
+	return "emitter_client_id", d.emitterID
 }
 
 // Publish sends the messages; a closed sink connects again.
@@ -79,16 +83,22 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 }
 
-// open fails the records whose topics MQTT does not allow. It marks the others as open, and reports whether there are any.
+// open fails the records whose topics MQTT does not allow; those that have only the emitter's are not to blame, and wait.
+// It marks the others as open, and reports whether there are any.
 func (s *sink) open(messages []connector.Message, outcomes []error) (some bool) {
 	var fault error
 	last := ""
 	for i := range messages {
 		if topic, _ := target(s.plan.Topic, &messages[i]); i == 0 || topic != last {
-			last, fault = topic, checkTopic(topic)
+			last, fault = topic, checkTopic(topic, topic != s.plan.Topic)
 		}
-		if outcomes[i], some = errOpen, some || fault == nil; fault != nil {
+		switch a := messages[i].Attributes; {
+		case fault == nil:
+			outcomes[i], some = errOpen, true
+		case a != nil && a.HasTopic:
 			outcomes[i] = &connector.RecordError{Cause: fault}
+		default:
+			outcomes[i] = (&failure.SinkUnavailable{Emitter: s.emitter}).WithCause(fault)
 		}
 	}
 	return some

@@ -2,6 +2,8 @@ package mqtt
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -33,6 +35,8 @@ type subscriber struct {
 	ids []string
 	// asked tells for each instance that the broker had no session of release 2.
 	asked []bool
+	// newcomer tells that no session of the ingestor was remembered.
+	newcomer bool
 	// leaving are the sessions of earlier definitions, one for each leaver.
 	leaving []checkpoint.Session
 }
@@ -46,8 +50,8 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if err != nil {
 		return nil, err
 	}
-	if err := checkFilter(plan.Topic); err != nil {
-		return nil, err
+	if reason := filterFault(plan.Topic); reason != "" {
+		return nil, &failure.InvalidTopic{Topic: plan.Topic, Reason: reason}
 	}
 	if plan.Instances > 1 && d.clientID != "" && !strings.Contains(d.clientID, connector.InstanceTemplate) {
 		return nil, connector.SettingsOf(config.Client).Invalid("client_id", "must contain {{instance}} for INSTANCES above 1")
@@ -57,7 +61,9 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		group: identity(config.Domain, config.Ingestor, "group "+d.clientID),
 	}
 	s.plan.Client, s.plan.Instances = 0, max(plan.Instances, 1) // the index of the client is no part of the subscription
-	s.planSessions()
+	if err := s.planSessions(); err != nil {
+		return nil, err
+	}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: len(s.ids), Leavers: len(s.leaving), Keeps: plan.Persistent && plan.QoS > 0, Lossy: plan.QoS == 0,
 		Key: s.plan, Receive: s.receive,
@@ -121,7 +127,7 @@ func (s *subscriber) receive(ctx context.Context, instance int, inbox *pushed.In
 	slices.Sort(during.Filters)
 	during.Filters = slices.Compact(during.Filters)
 	during.Retained = before.Retained && slices.Equal(before.Filters, now.Filters)
-	if err := s.remember(during); err != nil {
+	if err := s.remember(r, during); err != nil {
 		return c.close(err)
 	}
 	r.reads = s.readsRetained && instance == 0
@@ -134,14 +140,26 @@ func (s *subscriber) receive(ctx context.Context, instance int, inbox *pushed.In
 		r.subscribe(plain) // only some brokers give retained messages to a shared subscription
 		former, r.retained = append(former, plain), map[string]bool{}
 	}
+	r.ending = map[uint16][]string{}
 	r.unsubscribe(former)
-	return r.run(ctx, func() error {
-		err := s.remember(now)
-		if err == nil {
+	stood := false
+	err = r.run(ctx, func() error {
+		if r.ending = nil; instance == 0 {
+			s.tellRemoved(r.ended, before.Filters)
+		}
+		err := s.remember(r, now)
+		if stood = err == nil; stood {
 			subscribed()
 		}
 		return err
 	})
+	switch {
+	case ctx.Err() != nil && stood && r.kept && !s.plan.Persistent:
+		s.conclude(ctx, r, before.ID)
+	case s.clientID != "" && errors.Is(err, errClosed):
+		err = fmt.Errorf("%w, as it also does when another connection takes the same client id", err)
+	}
+	return err
 }
 
 // former returns the subscriptions that a session may have from earlier definitions. They would bring messages twice.

@@ -39,17 +39,27 @@ func forbidden(r rune) bool {
 	return unicode.IsControl(r) || r >= 0xfdd0 && unicode.Is(unicode.Noncharacter_Code_Point, r)
 }
 
-// checkTopic judges the topic of a message. A broker would close the connection, which blames no record.
-func checkTopic(topic string) error {
-	reason := textFault(topic)
+// topicFault is textFault for the topic of a message.
+func topicFault(topic string) string {
 	switch {
 	case topic == "":
-		reason = "is empty"
+		return "is empty"
 	case strings.ContainsAny(topic, "+#"):
-		reason = "holds + or #, which only the filter of an ingestor may"
+		return "holds + or #, which only the filter of an ingestor may"
 	case strings.Count(topic, "/") > mostSlashes:
-		reason = "has more than 200 slashes"
-	case reason == "":
+		return "has more than 200 slashes"
+	}
+	return textFault(topic)
+}
+
+// checkTopic judges the topic of a message. A broker would close the connection, which blames no record. It refuses
+// its own topics as it does for missing rights, so a row that computes one would hold the emitter for good.
+func checkTopic(topic string, computed bool) error {
+	reason := topicFault(topic)
+	if computed && (strings.HasPrefix(topic, "$SYS/") || strings.HasPrefix(topic, sharePrefix)) {
+		reason = "belongs to the broker"
+	}
+	if reason == "" {
 		return nil
 	}
 	if len(topic) > shownBytes {
@@ -59,20 +69,17 @@ func checkTopic(topic string) error {
 	return &failure.InvalidTopic{Topic: quoted[1 : len(quoted)-1], Reason: reason}
 }
 
-// checkFilter judges the topic filter of a source.
-func checkFilter(filter string) error {
-	reason, levels := textFault(filter), strings.Split(filter, "/")
+// filterFault is textFault for the topic filter of a source.
+func filterFault(filter string) string {
+	levels := strings.Split(filter, "/")
 	for n, level := range levels {
 		if len(level) > 1 && strings.ContainsAny(level, "+#") {
-			reason = "has + or # beside other characters in one level"
+			return "has + or # beside other characters in one level"
 		} else if level == "#" && n < len(levels)-1 {
-			reason = "goes on after #"
+			return "goes on after #"
 		}
 	}
-	if reason != "" {
-		return &failure.InvalidTopic{Topic: filter, Reason: reason}
-	}
-	return nil
+	return textFault(filter)
 }
 
 // matches reports whether a topic fits a filter.

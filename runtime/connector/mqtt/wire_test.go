@@ -96,7 +96,7 @@ func TestTopicsThatMQTTForbids(t *testing.T) {
 	d := answering(t, func(version) string { return "" })
 	outcome := emit(t, client("addr", d.address), "a/+", 0, patience)("x")[0]
 	require.ErrorIs(t, outcome, failure.CodeInvalidTopic)
-	require.True(t, connector.IsRecordError(outcome))
+	require.False(t, connector.IsRecordError(outcome), "no row is to blame for the TOPIC of its emitter")
 }
 
 func TestSettings(t *testing.T) {
@@ -147,7 +147,7 @@ func FuzzCoveringFiltersFitTheirTopic(f *testing.F) {
 		f.Add(topic)
 	}
 	f.Fuzz(func(t *testing.T, topic string) {
-		if checkTopic(topic) != nil {
+		if topicFault(topic) != "" {
 			return
 		}
 		filters := covering(topic)

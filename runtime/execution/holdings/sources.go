@@ -64,8 +64,8 @@ type sessions struct {
 	*connector.Sessions
 }
 
-// Sessions returns what the sources of the domain have left at their systems.
-func (h *Holdings) Sessions() *connector.Sessions {
+// Sessions returns what the sources of the domain have left at their systems, and tells it the ingestors of a revision.
+func (h *Holdings) Sessions(desired *revision.ExecutionRevision) *connector.Sessions {
 	place, store := h.place(kindSessions, "all"), h.config.Store
 	if h.entries[place] == nil {
 		held := &connector.Sessions{}
@@ -76,7 +76,15 @@ func (h *Holdings) Sessions() *connector.Sessions {
 		}
 		h.entries[place] = sessions{Sessions: held}
 	}
-	return h.entries[place].(sessions).Sessions
+	var ingestors []string
+	for i := range desired.Nodes {
+		if step := desired.Nodes[i].Identity; step.Kind == revision.NodeKindIngestor {
+			ingestors = append(ingestors, step.Name)
+		}
+	}
+	held := h.entries[place].(sessions).Sessions
+	held.Declare(ingestors)
+	return held
 }
 
 // backlog passes records from one source of an ingestor to the next, over an exchange or a rebuild.

@@ -13,6 +13,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
 
+	"nervix/cmd/connectors"
 	"nervix/controlplane/check"
 	declared "nervix/gen/failure"
 	"nervix/gen/spec"
@@ -35,7 +36,7 @@ func TestEveryFailureIsShown(t *testing.T) {
 	var faults []string
 	declarations, err := os.ReadFile(filepath.Join("testdata", "shop.nspl"))
 	require.NoError(t, err)
-	base := check.New(check.Options{})
+	base := check.New(check.Options{Connectors: connectors.Checks()})
 	require.Empty(t, base.Script(string(declarations), unwatched))
 	datadriven.Walk(t, filepath.Join("testdata", "areas"), func(t *testing.T, path string) {
 		datadriven.RunTest(t, path, func(t *testing.T, d *datadriven.TestData) string {

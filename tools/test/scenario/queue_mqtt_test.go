@@ -142,3 +142,31 @@ func TestMQTTSessionsOutliveChangesAndTheirLossIsTold(t *testing.T) {
 	require.Regexp(t, `ingestor 'sensors' .* had a gap \S+ ago`, running.cli("SHOW CLUSTER STATUS;"))
 	require.Contains(t, p.written(), "source_gap")
 }
+
+func TestMQTTARowWithAnInvalidTopicFailsAlone(t *testing.T) {
+	p := begun(t)
+	b := mqtttest.New(t)
+	b.Record("alarms/hall")
+	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL(),
+		"INHERIT ALL FLUSH", "INHERIT ALL INVOKE write_topic(concat('alarms/', input.sensor)) FLUSH")
+	running.connected()
+	good := []string{`{"sensor":"hall","celsius":101}`, `{"sensor":"hall","celsius":103}`, `{"sensor":"hall","celsius":104}`}
+	require.NoError(t, b.Send(mqttTopic, good[0], `{"sensor":"+","celsius":102}`, good[1]))
+	running.until(func() (any, bool) { log := p.written(); return log, strings.Contains(log, "invalid_topic") })
+	require.NoError(t, b.Send(mqttTopic, good[2]))
+	running.until(func() (any, bool) { got := b.Recorded(); return got, len(got) >= 3 })
+	require.Equal(t, good, b.Recorded())
+}
+
+func TestMQTTARenamedIngestorGetsWhatWaited(t *testing.T) {
+	p := begun(t)
+	b := mqtttest.New(t)
+	b.Record("plant/alarms")
+	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL())
+	running.connected()
+	definition := running.run("--domain", "plant", "--output", "plain", "-c", "SHOW CREATE INGESTOR sensors;")
+	running.cli("DROP INGESTOR sensors;")
+	require.NoError(t, b.Send(mqttTopic, alarms(0, 50)...))
+	running.cli(strings.Replace(definition, "sensors", "probes", 1))
+	running.expect(b, alarms(0, 50))
+}

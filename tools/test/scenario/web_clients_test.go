@@ -61,7 +61,7 @@ func TestUsersHearOfSettingsWithoutEffectAndOfASinkThatRefusesEveryRow(t *testin
 		})
 	h.post(`{"id":1}`, `{"id":2}`, `{"id":3}`)
 
-	const warning = "setting 'authorisation' of client 'odd' has no effect: HTTP has no such setting; did you mean 'authorization'?"
+	const warning = "setting 'authorisation' of client 'odd' has no effect: Nervix has no such setting for HTTP; did you mean 'authorization'?"
 	require.Contains(t, h.execute("CREATE CLIENT odd TYPE HTTP CONFIG {'authorisation' = 'private'};"), "\nwarning: "+warning)
 	refused(t, h.ctx, h.session, `CREATE EMITTER odd FROM rows TO HTTP odd METHOD 'POST' PATH '/'`+quickly+`ENCODE USING json INHERIT ALL`+atOnce, failure.CodeUnfitClient)
 	refused(t, h.ctx, h.session, "CREATE CLIENT far TYPE HTTP CONFIG {'authorization' = '{{ secret ../other/key }}'};", failure.CodeUnfitClient)

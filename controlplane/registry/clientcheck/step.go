@@ -1,0 +1,120 @@
+package clientcheck
+
+import (
+	"errors"
+
+	"nervix/controlplane/planner"
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/violation"
+	catalogue "nervix/generated/connector"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/runtime/connector"
+)
+
+// step is an ingestor or an emitter with a client, and what its connector demands.
+type step struct {
+	connector.Rules
+	check connector.Check
+	key   model.Key
+	// path leads to its source or sink.
+	path      string
+	client    catalogue.Client
+	externals []catalogue.External
+	instances uint64
+	confirms  bool
+}
+
+// step is false for other models, and for a connector that is not known.
+func (c Checker) step(m model.Model) (s step, is bool) {
+	var clients []catalogue.Client
+	switch m := m.(type) {
+	case *model.Ingestor:
+		use := catalogue.UseSource(m.Source)
+		_, sequential := use.Mode.(*model.AckSequential)
+		_, parallel := use.Mode.(*model.AckParallel)
+		clients, s = use.Clients, step{
+			Rules: c.Connectors.SourceRules[use.Name], check: c.Connectors.Sources[use.Name],
+			path: "source.", externals: use.Externals, instances: use.Instances, confirms: sequential || parallel,
+		}
+	case *model.Emitter:
+		use := catalogue.UseSink(m.Sink)
+		_, unconfirmed := use.Mode.(*model.SinkNoAck)
+		clients, s = use.Clients, step{
+			Rules: c.Connectors.SinkRules[use.Name], check: c.Connectors.Sinks[use.Name],
+			path: "sink.", externals: use.Externals, confirms: !unconfirmed,
+		}
+	}
+	if s.check == nil || len(clients) == 0 {
+		return s, false
+	}
+	s.key, s.client = m.ModelKey(), clients[0]
+	return s, true
+}
+
+// find returns the client. One that is missing or of another type has a violation of its own.
+func (s step) find(graph *registry.Graph) (*model.Client, bool) {
+	found, _ := graph.Find(model.Key{Kind: model.KindClient, Name: s.client.Name})
+	client, is := found.(*model.Client)
+	return client, is && client.Type == s.client.Type
+}
+
+func (s step) fault(setting, requirement string) failure.Placed {
+	return &failure.UnfitClient{Client: s.client.Name, Setting: setting, Requirement: requirement, Place: failure.AtPath(s.path + s.client.Path)}
+}
+
+// unfitClient returns why the connector could never use the client.
+func (s step) unfitClient(graph *registry.Graph) []failure.Placed {
+	client, found := s.find(graph)
+	if !found {
+		return nil
+	}
+	outline, err := connector.Outline(planner.Client(client), graph.Domain())
+	if err == nil {
+		err = connector.Judge(s.check, outline, s.confirms)
+	}
+	if refused, is := errors.AsType[*failure.ConnectorSetting](err); is {
+		return []failure.Placed{s.fault(refused.Setting, refused.Reason)}
+	} else if missing, is := errors.AsType[*failure.ConnectorSettingMissing](err); is {
+		return []failure.Placed{s.fault(missing.Setting, "is required")}
+	} else if template, is := errors.AsType[*failure.ClientTemplate](err); is {
+		return []failure.Placed{s.fault(template.Setting, "has a template that "+template.Reason)}
+	}
+	return nil
+}
+
+// unfitTopic returns why the system never takes the first name of the step.
+func (s step) unfitTopic() []failure.Placed {
+	if s.Topic == nil {
+		return nil
+	}
+	topic := s.externals[0]
+	if reason := s.Topic(topic.Name); reason != "" {
+		return []failure.Placed{&failure.UnfitTopic{Clause: topic.Clause, Reason: reason, Place: failure.AtPath(s.path + topic.Path)}}
+	}
+	return nil
+}
+
+func (s step) claim(graph *registry.Graph) connector.Claim {
+	if client, found := s.find(graph); found && s.Claim != nil {
+		if outline, err := connector.Outline(planner.Client(client), graph.Domain()); err == nil {
+			return s.Claim(outline, s.key.Name, s.instances)
+		}
+	}
+	return connector.Claim{}
+}
+
+// sharedIDs returns a fault for each other step that has a client id of this one. They would end each other's connections.
+func (c Checker) sharedIDs(graph *registry.Graph, s step) (faults []failure.Placed) {
+	claim := s.claim(graph)
+	if len(claim.IDs) == 0 {
+		return nil
+	}
+	for _, m := range graph.Models() {
+		if other, is := c.step(m); is && other.key != s.key && claim.Meets(other.claim(graph)) {
+			faults = append(faults, s.fault(claim.Setting,
+				"gives the same client id as "+violation.Owner(other.key)+" has, and the broker allows one connection for each"))
+		}
+	}
+	return faults
+}
