@@ -50,6 +50,10 @@ func (s subject) faultsOfTheTable(t *testing.T) {
 		require.Contains(t, s.Waits(t, name, c[0], c[1]), "which VALUES does not name", c[0])
 	}
 
+	// MariaDB takes null for a generated column, which must not make the other values seem at fault.
+	name = s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	require.Contains(t, s.Waits(t, name, "ALTER TABLE %s MODIFY v bigint AS (1) STORED", "ALTER TABLE %s MODIFY v bigint"), "generated column 'v'")
+
 	name = s.Create(t, "k bigint PRIMARY KEY, v bigint")
 	spoil := "CREATE TRIGGER %[1]s BEFORE INSERT ON %[1]s FOR EACH ROW SIGNAL SQLSTATE 'HY000' SET MYSQL_ERRNO = 6000"
 	require.Contains(t, s.Waits(t, name, spoil, "DROP TRIGGER %s"), "error 6000")

@@ -45,7 +45,7 @@ var (
 )
 
 // harmless are the errors of an INSERT whose messages hold no value: about the table, privileges, locks and the server.
-var harmless = []uint16{1021, 1036, 1053, 1054, 1110, 1114, 1142, 1143, 1146, 1205, 1213, 1290, 1317, 1364, 1792, 1836, 1927}
+var harmless = []uint16{1021, 1036, 1053, 1054, 1110, 1114, 1142, 1143, 1146, 1205, 1213, 1290, 1317, 1364, 1792, 1836, 1906, 1927, 3105}
 
 // passing are the classes of SQLSTATEs about the session: connection, transaction state, rollback and interruption.
 // overloads are the errors of a statement that is too much or too slow for the server.

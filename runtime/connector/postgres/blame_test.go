@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"fmt"
 	"net"
 	"testing"
 
@@ -26,22 +27,43 @@ func (s subject) unlistedRefusals(t *testing.T) {
 	s.FailsAlone(t, s.triggered(t, "k bigint PRIMARY KEY, v text", "PERFORM NEW.v::hstore"), "a=>b", "a=>")
 	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n text GENERATED ALWAYS AS (nullif(v, 'none')) STORED NOT NULL"), "some", "none")
 	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v text, n int GENERATED ALWAYS AS (coalesce(v, 'none')::int) STORED"), "1", "many")
+	s.Must(t, "CREATE DOMAIN word AS text CHECK (VALUE IS NOT NULL AND VALUE <> 'private')")
+	s.FailsAlone(t, s.Create(t, "k bigint PRIMARY KEY, v word"), "fine", "private")
+
+	// Each index reads a value of the row, though none has it as a plain column.
+	for _, index := range []string{"(lower(v))", "(n) WHERE v = 'a'", "(n, (%[1]s))", "(derived)"} {
+		name := s.Create(t, "k bigint, v text, n int DEFAULT 1, derived text GENERATED ALWAYS AS (v) STORED")
+		s.Must(t, fmt.Sprintf("CREATE UNIQUE INDEX ON %[1]s "+index, name))
+		reasons := s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Worded}).Reasons("[1,1,1]", `["a","a","b"]`)
+		require.Contains(t, reasons[1], "its key exists", index)
+		require.Empty(t, reasons[0]+reasons[2], index)
+	}
 }
 
 func (s subject) faultsOfTheTable(t *testing.T) {
 	const pair = "k bigint PRIMARY KEY, v bigint"
-	s.Must(t, "CREATE TABLE tenants (id int PRIMARY KEY); CREATE DOMAIN known AS int NOT NULL")
+	s.Must(t, "CREATE TABLE tenants (id int PRIMARY KEY); CREATE DOMAIN known AS int NOT NULL; CREATE DOMAIN size AS int CHECK (VALUE > 0)")
 	for want, c := range map[string][3]string{
 		"column 'tenant' must not be null": {"tenant int", "DELETE FROM %[1]s; ALTER TABLE %[1]s ALTER tenant SET NOT NULL", "ALTER TABLE %s ALTER tenant SET DEFAULT 1"},
 		"of type known":                    {"other int", "DELETE FROM %[1]s; ALTER TABLE %[1]s ADD tenant known", "ALTER TABLE %s DROP tenant"},
 		"constraint 'listed'":              {"tenant int DEFAULT 1", "ALTER TABLE %s ADD CONSTRAINT listed FOREIGN KEY (tenant) REFERENCES tenants NOT VALID", "ALTER TABLE %s DROP CONSTRAINT listed"},
 		"constraint 'closed'":              {"other int", "ALTER TABLE %s ADD CONSTRAINT closed CHECK (false) NOT VALID", "ALTER TABLE %s DROP CONSTRAINT closed"},
+		"constraint 'size_check'":          {"n size", "ALTER TABLE %s ALTER n SET DEFAULT 0", "ALTER TABLE %s ALTER n SET DEFAULT 1"},
 		"SQLSTATE 22003":                   {"n smallint", "CREATE SEQUENCE %[1]s_n START 32768; ALTER TABLE %[1]s ALTER n SET DEFAULT nextval('%[1]s_n')", "ALTER TABLE %s ALTER n TYPE int"},
 		"SQLSTATE 22001":                   {"n varchar(1)", "ALTER TABLE %s ALTER n SET DEFAULT current_user", "ALTER TABLE %s ALTER n TYPE text"},
 		"SQLSTATE 2200H":                   {"id smallserial", "SELECT setval('%s_id_seq', 32767)", "SELECT setval('%s_id_seq', 1)"},
 	} {
 		require.Contains(t, s.Waits(t, s.Create(t, pair+", "+c[0]), c[1], c[2]), want)
 	}
+
+	for _, index := range []string{"(n)", "(n) INCLUDE (v)", "((n + 1))", "(n) WHERE n > 0", "((true))"} {
+		name := s.Create(t, pair+", n int DEFAULT 1")
+		require.Contains(t, s.Waits(t, name, "CREATE UNIQUE INDEX %[1]s_u ON %[1]s "+index, "DROP INDEX %s_u"), "names none of its columns", index)
+	}
+	audited := s.Create(t, pair+", n int DEFAULT 1")
+	s.Must(t, "CREATE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN RETURN NULL; END$$;"+
+		"CREATE TRIGGER each AFTER INSERT ON "+audited+" FOR EACH ROW EXECUTE FUNCTION audit()")
+	require.Contains(t, s.Waits(t, audited, "ALTER TABLE %s ADD CONSTRAINT once UNIQUE (n)", "ALTER TABLE %s DROP CONSTRAINT once"), "constraint 'once'")
 
 	secured := s.Create(t, pair)
 	s.Must(t, "CREATE USER secured PASSWORD 'secret'; GRANT INSERT ON "+secured+" TO secured")

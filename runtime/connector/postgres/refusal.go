@@ -78,6 +78,10 @@ func (d *database) judge(ctx context.Context, err error, alone bool) error {
 	case e.Routine == raised:
 	case e.ConstraintName != "" && d.isUnwritten(ctx, e):
 		return fmt.Errorf("every row violates the constraint '%s', because VALUES names none of its columns (%s)", e.ConstraintName, facts)
+	case e.ConstraintName != "" && e.DataTypeName != "" && alone && d.unfit(ctx, e.Code) == "" && d.refusesNulls(ctx, e.Code):
+		// The check of a domain. Mostly a default fails it, but a generated column may do so for nulls too.
+		facts = "constraint '" + e.ConstraintName + "', " + facts
+		return &table.Unexplained{Code: facts, Cause: fmt.Errorf("even a row of nulls fails a check; check the defaults of the table (%s)", facts)}
 	case e.ConstraintName != "":
 		facts = "constraint '" + e.ConstraintName + "', " + facts
 	case e.Code == "23514" && d.options.AwaitsPartition: // a check has a name
@@ -125,13 +129,20 @@ func (d *database) writes(e *pgconn.PgError) bool {
 	return e.Where == "" && slices.ContainsFunc(d.columns, func(c column) bool { return c.name == e.ColumnName })
 }
 
-// unwrittenQuery tells whether a constraint of a table concerns none of some columns, and nothing derives others from them.
-const unwrittenQuery = `SELECT NOT EXISTS (SELECT FROM pg_catalog.pg_attribute a WHERE a.attrelid = c.conrelid AND a.attnum = ANY (c.conkey)
+// unwrittenQuery tells whether a constraint or unique index of a table concerns none of some columns, and nothing
+// derives others from them. Only a row trigger that runs BEFORE can. Column 0 is the whole row. The columns in the
+// expressions and the condition of an index stand only in their trees; those of INCLUDE decide nothing.
+const unwrittenQuery = `SELECT NOT EXISTS (SELECT FROM pg_catalog.pg_attribute a WHERE a.attrelid = r.oid AND a.attnum = ANY (c.columns)
     AND (a.attgenerated <> '' OR a.attname::pg_catalog.text = ANY ($4::pg_catalog.text[])))
-  AND 0 <> ALL (COALESCE(c.conkey, '{}'))
-  AND NOT EXISTS (SELECT FROM pg_catalog.pg_trigger t WHERE t.tgrelid = c.conrelid AND NOT t.tgisinternal)
-FROM pg_catalog.pg_constraint c JOIN pg_catalog.pg_class r ON r.oid = c.conrelid JOIN pg_catalog.pg_namespace n ON n.oid = r.relnamespace
-WHERE c.conname = $1 AND r.relname = $2 AND n.nspname = $3`
+  AND 0 <> ALL (COALESCE(c.columns, '{}'))
+  AND NOT EXISTS (SELECT FROM pg_catalog.pg_trigger t WHERE t.tgrelid = r.oid AND t.tgtype & 3 = 3)
+FROM pg_catalog.pg_class r JOIN pg_catalog.pg_namespace n ON n.oid = r.relnamespace, LATERAL (
+  SELECT conkey FROM pg_catalog.pg_constraint WHERE conrelid = r.oid AND conname = $1 AND contype NOT IN ('p', 'u', 'x')
+  UNION ALL
+  SELECT pg_catalog.array_remove((i.indkey::pg_catalog.int2[])[0:i.indnkeyatts - 1], 0::pg_catalog.int2) || ARRAY(SELECT found[1]::pg_catalog.int2
+    FROM pg_catalog.regexp_matches(pg_catalog.concat(i.indexprs, i.indpred), ':varattno ([0-9]+)', 'g') found)
+  FROM pg_catalog.pg_index i JOIN pg_catalog.pg_class x ON x.oid = i.indexrelid WHERE i.indrelid = r.oid AND x.relname = $1
+) c (columns) WHERE r.relname = $2 AND n.nspname = $3`
 
 // isUnwritten reports whether no value of a row can have violated a constraint, such as the key of a default.
 func (d *database) isUnwritten(ctx context.Context, e *pgconn.PgError) bool {
