@@ -29,6 +29,7 @@ type reader struct {
 	config  connector.SourceConfig
 	cluster *kfake.Cluster
 	foreign *kgo.Client
+	options []kgo.Opt
 }
 
 // newReader returns one that has read the records 0 and 1. Without reset the client has no auto.offset.reset.
@@ -51,7 +52,7 @@ func newReader(t *testing.T, group *string, reset string) *reader {
 
 func (r *reader) start() (graph *connectortest.Graph, stop func()) {
 	graph, r.config.Notices = &connectortest.Graph{Acknowledged: true}, r.Notices()
-	source, err := System().OpenSource(r.t.Context(), r.config)
+	source, err := System(r.options...).OpenSource(r.t.Context(), r.config)
 	require.NoError(r.t, err)
 	ctx, cancel := context.WithCancel(r.t.Context())
 	done := make(chan error, 1)
@@ -139,6 +140,21 @@ func TestAShorterLogIsAGapOfUnknownSize(t *testing.T) {
 	require.Len(t, r.Gaps(), 1)
 	require.Zero(t, r.Gaps()[0].Records)
 	require.Contains(t, r.Gaps()[0].Text, "was cut before offset 50")
+}
+
+func TestAGroupFollowsATopicThatIsMadeAnew(t *testing.T) {
+	r := newReader(t, new("g"), "")
+	// The client asks several times before it gives the old topic up.
+	r.options = opts(kgo.MetadataMinAge(probeAge), kgo.RetryBackoffFn(func(int) time.Duration { return probeAge }))
+	graph, _ := r.start()
+	produce(t, r.foreign, 0, "2")
+	eventually(t, func() bool { return committed(t, r.foreign, 0) == 3 })
+	at := r.config.Client.Settings[0].Value
+	makeAnew(t, at)
+	produce(t, admin(t, at), 0, numbers(3, 9)...)
+	delivers(t, graph, numbers(2, 9)...)
+	require.Len(t, r.Gaps(), 1)
+	require.Contains(t, r.Gaps()[0].Text, "made anew")
 }
 
 func TestOnlyAMovedStartMakesAHoleAGap(t *testing.T) {

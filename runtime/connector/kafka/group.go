@@ -48,11 +48,11 @@ func (g *groupMember) options(watch *watch) []kgo.Opt {
 	return append(options, kgo.DisableAutoCommit())
 }
 
-// runMember waits for the topic, then takes part in the group.
-func (s *source) runMember(ctx context.Context) (err error) {
+// runMember waits for the topic, then takes part in the group. created tells that the topic is younger than the source.
+func (s *source) runMember(ctx context.Context, created bool) (err error) {
 	g := &groupMember{member: newMember(s), made: make(chan struct{})}
 	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
-	if g.ends, err = s.awaitTopic(ctx, watch); err != nil {
+	if g.ends, err = s.awaitTopic(ctx, watch, created); err != nil {
 		return err
 	}
 	life, cut := context.WithCancel(context.WithoutCancel(ctx))
@@ -72,13 +72,13 @@ func (s *source) runMember(ctx context.Context) (err error) {
 
 // awaitTopic returns the ends of the partitions once the topic exists. A group that subscribed to a missing topic
 // would not notice its creation for minutes, and would not say why nothing arrives.
-func (s *source) awaitTopic(ctx context.Context, watch *watch) (map[int32]int64, error) {
+func (s *source) awaitTopic(ctx context.Context, watch *watch, created bool) (map[int32]int64, error) {
 	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
 	if err != nil {
 		return nil, s.Unavailable(err)
 	}
 	defer client.Close()
-	backoff, created := connector.NewBackoff(connector.DefaultRetry), false
+	backoff := connector.NewBackoff(connector.DefaultRetry)
 	for {
 		var ends map[int32]int64
 		err := checkTopic(ctx, client, s.plan.Topic)

@@ -96,6 +96,10 @@ func (p *producer) deliver(ctx context.Context, records []*outgoing) []*outgoing
 		copy(records, again)
 		if broken != nil {
 			fill(records, p.explain(broken))
+			if errors.Is(broken, kerr.UnknownTopicID) && p.client != nil {
+				p.close()    // a client never writes to a topic that has replaced the one it knows
+				_ = p.open() // the next round tries again, and tells
+			}
 			break
 		}
 	}

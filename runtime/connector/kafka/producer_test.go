@@ -140,6 +140,33 @@ func TestAQueueNamesAMissingTopicAndWaitsForIt(t *testing.T) {
 	require.Len(t, stored(t, at, 1), 1)
 }
 
+// makeAnew deletes the topic and makes another of its name.
+func makeAnew(t *testing.T, at string) {
+	topics := kadm.NewClient(admin(t, at))
+	_, err := topics.DeleteTopic(t.Context(), "t")
+	require.NoError(t, err)
+	_, err = topics.CreateTopic(t.Context(), 1, 1, nil, "t")
+	require.NoError(t, err)
+}
+
+func TestASinkFollowsATopicThatIsMadeAnew(t *testing.T) {
+	inBothModes(t, func(t *testing.T, delivery revision.Delivery) {
+		t.Parallel()
+		at := address(broker(t, topic(1)))
+		sink := openSinkTo(t, at, delivery)
+		require.NoError(t, send(sink, messages("old"))[0])
+		require.Len(t, stored(t, at, 1), 1)
+		if q, is := sink.(*queue); is {
+			eventually(t, func() bool { return q.held() == 0 })
+		}
+		makeAnew(t, at)
+		eventually(t, func() bool { return send(sink, messages("new"))[0] == nil })
+		got := stored(t, at, 1)
+		require.Len(t, got, 1)
+		require.Equal(t, "new", string(got[0].Value))
+	})
+}
+
 func TestTimeoutsBelowASecondAreKept(t *testing.T) {
 	at, delivery := address(broker(t, topic(1))), acknowledged(revision.AckModeSequential, 1)
 	delivery.AckTimeout = int64(500 * time.Millisecond)

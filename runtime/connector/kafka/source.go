@@ -2,10 +2,12 @@ package kafka
 
 import (
 	"context"
+	"errors"
 	"sync"
 	"sync/atomic"
 	"time"
 
+	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"golang.org/x/sync/errgroup"
 
@@ -109,14 +111,19 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		}
 		return nil
 	}
-	group, running := errgroup.WithContext(ctx)
-	for range max(s.plan.Instances, 1) {
-		group.Go(func() error { return s.runMember(running) })
+	// All members begin again when the topic is gone: the ends that they know are not those of its successor.
+	for created := false; ; created = true {
+		group, running := errgroup.WithContext(ctx)
+		for range max(s.plan.Instances, 1) {
+			group.Go(func() error { return s.runMember(running, created) })
+		}
+		switch err := group.Wait(); {
+		case ctx.Err() != nil:
+			return nil
+		case !errors.Is(err, kerr.UnknownTopicID):
+			return err
+		}
 	}
-	if err := group.Wait(); ctx.Err() == nil {
-		return err
-	}
-	return nil
 }
 
 // Assignment tells which consumer has which partitions, where the domain owns the offsets.
