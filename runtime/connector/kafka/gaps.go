@@ -55,3 +55,9 @@ func (g *gaps) replaced() {
 	g.mu.Unlock()
 	g.notices.Gap(0, fmt.Sprintf("topic '%s' was deleted and made anew; what had not been read of the earlier one is missing", g.topic))
 }
+
+// forgotten reports that a group which has read before skips to the end of a partition, for lack of an offset.
+func (g gaps) forgotten(partition int32, end int64) {
+	g.notices.Gap(0, fmt.Sprintf("the group has no offset in topic '%s' partition %d; reading goes on at its end, offset %d, and records may be missing",
+		g.topic, partition, end))
+}

@@ -38,7 +38,7 @@ func newReader(t *testing.T, group *string, reset string) *reader {
 	at := address(cluster)
 	r := &reader{t: t, cluster: cluster, foreign: admin(t, at), config: connector.SourceConfig{
 		Client: client(at), Delivery: acknowledged(revision.AckModeSequential, 1), Offsets: &saved{}, Clock: clock.Wall{},
-		Source: &revision.KafkaSource{Topic: "t", ConsumerGroup: group},
+		Source: &revision.KafkaSource{Topic: "t", ConsumerGroup: group}, Sessions: &connector.Sessions{},
 	}}
 	if r.config.Client.Settings[1].Value = reset; reset == "" {
 		r.config.Client.Settings = slices.Delete(r.config.Client.Settings, 1, 2)
@@ -184,4 +184,23 @@ func TestBatchesAreNotCompressedUnlessAskedFor(t *testing.T) {
 func TestAnUnknownMechanismNamesThoseThatExist(t *testing.T) {
 	_, err := clientOptions(client("h", "security.protocol", "sasl_ssl", "sasl.mechanism", "OAUTHBEARER", "sasl.oauthbearer.method", "oidc"), producing)
 	require.ErrorContains(t, err, "'sasl.mechanism' must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512")
+}
+
+func TestAGroupThatHasLostItsOffsetsIsNotTakenForANewOne(t *testing.T) {
+	for reset, first := range map[string]int{"": 3, "latest": 9} {
+		t.Run(reset, func(t *testing.T) {
+			t.Parallel()
+			r := newReader(t, new("g"), reset)
+			at := r.config.Client.Settings[0].Value
+			makeAnew(t, at)
+			foreign := admin(t, at)
+			_, err := kadm.NewClient(foreign).DeleteGroup(t.Context(), "g")
+			require.True(t, err == nil || errors.Is(err, kerr.GroupIDNotFound), "%v", err)
+			produce(t, foreign, 0, numbers(3, 9)...)
+			graph, _ := r.start()
+			produce(t, foreign, 0, "9")
+			delivers(t, graph, numbers(first, 10)...)
+			require.Len(t, r.Gaps(), min(first-3, 1))
+		})
+	}
 }

@@ -119,6 +119,7 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 	starts, resumes := g.bounds(ctx, offsets)
 	var before []*kgo.Record
 	var unknown []int32
+	atEnd := s.reset == resetEnd && (s.skips || !s.group.old)
 	for partition, offset := range offsets {
 		committed := offset.EpochOffset().Offset
 		at := committed
@@ -126,8 +127,13 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 		case at < 0 && s.reset == resetNone:
 			return nil, &failure.NoOffset{Topic: s.plan.Topic}
 		case at < 0:
-			if unknown = append(unknown, partition); s.reset == resetEnd {
+			if unknown = append(unknown, partition); atEnd {
 				at = g.ends[partition]
+			} else if s.reset == resetEnd {
+				at = starts[partition]
+			}
+			if s.group.old && atEnd && at > starts[partition] {
+				s.partitions.gaps.forgotten(partition, at)
 			}
 		case at < starts[partition]:
 			at = max(starts[partition], resumes[partition])
@@ -145,11 +151,16 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 		}
 	}
 	if len(unknown) > 0 {
-		// A broker also forgets the offsets of a group that has long been empty, and nothing tells that from a new one.
-		slices.Sort(unknown)
-		slog.Info("a Kafka group has no offsets, and begins where auto.offset.reset says", slog.String("ingestor", s.ingestor),
+		level := slog.LevelInfo
+		if slices.Sort(unknown); s.group.old {
+			level = slog.LevelWarn // records may come again
+		}
+		slog.Log(ctx, level, "a Kafka group has no offsets in some partitions", slog.String("ingestor", s.ingestor),
 			slog.String("group", *s.plan.ConsumerGroup), slog.String("topic", s.plan.Topic), slog.Any("partitions", unknown),
-			slog.Bool("at_end", s.reset == resetEnd))
+			slog.Bool("at_end", atEnd))
+	}
+	if err := s.group.remember(); err != nil {
+		slog.Warn("a Kafka group could not be remembered", slog.String("ingestor", s.ingestor), slog.Any("error", err))
 	}
 	g.recovered()
 	return assigned, nil

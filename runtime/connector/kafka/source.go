@@ -38,6 +38,7 @@ type source struct {
 	skips      bool
 	ingestor   string
 	partitions *partitions
+	group      *knownGroup // nil without one
 
 	// These belong to sources whose domain owns the offsets.
 	offsets    connector.OffsetStore
@@ -67,6 +68,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	s.partitions = newPartitions(config, plan)
 	checked := s.ownedOptions(&watch{}, nil)
 	if plan.ConsumerGroup != nil {
+		s.group = newKnownGroup(config, *plan.ConsumerGroup, plan.Topic)
 		checked = (&groupMember{member: newMember(s)}).options(&watch{})
 	}
 	if err := kgo.ValidateOpts(checked...); err != nil {
