@@ -198,3 +198,82 @@ func TestNullsDurationsAndInfinitiesOfParquet(t *testing.T) {
 		d.gives(`{"v":"+Inf","w":"+Inf"}`, "", "a.parquet", "--set", "w = v, v = w", "--fields", "v,w")
 	})
 }
+
+func TestSignsAndScriptsTellColumnsApart(t *testing.T) {
+	d := newDesk(t, map[string]string{"dollar.csv": "Price ($),Цена 1\n1,2\n", "euro.csv": "Price (€),Вес 1\n3,4\n", "plain.csv": "price,ЦЕНА 1\n5,6\n"})
+	out, errs := d.ends(0, "", "run", "dollar.csv", "euro.csv")
+	require.Equal(t, withLineEnds(`{"Price ($)":1,"Цена 1":2} / {"Price (€)":3,"Вес 1":4}`), out)
+	require.Empty(t, errs)
+	out, errs = d.ends(0, "", "run", "dollar.csv", "plain.csv")
+	require.Equal(t, withLineEnds(`{"Price ($)":1,"Цена 1":2} / {"Price ($)":5,"Цена 1":6}`), out)
+	require.Equal(t, "plain.csv: its column 'price' is read as 'Price ($)' of another file\n", errs)
+}
+
+func TestNoNoticeSpeaksOfFlagsThatAreNotGiven(t *testing.T) {
+	d := newDesk(t, map[string]string{"a.csv": "id,名前\n1,a\n", "b.csv": "id,住所\n2,b\n"})
+	_, errs := d.ends(0, "", "run", "a.csv", "b.csv")
+	require.Empty(t, errs)
+}
+
+func TestAHeaderAsItIsWrittenMeansItsColumn(t *testing.T) {
+	const quotes = "% Change,Change / 1,20"
+	try(t, map[string]trial{
+		"as it is written": {"a.csv", quotes, flags("--set", "x = Change", "--fields", "x"), 0, `{"x":20}`, nil},
+		"in small letters": {"a.csv", quotes, flags("--set", "x = change", "--fields", "x"), 0, `{"x":1}`, []string{"change is the column '% Change'", "change_2"}},
+		"in backticks":     {"a.csv", quotes, flags("--set", "x = `% Change`", "--fields", "x"), 0, `{"x":1}`, nil},
+	})
+}
+
+func TestAnOddValueFailsNoExpressionThatNeedsNoType(t *testing.T) {
+	const rooms = "time,v / 2026-03-01T10:00:00Z,101 / 2026-03-01T10:00:01Z,12B / 2026-03-01T10:00:02Z,102"
+	const start = `{"window_start":"2026-03-01T10:00:00+00:00",`
+	odd := []string{"line 3 has '12B'"}
+	try(t, map[string]trial{
+		"a count":        {"a.csv", rooms, flags("--window", "1m", "--set", "n = count(v)"), 0, start + `"n":3}`, odd},
+		"a test of null": {"a.csv", rooms, flags("--where", "NOT is_null(v)", "--fields", "v"), 0, `{"v":101} / {"v":"12B"} / {"v":102}`, odd},
+		"a cast to text": {"a.csv", rooms, flags("--set", "v = v AS STRING", "--fields", "v"), 0, `{"v":"101"} / {"v":"12B"} / {"v":"102"}`, odd},
+		"with an order":  {"a.csv", rooms, flags("--window", "1m", "--set", "n = count(v), m = max(v)"), 1, start + `"n":2,"m":102}`, odd},
+		"with a null":    {"a.csv", "v / 1 / 12B / NA / 2", flags("--where", "is_null(v)"), 1, "{}", odd},
+	})
+}
+
+func TestValuesThatAreWrittenAnewAreTold(t *testing.T) {
+	try(t, map[string]trial{
+		"a word for null": {"a.csv", "v,n / 1,1 / None,2", flags("--where", "v = 'None'"), 0, `{"n":2}`, []string{"line 3 has 'None'", "--type 'v=STRING'"}},
+		"corrected":       {"a.csv", "v,n / 1,1 / None,2", flags("--where", "v = 'None'", "--type", "v=STRING"), 0, `{"v":"None","n":2}`, nil},
+		"addresses": {
+			"a.csv", "ip;v / 10.0.0.1;1,5 / 192.168.100.200;2 / 192.168.100.201;3", flags("--fields", "ip"), 0,
+			`{"ip":"10.0.0.1"} / {"ip":"192.168.100.200"} / {"ip":"192.168.100.201"}`, nil,
+		},
+	})
+}
+
+func TestMoreGuessesOfTheFirstLinesAreTold(t *testing.T) {
+	comments := strings.Repeat("# a remark / ", 30)
+	try(t, map[string]trial{
+		"a null in the first row": {"a.csv", "Ann,NA / Bob,3", nil, 0, `{"Ann":"Bob","NA":3}`, []string{"--no-header"}},
+		"a title of one column":   {"a.csv", "Sales report /  / day / 2026-03-01", nil, 0, `{"Sales report":"day"} / {"Sales report":"2026-03-01"}`, []string{"--skip 1"}},
+		"corrected":               {"a.csv", "Sales report /  / day / 2026-03-01", flags("--skip", "1"), 0, `{"day":"2026-03-01"}`, nil},
+		"all lines skipped":       {"a.csv", "k / 1", flags("--skip", "5"), 0, "", []string{"--skip 5 leaves nothing of its 2 line(s)"}},
+		"ragged below comments": {
+			"a.tab", comments + "AD\tAndorra / AE\tDubai / AF\tKabul / AQ\tCasey\tbase", flags("--where", "line > 'AF'"), 0,
+			`{"line":"AF\tKabul"} / {"line":"AQ\tCasey\tbase"}`, nil,
+		},
+	})
+}
+
+func TestHintsFitTheValuesOfTheirColumn(t *testing.T) {
+	d := newDesk(t, map[string]string{
+		"truths.csv": "v\ntrue\nmaybe\nfalse\n", "lists.json": `{"v":[1]} {"v":[2,null]} {"v":[3]}`,
+		"long.csv": "v\n1.5\n2.5\n12345678901234567890.12\n", "codes.json": `{"v":"007"} {"v":12} {"v":"008"}`,
+	})
+	_, errs := d.ends(0, "", "run", "truths.csv", "--where", "v = 'maybe'")
+	require.Contains(t, errs, "--type 'v=BOOL'")
+	for file, code := range map[string]int{"lists.json": 1, "long.csv": 0} {
+		_, errs = d.ends(code, "", "run", file, "--set", "x = v")
+		require.Contains(t, errs, "does not hold all its values")
+		require.NotContains(t, errs, "--null takes")
+	}
+	_, errs = d.ends(0, "", "run", "codes.json", "--out", "x.parquet")
+	require.Contains(t, errs, "has '007', which")
+}

@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"fmt"
+	"slices"
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
@@ -56,7 +57,8 @@ type Column struct {
 	typed, declared bool
 	// odd is the first value that keeps the column from having one type.
 	// example is the first value that is no number and no truth.
-	odd, example *place
+	// null is the first text such as NA.
+	odd, example, null *place
 }
 
 // place is a value, and where it stands.
@@ -104,6 +106,18 @@ func (c Column) Loose(stored bool) Column {
 	return c.Passed(stored)
 }
 
+// KeptByText reports whether the second of the Readings, text, has the same nulls as the first, and keeps the rows of
+// the odd values as well.
+func (c Column) KeptByText() bool { return c.stray && c.null == nil }
+
+// Nulled tells of texts such as NA that an expression reads, and that are still written as null; empty without any.
+func (c Column) Nulled(read *Column) string {
+	if c.null == nil || c.Verbatim || c.Type.Kind == datatype.KindString || read.Type.Kind != datatype.KindString {
+		return ""
+	}
+	return fmt.Sprintf("expressions read '%s' as text, but it is written as %s: %s, which is null there; --type '%[1]s=STRING' writes all as text", c.Name, c.Type.Kind, c.null)
+}
+
 // Undecided reports whether the sample had no value.
 func (c Column) Undecided() bool { return c.open }
 
@@ -116,7 +130,10 @@ func (c Column) Doubt(used, stored bool) string {
 	if c.odd == nil {
 		return ""
 	}
-	at := c.odd.String()
+	at, usual := c.odd.String(), "F64' reads numbers"
+	if len(c.Readings) == 2 && slices.ContainsFunc(c.Readings, func(t datatype.Type) bool { return t.Kind == datatype.KindBool }) {
+		usual = "BOOL' reads truths"
+	}
 	switch {
 	case c.Verbatim && c.typed && !stored:
 		return ""
@@ -128,6 +145,8 @@ func (c Column) Doubt(used, stored bool) string {
 		return fmt.Sprintf("'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s; --type '%[1]s=STRING' compares the texts", c.Name, at)
 	case c.odd != c.example && c.Codes && c.Type.Kind == datatype.KindString: // --null would lose a sound value
 		return fmt.Sprintf("not all values of '%s' are read as numbers: %s, which one would not give back; --type '%[1]s=F64' reads numbers", c.Name, at)
+	case used && (c.Type.Kind == datatype.KindVec || c.odd != c.example && c.Codes): // and so it would here
+		return fmt.Sprintf("'%s' is read as %s, which does not hold all its values: %s", c.Name, c.Type.Kind, at)
 	case c.Type.Kind != datatype.KindString && used: // as text, the expression would mean something else
 		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null", c.Name, c.Type.Kind, at)
 	case c.Type.Kind != datatype.KindString:
@@ -137,9 +156,9 @@ func (c Column) Doubt(used, stored bool) string {
 	case c.Verbatim && len(c.Readings) > 0 && c.Readings[0].Kind == datatype.KindVec:
 		return fmt.Sprintf("the lists of '%s' are written as their JSON text, because %s", c.Name, at)
 	case c.Verbatim || c.typed || used:
-		return fmt.Sprintf("the values of '%s' have no single type, and are read as text: %s; --type '%[1]s=F64' reads numbers", c.Name, at)
+		return fmt.Sprintf("the values of '%s' have no single type, and are read as text: %s; --type '%[1]s=%[3]s", c.Name, at, usual)
 	}
-	return fmt.Sprintf("'%s' is read as text, because %s; --null takes such a text for null, and --type '%[1]s=F64' reads numbers", c.Name, at)
+	return fmt.Sprintf("'%s' is read as text, because %s; --null takes such a text for null, and --type '%[1]s=%[3]s", c.Name, at, usual)
 }
 
 // OrderedAs returns the type in which the values have their own order, if that of their texts may be another.

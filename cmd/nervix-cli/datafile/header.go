@@ -65,6 +65,9 @@ func findLayout(text []byte, ended bool, format Format, wanted []revision.WireFi
 			l.rows = top.rows(l.start, l.separator)
 		}
 	}
+	if len(l.rows) > 2 && o.Skip == nil && l.mayHaveTitle() {
+		l.doubt("its first line is read as a row of one column, and could be a title; --skip 1 passes it, and --skip 0 confirms it")
+	}
 	if o.Header != nil {
 		l.headless = !*o.Header
 	} else if len(l.rows) > 0 && l.fit[0] == 0 {
@@ -228,12 +231,18 @@ func (l *layout) isOneColumn() bool {
 	return l.separator != '\t' && (l.separator == '|' || !strings.Contains(l.rows[0].cells[0], " ") || l.fit[1] < len(l.rows)-1)
 }
 
+// mayHaveTitle reports whether only an empty line sets the first row of one column apart, where no width can tell a title.
+func (l *layout) mayHaveTitle() bool {
+	return l.first == 0 && len(l.rows[0].cells) == 1 && l.rows[1].parted && !l.rows[2].parted && !l.rows[1].hasValue()
+}
+
 // judgeHeader decides whether the first row is a record: it is one if it has the types of the others.
 func (l *layout) judgeHeader() {
 	first, below := &l.rows[l.first], l.rows[l.first+1:]
-	like := first.hasValue()
+	like, null := first.hasValue(), false
 	for column, own := range first.kinds {
 		others := commonKind(below, column)
+		null = null || own == noKind && first.cells[column] != "" && others > textKind
 		like = like && (own == others || own == noKind || others == noKind || own != textKind && others == mixedKind && mostly(below, column, own) ||
 			own == textKind && others == mixedKind && !mostly(below, column, numberKind))
 	}
@@ -241,7 +250,7 @@ func (l *layout) judgeHeader() {
 	case like && (len(below) == 0 || !first.numbersColumns(&below[0])):
 		l.headless = true
 		l.doubt("its first row has the types of the others, and is read as a record with the columns column_1, column_2 and so on; --header takes it for their names")
-	case first.hasValue(), len(below) > 0 && !l.contrasts(l.first) && !l.plausible(l.first):
+	case first.hasValue(), null, len(below) > 0 && !l.contrasts(l.first) && !l.plausible(l.first):
 		l.doubt("its first row is taken for the header, and could be a record; --no-header reads it as one, and --header confirms it")
 	}
 }
@@ -318,6 +327,10 @@ func (l *layout) isTable(text []byte) bool {
 		return false
 	}
 	below := len(l.rows) - l.first - 1
+	// Files of a system have comments, and then lines of several widths that no header names.
+	if text[0] == '#' && l.firstRow().from > 0 && l.fit[1] <= below && !l.single && !l.contrasts(l.first) && !l.plausible(l.first) {
+		return false
+	}
 	alone := len(l.rows) == 1 && l.fit[2] > 1 && !bytes.Contains(bytes.TrimSpace(text), space)
 	wide := (l.fit[1] > 1 || alone) && 2*(l.fit[1]-1) >= min(below, sniffedLines)
 	return (wide || l.single && !bytes.Contains(text[:l.rows[0].end], space)) && !slices.ContainsFunc(l.rows[l.first].cells, func(name string) bool {

@@ -135,6 +135,7 @@ func (in *Input) skipLines() error {
 		case size > 0:
 			in.text, in.lines = in.text[size:], in.lines+1
 		case in.ended:
+			in.notice("--skip %d leaves nothing of its %d line(s)", *in.options.Skip, in.lines)
 			return nil
 		default:
 			if err := in.more(firstPatience); err != nil {

@@ -28,14 +28,26 @@ func Latin(name string) string {
 }
 
 // Find returns the index of the column that a name means; -1 without one. Capitals, accents and punctuation do not
-// matter, unless they tell two columns apart.
+// matter, unless they tell two columns apart. Names with different signs, as Price ($) and Price (€), are never the same.
 func Find(names []string, name string) int {
 	column := slices.Index(names, name)
 	for _, plain := range []func(string) string{strings.ToLower, Identifier, Latin} {
 		if column < 0 && plain(name) != "" {
-			wanted := plain(name)
-			column = slices.IndexFunc(names, func(other string) bool { return plain(other) == wanted })
+			wanted, own := plain(name), signs(name)
+			column = slices.IndexFunc(names, func(other string) bool {
+				return plain(other) == wanted && (own == "" || signs(other) == "" || signs(other) == own)
+			})
 		}
 	}
 	return column
+}
+
+// signs returns what has a meaning in a name, and no place in its Latin form: symbols, and letters of other scripts.
+func signs(name string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsSymbol(r) || r == '%' || r == '#' || unicode.IsLetter(r) && !unicode.Is(unicode.Latin, r) {
+			return r
+		}
+		return -1
+	}, norm.NFC.String(strings.ToLower(name)))
 }

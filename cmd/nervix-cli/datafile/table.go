@@ -376,9 +376,13 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 	var members []member
 	for i := range fields {
 		field := &fields[i]
-		switch column := Find(names, strings.TrimPrefix(field.Name, Original)); {
+		name := strings.TrimPrefix(field.Name, Original)
+		switch column := Find(names, name); {
 		case in.inFolder(field.Name):
 		case column >= 0:
+			if in.inference != nil && signs(names[column]) != signs(name) {
+				in.notice("its column '%s' is read as '%s' of another file", names[column], name)
+			}
 			members = append(members, member{field: field, column: column, key: append(appendText([]byte{','}, []byte(field.Name)), ':')})
 		case !field.Optional && in.table != nil && in.table.header == nil && in.table.known == nil && in.options.Header == nil:
 			return nil, unusable(in.Name, fmt.Sprintf("it has no header that names '%s'; --no-header takes its columns in the order of the fields", field.Name))

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"math"
+	"regexp"
 	"strconv"
 
 	"github.com/go-json-experiment/json/jsontext"
@@ -51,6 +52,8 @@ type tally struct {
 	fixed bool
 	// dated tells that the first text is an instant.
 	dated bool
+	// addresses tells of one such as 10.0.0.1. Beside decimal commas, 192.168.100.200 would pass for a number.
+	addresses bool
 	// late tells that the records of the sample had no value.
 	late bool
 }
@@ -137,6 +140,8 @@ func (t *tally) cell(value []byte, mark byte, guessed bool, at sight) {
 	t.spelled(value, number, mark, at)
 }
 
+var address = regexp.MustCompile(`^\d{1,3}(?:\.\d{1,3}){3}$`)
+
 // spelled counts a text, which is of a sort if it is a number.
 func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 	if at.in.options.isNull(value) {
@@ -155,6 +160,7 @@ func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 	case is:
 		t.number(s, plain, value, at)
 	default:
+		t.addresses = t.addresses || mark == ',' && address.Match(value)
 		if t.note(other, value, at); groupedNumber.Match(value) || thousands.Match(value) {
 			t.marked++
 		}
@@ -226,7 +232,7 @@ func (t *tally) column() Column {
 		if t.count[blank]+t.count[signed] > 0 {
 			c.Readings = []datatype.Type{usual.Type, text}
 		}
-	case few && codes == 0 && !usual.Verbatim:
+	case few && codes == 0 && !t.addresses && !usual.Verbatim:
 		c.Type, c.Verbatim, c.Readings, c.odd = text, true, []datatype.Type{usual.Type, text}, t.firstOdd(usual.Type.Kind > datatype.KindF64)
 		c.marked = t.marked > 0
 		// A float would round an inexact number, and not fail. A list with a null is no mistake, so its row is kept too.
@@ -235,7 +241,7 @@ func (t *tally) column() Column {
 		t.mixed(&c, values)
 	}
 	c.example, c.declared, c.Codes = t.first[other], t.fixed, t.count[code]+t.count[signed]+t.count[inexact] > 0
-	c.Numbers, c.Zone = 2*(t.count[number]+t.count[quoted]) > values, t.zone
+	c.Numbers, c.Zone, c.null = 2*(t.count[number]+t.count[quoted]) > values, t.zone, t.first[blank]
 	c.Instants = t.dated || 2*t.instants > values
 	c.Days, c.Clocks, c.Ambiguous = c.Instants && t.days > 0 && t.days == t.instants, t.clocks > 0 && 2*t.clocks >= values, t.slashed > 0 && 2*t.slashed >= values
 	if c.Dates = c.Days && t.dates == t.instants; c.Instants && c.Readings == nil && c.Type.Kind == datatype.KindString {
@@ -261,12 +267,13 @@ func (t *tally) mixed(c *Column, values int) {
 		c.Readings = append(c.Readings, boolean)
 	}
 	switch plain := t.count[number] + t.count[inexact]; {
+	case t.addresses:
 	case t.marked > 0 && t.marked == t.count[other] && t.tabled:
 		c.odd, c.marked, c.Readings = t.first[other], true, nil
 	case 2*plain >= values && (plain > t.count[code] || t.count[other] > 0):
 		c.odd = cmp.Or(t.firstOdd(false), t.first[number])
 	case c.Verbatim && t.texts > 0:
-		c.odd = cmp.Or(t.first[number], t.first[truth], t.first[inexact])
+		c.odd = cmp.Or(t.first[code], t.first[number], t.first[truth], t.first[inexact])
 	}
 }
 

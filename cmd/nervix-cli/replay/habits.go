@@ -67,11 +67,24 @@ func fieldsOf(e model.Expression) (fields []*model.FieldReference) {
 
 // noteReads notes the fields of the input that an expression reads.
 func (s *scope) noteReads(e model.Expression) {
+	untyped := map[model.Expression]bool{}
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		switch part := part.(type) {
+		case *model.Cast:
+			untyped[part.Operand] = part.Target == datatype.KindString
+		case *model.Call:
+			if len(part.Arguments) == 1 {
+				untyped[part.Arguments[0]] = part.Function == "count" || part.Function == "is_null"
+			}
+		}
+		return true
+	})
 	for _, field := range fieldsOf(e) {
 		// An output that has got no value is inherited, and one of a window may be its key.
 		isKey := slices.ContainsFunc(s.key, func(key revision.Field) bool { return key.Name == field.Field })
 		if field.Scope == model.ScopeInput || field.Scope == model.ScopeOutput && (isKey || !slices.Contains(s.assigned, field.Field)) {
 			s.drawn.used[field.Field] = true
+			s.drawn.typed[field.Field] = s.drawn.typed[field.Field] || !untyped[field]
 		}
 	}
 }

@@ -27,6 +27,9 @@ func (r *readings) from(chosen []byte) (*Drawn, error) {
 		}
 	}
 	drawn, err := s.draw()
+	if err == nil {
+		return r.keepingRows(chosen, drawn), nil
+	}
 	mistake, is := errors.AsType[*Mistake](err)
 	if !is {
 		return drawn, err
@@ -53,4 +56,19 @@ func (r *readings) from(chosen []byte) (*Drawn, error) {
 		}
 	}
 	return drawn, err
+}
+
+// keepingRows reads a column with odd values as text if the expressions need none of its types, as count and is_null do not.
+func (r *readings) keepingRows(chosen []byte, drawn *Drawn) *Drawn {
+	for i, reading := range chosen {
+		field := r.short.columns[i].field
+		if reading == 0 && r.columns[i].KeptByText() && drawn.used[field] && !drawn.typed[field] && field != drawn.input.time {
+			next := slices.Clone(chosen)
+			next[i]++
+			if other, err := r.from(next); err == nil {
+				return other
+			}
+		}
+	}
+	return drawn
 }

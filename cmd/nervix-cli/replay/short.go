@@ -65,8 +65,8 @@ type Drawn struct {
 	reshaping datafile.Reshaping
 	// names holds the external side of the fields that are written as they were read.
 	names map[string]revision.WireField
-	// used are the fields of the input that expressions read.
-	used map[string]bool
+	// used are the fields of the input that expressions read, and typed those on whose type a result depends.
+	used, typed map[string]bool
 }
 
 func (d *Drawn) remark(format string, arguments ...any) {
@@ -101,6 +101,7 @@ func (m *Mistake) names(field string) bool {
 // expressions decide: it gets the next of its readings as long as they are refused.
 func (s Short) Draw(columns []datafile.Column) (*Drawn, error) {
 	s.columns = named(columns)
+	flags := s.texts()
 	s.takeTiming()
 	search := readings{short: s, columns: columns, seen: map[string]bool{}}
 	drawn, err := search.from(make([]byte, len(columns)))
@@ -111,11 +112,12 @@ func (s Short) Draw(columns []datafile.Column) (*Drawn, error) {
 			}
 		}
 	}
+	drawn.tellRivals(flags)
 	return drawn, err
 }
 
 func (s Short) draw() (*Drawn, error) {
-	d := &Drawn{short: s, input: s.intake(), names: map[string]revision.WireField{}, used: map[string]bool{}}
+	d := &Drawn{short: s, input: s.intake(), names: map[string]revision.WireField{}, used: map[string]bool{}, typed: map[string]bool{}}
 	for _, column := range s.columns {
 		switch {
 		case column.Lifted && s.timing != "" && column.field == s.Time:
@@ -207,6 +209,7 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 		case used:
 			d.remark("%s", column.Doubt(true, s.Stored))
 			if original := s.passed(columns[i]); s.Window == 0 && s.keepsOriginal(&column.Column, &original) {
+				d.remark("%s", original.Nulled(&column.Column))
 				original.Name, column.original = datafile.Original+original.Name, fmt.Sprintf("__0_%d", i)
 				originals = append(originals, inferred{Column: original, field: column.original})
 			}

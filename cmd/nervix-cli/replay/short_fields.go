@@ -43,17 +43,17 @@ func (s *Short) Paths() (paths []string) {
 func (s *Short) Names(column string) bool {
 	words := slices.DeleteFunc(textOrPath.FindAllString(strings.Join(s.texts(), " "), -1), func(found string) bool { return found[0] == '\'' })
 	text := "_" + datafile.Identifier(strings.Join(words, " ")) + "_"
-	return strings.Contains(text, "_"+datafile.Identifier(column)+"_") || strings.Contains(text, "_"+datafile.Latin(column)+"_") ||
-		datafile.Latin(column) == "" && len(words) > 0
+	return len(words) > 0 && (strings.Contains(text, "_"+datafile.Identifier(column)+"_") || strings.Contains(text, "_"+datafile.Latin(column)+"_") ||
+		datafile.Latin(column) == "")
 }
 
 // flatten writes fields by their names in NSPL where a flag has others: dotted keys and paths, keys that only capitals
-// tell apart, headers in backticks or with other letters than ASCII, and former names.
+// or signs tell apart, headers in backticks or with other letters than ASCII, and former names.
 func (in *intake) flatten(text string) string {
 	return textOrPath.ReplaceAllStringFunc(text, func(found string) string {
 		for i, wire := range in.wire {
 			rival := func(other revision.WireField) bool {
-				return other.Name != found && strings.EqualFold(other.Name, found)
+				return other.Name != found && (strings.EqualFold(other.Name, found) || datafile.Identifier(other.Name) == strings.ToLower(found))
 			}
 			if strings.Contains(found, ".") && strings.EqualFold(wire.Name, found) || wire.Name == found && slices.ContainsFunc(in.wire, rival) {
 				return in.schema[i].Name
@@ -69,6 +69,19 @@ func (in *intake) flatten(text string) string {
 		}
 		return found[:len(found)-len(name)] + field
 	})
+}
+
+// tellRivals tells of a name in the flags that is the field of one column, and in other capitals the header of another.
+func (d *Drawn) tellRivals(flags []string) {
+	columns := d.short.columns
+	for _, found := range textOrPath.FindAllString(strings.Join(flags, " "), -1) {
+		name := strings.TrimPrefix(strings.ToLower(d.input.flatten(found)), "input.")
+		meant := slices.IndexFunc(columns, func(c inferred) bool { return c.field == name && !strings.EqualFold(c.Name, name) })
+		rival := slices.IndexFunc(columns, func(c inferred) bool { return strings.EqualFold(c.Name, name) })
+		if meant >= 0 && rival >= 0 && found[0] != '`' {
+			d.remark("%s is the column '%s'; the column '%s' is written %s", name, columns[meant].Name, columns[rival].Name, columns[rival].field)
+		}
+	}
 }
 
 // headed returns the field that the file has under a name, in any capitals; empty without one.
