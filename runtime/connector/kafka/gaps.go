@@ -57,7 +57,7 @@ func (g *gaps) replaced() {
 }
 
 // forgotten reports that a group which has read before skips to the end of a partition, for lack of an offset.
-func (g gaps) forgotten(partition int32, end int64) {
+func (g *gaps) forgotten(partition int32, end int64) {
 	g.notices.Gap(0, fmt.Sprintf("the group has no offset in topic '%s' partition %d; reading goes on at its end, offset %d, and records may be missing",
 		g.topic, partition, end))
 }
