@@ -115,6 +115,7 @@ func (c *Cluster) introduce(ctx context.Context) error {
 	}
 	status := c.node.Status()
 	c.founding = status.Membership.IsVoter(status.Self)
+	_, build := c.gossip.Set(keyBuild, operation.Fingerprint)
 	_, endpoint := c.gossip.Set(keyEndpoint, c.config.Consensus.Self.Address)
 	for key, address := range c.config.Addresses.byKey() {
 		_, err := c.gossip.Set(key, *address)
@@ -122,7 +123,7 @@ func (c *Cluster) introduce(ctx context.Context) error {
 	}
 	c.publish(keyMember, uint64(status.Self))
 	c.refresh()
-	return errors.Join(endpoint, c.transport.Serve(c.node),
+	return errors.Join(build, endpoint, c.transport.Serve(c.node),
 		interconnect.HandleCall(c.config.Hub, operation.GossipExchange, c.answerGossip),
 		interconnect.HandleCall(c.config.Hub, operation.ApplicationHealth, c.answerProbe))
 }

@@ -11,6 +11,7 @@ import (
 	"nervix/controlplane/cluster/gossip"
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
+	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
 )
 
@@ -20,6 +21,7 @@ const (
 	keyMember   = "raft/member"
 	keyBirth    = "raft/birth"
 	keyUnfit    = "store/unfit"
+	keyBuild    = "wire/build"
 )
 
 // Addresses are where a node takes sessions and records. One is empty if its listener is off.
@@ -47,6 +49,8 @@ type Peer struct {
 	Generation uint64
 	// Unfit says that its store takes no changes.
 	Unfit bool
+	// SameBuild says that the process has shown the contract of this build.
+	SameBuild bool
 }
 
 // peer belongs to one Target. Another incarnation or endpoint gets a new one, so a late probe changes nothing.
@@ -60,6 +64,7 @@ type peer struct {
 	addresses     Addresses
 	generation    uint64
 	unfit         bool
+	sameBuild     bool
 	unreached     int  // the probes in a row that got no answer
 	missed        bool // the log says that it is unavailable
 }
@@ -69,7 +74,7 @@ func (c *Cluster) Peers() (list []Peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.sorted() {
-		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health, p.addresses, p.generation, p.unfit})
+		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health, p.addresses, p.generation, p.unfit, p.sameBuild})
 	}
 	return list
 }
@@ -146,7 +151,7 @@ func (c *Cluster) follow(process gossip.Process) *peer {
 	for key, address := range p.addresses.byKey() {
 		*address = process.Values[key]
 	}
-	p.unfit = published(process, keyUnfit) != 0
+	p.unfit, p.sameBuild = published(process, keyUnfit) != 0, process.Values[keyBuild] == operation.Fingerprint
 	p.live, p.wasLive = process.Live, p.wasLive || process.Live
 	if c.birth != 0 && published(process, keyBirth) == c.birth {
 		p.member = consensus.MemberID(published(process, keyMember))

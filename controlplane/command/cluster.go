@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"nervix/controlplane/agent"
+	"nervix/controlplane/consensus"
 	"nervix/controlplane/rollout"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -21,6 +22,8 @@ type Cluster interface {
 	// Distribute returns once every available node has the content of an upload. Its failures are final unless the
 	// context has ended.
 	Distribute(ctx context.Context, upload *record.ResourceVersion) error
+	// Upgraded reports whether the process of a member has shown the build of this node.
+	Upgraded(member consensus.Member) bool
 	// Takeover returns what a new leader must store before it installs a domain; nil for nothing.
 	Takeover(view *state.View) (*record.Takeover, error)
 }
@@ -45,6 +48,9 @@ func (Single) Remove(_ context.Context, node string) error { return &failure.Liv
 
 // Distribute implements Cluster. The node that took the upload has it.
 func (Single) Distribute(context.Context, *record.ResourceVersion) error { return nil }
+
+// Upgraded implements Cluster. The only member is this process.
+func (Single) Upgraded(consensus.Member) bool { return true }
 
 // Takeover implements Cluster. It gives all steps to this node, which may have had another name, or other members.
 func (s Single) Takeover(view *state.View) (*record.Takeover, error) {

@@ -138,6 +138,7 @@ type fakeCluster struct {
 	remove     func(context.Context, string) error
 	distribute func(context.Context, *record.ResourceVersion) error
 	silent     func() bool
+	upgraded   func() bool
 	// others are further live nodes, for which the agent of this one answers.
 	others []string
 }
@@ -146,6 +147,8 @@ func clusterOf(c *Config) *fakeCluster { return c.Cluster.(*fakeCluster) }
 
 func (c *fakeCluster) Remove(ctx context.Context, node string) error { return c.remove(ctx, node) }
 func (c *fakeCluster) Silent() bool                                  { return c.Single.Silent() || c.silent != nil && c.silent() }
+
+func (c *fakeCluster) Upgraded(consensus.Member) bool { return c.upgraded == nil || c.upgraded() }
 
 func (c *fakeCluster) Members() scheduler.Members {
 	members := c.Single.Members()

@@ -29,6 +29,9 @@ var errNoAnswer = errors.New("the log applied something other than a command")
 // answer. Once one try has an unknown outcome, so has the command: a later try that the log refuses
 // proves nothing about the earlier one.
 func (s *Service) propose(ctx context.Context, command record.Command) (state.Answer, error) {
+	if err := s.View().Permits(command); err != nil {
+		return state.Answer{Refusal: err}, nil
+	}
 	backoff := firstBackoff
 	var unknown error
 	for attempt := 1; ; attempt++ {

@@ -18,6 +18,10 @@ const sweepLimit = 4096
 // everything applied, and Resign in between. Domains and executions go on in the background.
 func (s *Service) Recover(ctx context.Context) error {
 	s.term.Store(s.View().Position.Term)
+	if err := s.raise(ctx); err != nil {
+		return err
+	}
+	upgrading := !s.View().Raised()
 	for _, step := range []func(context.Context) error{s.configure, s.enrol, s.takeOver} {
 		if err := step(ctx); err != nil {
 			return err
@@ -30,6 +34,9 @@ func (s *Service) Recover(ctx context.Context) error {
 		s.tenure.Store(t)
 		t.group.Go(func() { t.rollout.Run(t.ctx) })
 		t.group.Go(func() { s.maintain(t.ctx) })
+		if upgrading {
+			t.group.Go(func() { s.completeUpgrade(t.ctx) })
+		}
 	}
 	s.mu.Unlock()
 	s.resume()

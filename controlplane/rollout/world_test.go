@@ -257,6 +257,7 @@ type several struct {
 func (several) Remove(context.Context, string) error                      { return errors.ErrUnsupported }
 func (several) Distribute(context.Context, *record.ResourceVersion) error { return nil }
 func (several) Redirect() error                                           { return &failure.NoLeaderAddress{} }
+func (several) Upgraded(consensus.Member) bool                            { return true }
 func (several) Takeover(*state.View) (*record.Takeover, error)            { return nil, nil }
 
 func membership() (m consensus.Membership) {

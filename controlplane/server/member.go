@@ -59,7 +59,8 @@ func (s *Server) openMember() error {
 	if err != nil {
 		return err
 	}
-	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Logger: s.log})
+	raised := func() bool { return s.state.View().Raised() } // The store is open before the hub is used.
+	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Raised: raised, Logger: s.log})
 	if err != nil {
 		return err
 	}
@@ -196,6 +197,12 @@ func (m *member) Remove(ctx context.Context, node string) error { return m.group
 // Distribute implements command.Cluster.
 func (m *member) Distribute(ctx context.Context, upload *record.ResourceVersion) error {
 	return m.distributor.Await(ctx, upload)
+}
+
+// Upgraded implements command.Cluster.
+func (m *member) Upgraded(of consensus.Member) bool {
+	return of.ID == m.consensus.Status().Self ||
+		slices.ContainsFunc(m.group.Peers(), func(p cluster.Peer) bool { return p.Member == of.ID && p.SameBuild })
 }
 
 // Takeover implements command.Cluster. Owners stay where they are when the leader changes.

@@ -126,6 +126,11 @@ func (c commands) VisitFinishStep(command *record.FinishStep) result {
 // VisitSweep removes what is due.
 func (c commands) VisitSweep(command *record.Sweep) result { return of(c.w.sweep(command)) }
 
+// VisitRaiseRelease raises the release of the cluster.
+func (c commands) VisitRaiseRelease(command *record.RaiseRelease) result {
+	return of(c.w.raise(command))
+}
+
 // VisitReassignment follows a change of the live cluster nodes.
 func (c commands) VisitReassignment(command *record.Reassignment) result {
 	return of(c.w.reassign(command))

@@ -14,6 +14,9 @@
 // when a newer one exists and may skip views (CP-030). The records of every release are read as they
 // are; a store of a later release is refused.
 //
+// A cluster has a release. Until it is raised to that of the build, members of the former one may apply the same log:
+// View.Permits keeps newer commands out of it, and the others must lead to the same bytes as there.
+//
 // Main types:
 //   - Machine implements consensus.StateMachine.
 //   - View and Domain are what readers see.

@@ -209,6 +209,7 @@ func (l *loader) progress(value []byte) error {
 	v := l.view
 	v.Position = consensus.Position{Index: p.Index, Term: p.Term}
 	v.Revision, v.IntakeRevision, v.Fence, v.UserRevision = p.Revision, p.IntakeRevision, p.Fence, p.UserRevision
+	v.release = p.Release
 	if len(p.Cordoned) > 0 {
 		v.Cordoned = p.Cordoned
 	}

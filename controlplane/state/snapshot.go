@@ -36,7 +36,8 @@ type source struct {
 func (m *Machine) Snapshot() (consensus.SnapshotSource, error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	return &source{snapshot: m.db.Snapshot(), view: m.view.Load(), pending: appendBytes(nil, format.Stamp()), next: []byte{m.live}}, nil
+	view := m.view.Load()
+	return &source{snapshot: m.db.Snapshot(), view: view, pending: appendBytes(nil, view.snapshotStamp()), next: []byte{m.live}}, nil
 }
 
 // Read returns the next part of the stream.

@@ -167,6 +167,7 @@ func encodeProgress(v *View) ([]byte, error) {
 	return (&record.Progress{
 		Index: v.Position.Index, Term: v.Position.Term, Membership: membership,
 		Revision: v.Revision, IntakeRevision: v.IntakeRevision, Fence: v.Fence, UserRevision: v.UserRevision, Cordoned: v.Cordoned,
+		Release: v.release,
 	}).Encode()
 }
 

@@ -35,6 +35,8 @@ type View struct {
 	// Settings are the limits that admission goes by. They are zero in a new store.
 	Settings record.Settings
 
+	release uint32
+
 	users        *btree.Map[string, *record.User]
 	domains      *btree.Map[string, *Domain]
 	executions   *btree.Map[string, *record.Execution]

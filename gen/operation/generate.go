@@ -85,6 +85,9 @@ func render(file spec.File[contract], records map[string]record.Outline, release
 	if err := released.check(file); err != nil {
 		return nil, err
 	}
+	for i, o := range file.Content.Operations {
+		file.Content.Operations[i].Unreleased = released.lacks(o)
+	}
 	var text bytes.Buffer
 	err = code.Execute(&text, struct {
 		contract

@@ -33,10 +33,17 @@ func (c contract) terms() []string {
 		lines = append(lines, fmt.Sprintf("quota %s class=%s streams=%d", q.Name, q.Class, q.Streams))
 	}
 	for _, o := range c.Operations {
-		lines = append(lines, fmt.Sprintf("operation %s %s quota=%s limit_kib=%d %s", o.Name, o.Form, o.Quota, o.Limit, strings.Join(o.Records, " ")))
+		lines = append(lines, o.term())
 	}
 	return lines
 }
+
+func (o operation) term() string {
+	return fmt.Sprintf("operation %s %s quota=%s limit_kib=%d %s", o.Name, o.Form, o.Quota, o.Limit, strings.Join(o.Records, " "))
+}
+
+// lacks reports whether an operation came after the release.
+func (r release) lacks(o operation) bool { return r.file != "" && !slices.Contains(r.terms, o.term()) }
 
 // Keep writes the present contract as that of a release. It fails for a release that is there already.
 func Keep(root string, number int) error {

@@ -74,6 +74,8 @@ type operation struct {
 	Limit      int           `yaml:"limit_kib"`
 	LiveTarget bool          `yaml:"live_target"`
 	Records    []string      `yaml:"records"`
+	// Unreleased is derived from the last release.
+	Unreleased bool `yaml:"-" json:"-"`
 }
 
 // forms lists the exchange forms with the roles of their records.

@@ -3,6 +3,7 @@ package record
 import (
 	"embed"
 	"errors"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -34,6 +35,9 @@ func generate(root string, compile func([]*pkg) (map[string][]byte, error)) erro
 	}
 	if err := errors.Join(grow(packages, releases)...); err != nil {
 		return err
+	}
+	if len(releases) > 0 {
+		noteGrowth(packages, releases[len(releases)-1])
 	}
 	compiled, err := compile(packages)
 	if err != nil {
@@ -122,6 +126,9 @@ func (p *pkg) write(directory string) error {
 	}
 	if slices.ContainsFunc(p.structs, func(s *structDef) bool { return s.guarded }) {
 		parts = append(parts, part{"redact.go", emitRedaction})
+	}
+	if slices.ContainsFunc(slices.Collect(maps.Keys(p.growth)), p.isOpen) {
+		parts = append(parts, part{"unreleased.go", emitUnreleased})
 	}
 	if p.models() != nil {
 		parts = append(parts, part{"diff.go", emitDiff}, part{"references.go", emitReferences}, part{"expressions.go", emitExpressions})

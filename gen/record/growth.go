@@ -15,16 +15,16 @@ import (
 // such a field takes no room until it has a value; a record without one keeps its bytes and digests.
 
 // grow compares the present shapes with the released ones. It notes which fields came later, and
-// reports what old bytes could not be read by. Packages that are not stored may change at will.
+// reports what old bytes could not be read by. Packages that are neither stored nor exchanged may change at will.
 func grow(packages []*pkg, releases []release) (faults []error) {
 	for _, p := range packages {
-		stored := p.isStored(packages)
+		kept := p.isStored(packages) || p.isExchanged(packages)
 		for _, r := range releases {
 			released := r.packages[p.name]
 			if released == nil {
 				continue
 			}
-			if stored {
+			if kept {
 				faults = append(faults, p.outlives(r.name, released)...)
 			}
 			if !slices.Contains(p.releases, released.fingerprint) {

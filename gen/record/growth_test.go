@@ -31,6 +31,39 @@ func TestLayoutIsThatOfTheCompiler(t *testing.T) {
 	}
 }
 
+func TestUnreleasedMembersAreFoundAtAnyDepth(t *testing.T) {
+	root := t.TempDir()
+	for path, text := range map[string]string{
+		"spec/released/1.shapes": "package shape\nenum Color RED\nstruct Leaf Color:Color\nstruct Fork Trees:[]Tree\nstruct Stone Weight:u8\nunion Tree Leaf Fork\n",
+		"spec/model/shape.yaml": `package: shape
+exchanged: true
+enums: [{name: Color, doc: c, values: [{name: RED, doc: r}, {name: BLUE, doc: b}]}]
+structs:
+  - {name: Leaf, doc: l, fields: [{name: Color, type: Color, doc: c}, {name: Name, type: string, doc: n}]}
+  - {name: Fork, doc: f, fields: [{name: Trees, type: "[]Tree", doc: t}]}
+  - {name: Stone, doc: s, fields: [{name: Weight, type: u8, doc: w}]}
+  - {name: Twig, doc: t, fields: []}
+unions: [{name: Tree, doc: t, variants: [Leaf, Fork, Twig]}]
+limits: {bytes: 1024, depth: 8, elements: 16}
+`,
+		"spec/revision/other.yaml": "package: other\n", "spec/wire/more.yaml": "package: more\n",
+	} {
+		require.NoError(t, os.MkdirAll(filepath.Dir(filepath.Join(root, path)), 0o755))
+		require.NoError(t, os.WriteFile(filepath.Join(root, path), []byte(text), 0o644))
+	}
+	require.NoError(t, generate(root, uncompiled))
+	code, err := os.ReadFile(filepath.Join(root, "generated", "shape", "unreleased.go"))
+	require.NoError(t, err)
+	flat := strings.Join(strings.Fields(string(code)), " ")
+	for _, part := range []string{
+		`if v >= 1 { return "Color." + v.String() }`, `if name := v.Color.Unreleased(); name != ""`, `if v.Name != "" { return "Leaf.Name" }`,
+		`for i := range v.Trees { if name := UnreleasedTree(v.Trees[i]);`, `case *Fork: return v.Unreleased() case *Twig: return "Twig"`,
+	} {
+		require.Contains(t, flat, part)
+	}
+	require.NotContains(t, flat, "Stone")
+}
+
 // The gate lets stored shapes grow at their end and nothing else.
 func TestStoredShapesOnlyGrow(t *testing.T) {
 	const released = "package shape\nenum Color RED\nstruct Leaf Width:u8 Color:Color\nunion Tree Leaf\n"

@@ -15,10 +15,12 @@ type document struct {
 	Doc     string   `yaml:"doc"`
 	Imports []string `yaml:"imports"`
 	// Stored packages are read from stores that earlier releases wrote.
-	Stored  bool         `yaml:"stored"`
-	Enums   []enumSpec   `yaml:"enums"`
-	Structs []structSpec `yaml:"structs"`
-	Unions  []unionSpec  `yaml:"unions"`
+	Stored bool `yaml:"stored"`
+	// Exchanged packages are sent to nodes of the last release.
+	Exchanged bool         `yaml:"exchanged"`
+	Enums     []enumSpec   `yaml:"enums"`
+	Structs   []structSpec `yaml:"structs"`
+	Unions    []unionSpec  `yaml:"unions"`
 	// Bounds are those of the numbers in the records of the package, and in all that these hold.
 	Bounds []boundSpec `yaml:"bounds"`
 	// Limits bound the encoding of all records; exactly one file declares them.
@@ -138,11 +140,14 @@ type typeRef struct {
 
 // pkg is one generated package.
 type pkg struct {
-	name    string
-	doc     string
-	imports []string
-	at      spec.Position
-	stored  bool
+	name      string
+	doc       string
+	imports   []string
+	at        spec.Position
+	stored    bool
+	exchanged bool
+	// growth has the exchanged types that the last release knows, by name.
+	growth map[string]*growth
 	// uses are the imported packages.
 	uses []*pkg
 	// releases are the fingerprints under which releases stored records of the package.
@@ -250,7 +255,7 @@ func (p *pkg) add(file spec.File[document]) (faults []error) {
 		p.doc = content.Doc
 	}
 	p.bounds = append(p.bounds, content.Bounds...)
-	p.stored = p.stored || content.Stored
+	p.stored, p.exchanged = p.stored || content.Stored, p.exchanged || content.Exchanged
 	for _, name := range content.Imports {
 		if !slices.Contains(p.imports, name) {
 			p.imports = append(p.imports, name)

@@ -347,6 +347,75 @@ func (f *ForeignCluster) WithCause(cause error) *ForeignCluster {
 	return f
 }
 
+// ReleasePending reports: a member may still run the former release, which lacks the feature;
+// nothing changed.
+//
+// Code release_pending, class State.
+type ReleasePending struct {
+	Feature string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ReleasePending) Message() string {
+	return f.Feature + " cannot be used before every node of the cluster is upgraded"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ReleasePending) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives release_pending.
+func (f *ReleasePending) Code() Code {
+	return CodeReleasePending
+}
+
+// Class gives State.
+func (f *ReleasePending) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *ReleasePending) Hint() string {
+	return "SHOW CLUSTER STATUS names the nodes that lag; upgrade them, or drop those that are gone"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ReleasePending) Fields() []Field {
+	return []Field{
+		{"Feature", f.Feature},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ReleasePending) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ReleasePending) Is(target error) bool {
+	return target == CodeReleasePending || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ReleasePending) WithCause(cause error) *ReleasePending {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ReleasePending) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ReleasePending) Locate(place Place) {
+	f.Place = place
+}
+
 // ProcessReplaced reports: two processes share a node name, or the clock went back between two
 // starts. The one with the earlier start time ends.
 //

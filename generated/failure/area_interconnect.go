@@ -344,7 +344,7 @@ func (f *PeerHandshakeFailed) WithCause(cause error) *PeerHandshakeFailed {
 	return f
 }
 
-// WireContractMismatch reports: the fingerprints of two nodes differ. Nodes never negotiate.
+// WireContractMismatch reports: two nodes speak no common contract.
 //
 // Code wire_contract_mismatch, class Protocol. Basis: IC-146.
 type WireContractMismatch struct {
@@ -374,7 +374,7 @@ func (f *WireContractMismatch) Class() Class {
 
 // Hint advises what to do.
 func (f *WireContractMismatch) Hint() string {
-	return "run the same release on all nodes"
+	return "only neighbouring releases run together, and once every member is upgraded the former one cannot join; run the release of the cluster on that node"
 }
 
 // Fields lists the non-sensitive subject fields.

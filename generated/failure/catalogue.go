@@ -131,6 +131,7 @@ const (
 	CodeReadInterrupted        Code = "consensus_read_interrupted"
 	CodeMembershipRefused      Code = "membership_refused"
 	CodeForeignCluster         Code = "foreign_cluster"
+	CodeReleasePending         Code = "release_pending"
 	CodeProcessReplaced        Code = "process_replaced"
 	CodeSnapshotRefused        Code = "consensus_snapshot_refused"
 	CodeMessageRefused         Code = "consensus_message_refused"
@@ -1700,6 +1701,18 @@ func All() []Description {
 		},
 		{
 			Area:    "consensus",
+			Class:   ClassState,
+			Code:    CodeReleasePending,
+			Hint:    "SHOW CLUSTER STATUS names the nodes that lag; upgrade them, or drop those that are gone",
+			Meaning: "A member may still run the former release, which lacks the feature; nothing changed.",
+			Message: "{Feature} cannot be used before every node of the cluster is upgraded",
+			Name:    "ReleasePending",
+			New: func() Failure {
+				return &ReleasePending{}
+			},
+		},
+		{
+			Area:    "consensus",
 			Class:   ClassConfiguration,
 			Code:    CodeProcessReplaced,
 			Meaning: "Two processes share a node name, or the clock went back between two starts. The one with the earlier start time ends.",
@@ -2214,8 +2227,8 @@ func All() []Description {
 			Area:    "interconnect",
 			Class:   ClassProtocol,
 			Code:    CodeWireContractMismatch,
-			Hint:    "run the same release on all nodes",
-			Meaning: "The fingerprints of two nodes differ. Nodes never negotiate.",
+			Hint:    "only neighbouring releases run together, and once every member is upgraded the former one cannot join; run the release of the cluster on that node",
+			Meaning: "Two nodes speak no common contract.",
 			Message: "the node at '{Endpoint}' uses another wire contract",
 			Name:    "WireContractMismatch",
 			New: func() Failure {

@@ -14,9 +14,9 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "1ec6d19649194038dfb192689d7304b5aabe15b8f707541312731f0d72f1d7e8"
+const Fingerprint = "24954258bc8e80217f985ffb53224a4a0685c463efa6299b956bcb482d8d0795"
 
-// Contract is the fingerprint of the last release, which this build speaks too. A peer with another one is refused.
+// Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
 
 // Bounds and timers of the transport.
@@ -195,6 +195,8 @@ type Operation struct {
 	Limit int
 	// LiveTarget operations fail as soon as discovery does not count their node as live.
 	LiveTarget bool
+	// Unreleased operations are unknown to the last release.
+	Unreleased bool
 }
 
 // Record is a message with a canonical encoding.

@@ -767,6 +767,16 @@ func (v *Reassignment) Clone() *Reassignment {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *RaiseRelease) Clone() *RaiseRelease {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Members = slices.Clone(v.Members)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Cordoning) Clone() *Cordoning {
 	if v == nil {
 		return nil
@@ -898,6 +908,8 @@ func CloneCommand(value Command) Command {
 	case *Takeover:
 		return v.Clone()
 	case *Reassignment:
+		return v.Clone()
+	case *RaiseRelease:
 		return v.Clone()
 	}
 	return nil

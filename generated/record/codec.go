@@ -36,6 +36,9 @@ func (v *Progress) WireSize() canonical.Size {
 	if len(v.Cordoned) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 2))
 	}
+	if v.Release != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(7, 0))
+	}
 	return size
 }
 
@@ -1211,6 +1214,25 @@ func DecodeReassignment(data []byte) (*Reassignment, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Reassignment) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RaiseRelease) Encode() ([]byte, error) {
+	return canonical.Encode("RaiseRelease", recordwire.NewRootRaiseRelease, v.ToWire)
+}
+
+// DecodeRaiseRelease reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRaiseRelease(data []byte) (*RaiseRelease, error) {
+	v := new(RaiseRelease)
+	if err := canonical.Decode("RaiseRelease", data, recordwire.ReadRootRaiseRelease, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RaiseRelease) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

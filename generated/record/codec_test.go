@@ -532,6 +532,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Reassignment).Equal,
 		})
 	})
+	t.Run("RaiseRelease", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.RaiseRelease]{
+			Clone:  (*record.RaiseRelease).Clone,
+			Decode: record.DecodeRaiseRelease,
+			Draw:   recordtest.RaiseRelease(),
+			Encode: (*record.RaiseRelease).Encode,
+			Equal:  (*record.RaiseRelease).Equal,
+		})
+	})
 	t.Run("Cordoning", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Cordoning]{
 			Clone:  (*record.Cordoning).Clone,

@@ -37,7 +37,8 @@ func (a *Progress) Equal(b *Progress) bool {
 		a.IntakeRevision == b.IntakeRevision &&
 		a.Fence == b.Fence &&
 		a.UserRevision == b.UserRevision &&
-		slices.Equal(a.Cordoned, b.Cordoned)
+		slices.Equal(a.Cordoned, b.Cordoned) &&
+		a.Release == b.Release
 }
 
 // Equal compares all fields deeply.
@@ -773,6 +774,15 @@ func (a *Reassignment) Equal(b *Reassignment) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *RaiseRelease) Equal(b *RaiseRelease) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Release == b.Release &&
+		slices.Equal(a.Members, b.Members)
+}
+
+// Equal compares all fields deeply.
 func (a *Cordoning) Equal(b *Cordoning) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -933,6 +943,9 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *Reassignment:
 		y, same := b.(*Reassignment)
+		return same && x.Equal(y)
+	case *RaiseRelease:
+		y, same := b.(*RaiseRelease)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

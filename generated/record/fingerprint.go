@@ -6,7 +6,10 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"
+const Fingerprint = "d9d5de309819429d7e39916b0cd1b23d37ed57b2eaa89ee1be57d8736d5ac509"
+
+// Released is the Fingerprint of the last release.
+const Released = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"
 
 var releases = [...]string{
 	"ad362d6254ca66c176a560a1a33edf909fe5fcf717c568cb322ee8da52944212",

@@ -45,6 +45,8 @@ type Progress struct {
 	UserRevision uint64
 	// Cordoned: Cluster nodes that get no new owners, in order.
 	Cordoned []string
+	// Release: Release that every member runs at least; 0 stands for 2.
+	Release uint32
 }
 
 // User: A user that may open sessions.
@@ -819,6 +821,14 @@ type Reassignment struct {
 	Base uint64
 	// Nodes: The placement of all nodes, in key order.
 	Nodes []ScheduledNode
+}
+
+// RaiseRelease: Lets the cluster use what a release has added.
+type RaiseRelease struct {
+	// Release: The release.
+	Release uint32
+	// Members: The members that have shown its build. With any other one the command is stale.
+	Members []uint64
 }
 
 // Cordoning: The effect of CORDON NODE and UNCORDON NODE.

@@ -98,6 +98,7 @@ func (*Freeze) isCommand()           {}
 func (*StoreReport) isCommand()      {}
 func (*Takeover) isCommand()         {}
 func (*Reassignment) isCommand()     {}
+func (*RaiseRelease) isCommand()     {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -119,6 +120,7 @@ type CommandVisitor[R any] interface {
 	VisitStoreReport(*StoreReport) R
 	VisitTakeover(*Takeover) R
 	VisitReassignment(*Reassignment) R
+	VisitRaiseRelease(*RaiseRelease) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -158,6 +160,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitTakeover(v)
 	case *Reassignment:
 		return visitor.VisitReassignment(v)
+	case *RaiseRelease:
+		return visitor.VisitRaiseRelease(v)
 	}
 	panic("record: nil Command")
 }

@@ -45,6 +45,9 @@ func (v *Progress) ToWire(w recordwire.Progress, e *canonical.Encoder) {
 		w.SetUserRevision(v.UserRevision)
 	}
 	canonical.PutTexts(e, "cordoned", v.Cordoned, w.NewCordoned)
+	if v.Release != 0 {
+		w.SetRelease(v.Release)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -57,6 +60,7 @@ func (v *Progress) FromWire(w recordwire.Progress, d *canonical.Decoder) {
 	v.Fence = w.Fence()
 	v.UserRevision = w.UserRevision()
 	v.Cordoned = canonical.Texts(d, "cordoned", w.Cordoned)
+	v.Release = w.Release()
 }
 
 // ToWire fills the wire form of the record.
@@ -1187,6 +1191,18 @@ func (v *Reassignment) FromWire(w recordwire.Reassignment, d *canonical.Decoder)
 }
 
 // ToWire fills the wire form of the record.
+func (v *RaiseRelease) ToWire(w recordwire.RaiseRelease, e *canonical.Encoder) {
+	w.SetRelease(v.Release)
+	canonical.PutScalars(e, "members", v.Members, w.NewMembers)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RaiseRelease) FromWire(w recordwire.RaiseRelease, d *canonical.Decoder) {
+	v.Release = w.Release()
+	v.Members = canonical.Scalars[uint64](d, "members", w.Members)
+}
+
+// ToWire fills the wire form of the record.
 func (v *Cordoning) ToWire(w recordwire.Cordoning, e *canonical.Encoder) {
 	e.Text("node", v.Node, w.SetNode)
 	w.SetCordoned(v.Cordoned)
@@ -1421,6 +1437,8 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewTakeover, v.ToWire)
 	case *Reassignment:
 		canonical.PutVariant(e, w.NewReassignment, v.ToWire)
+	case *RaiseRelease:
+		canonical.PutVariant(e, w.NewRaiseRelease, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1496,6 +1514,10 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_reassignment:
 		v := new(Reassignment)
 		canonical.Variant(d, w.Reassignment, v.FromWire)
+		return v
+	case recordwire.Command_Which_raiseRelease:
+		v := new(RaiseRelease)
+		canonical.Variant(d, w.RaiseRelease, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -178,7 +178,7 @@ func TestBootstrapLearnsTheNodeFromItsCertificate(t *testing.T) {
 		peer, answer, err := interconnect.Bootstrap(w.Context(), a.Hub, interconnect.Seed{Endpoint: "seeds:1", Address: "b:1"}, op, "hi")
 		require.NoError(w, err)
 		require.Equal(w, text("hi"), answer)
-		require.Equal(w, interconnect.Peer{Node: "b", Endpoint: "seeds:1", Epoch: b.Epoch()}, peer)
+		require.Equal(w, interconnect.Peer{Node: "b", Endpoint: "seeds:1", Epoch: b.Epoch(), SameBuild: true}, peer)
 		for seed, want := range map[interconnect.Seed]error{
 			{Endpoint: "other:1", Address: "b:1"}: failure.CodePeerHandshakeFailed,
 			{Endpoint: "b:2"}:                     failure.CodePeerUnreachable,

@@ -33,7 +33,7 @@
 // each peer: management, commands, replication, two for relays, and bulk, which connects at its first
 // use. One goroutine keeps each slot connected. A connection is mutual TLS 1.3 with HTTP/2. Its first
 // stream is the hello, which binds it for life to a node, a process epoch, a class and the contract.
-// The contract is that of the last release, so that a cluster is upgraded node by node; see Peer.SameBuild.
+// Until Config.Raised, a node speaks the contract of the last release too, so that a cluster is upgraded node by node.
 //
 // # What an exchange holds
 //

@@ -169,6 +169,9 @@ func (x *exchange) expectEOF() error {
 
 // encode returns a record as a frame, and the charge for it.
 func (x *exchange) encode(record operation.Record) ([]byte, charge, error) {
+	if err := x.decodable(record); err != nil {
+		return nil, charge{}, err
+	}
 	frame, err := x.frame(record)
 	if err != nil {
 		return nil, charge{}, err

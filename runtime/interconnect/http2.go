@@ -12,9 +12,7 @@ import (
 
 const (
 	// helloName gives the hello the path "/", which no operation can have.
-	helloName      = ""
-	contractHeader = "Nervix-Contract"
-	buildHeader    = "Nervix-Build"
+	helloName = ""
 
 	// tlsRecord is the most that one TLS record holds.
 	tlsRecord = 16 << 10

@@ -25,7 +25,9 @@ type Config struct {
 	Dial func(ctx context.Context, network, endpoint string) (net.Conn, error)
 	// Entropy is the source of the process epoch. The default is crypto/rand.
 	Entropy io.Reader
-	Logger  *slog.Logger
+	// Raised tells that every member has this build, so that a peer of the last release is refused. Default: never.
+	Raised func() bool
+	Logger *slog.Logger
 }
 
 // Peer is the authenticated other end of a connection.
@@ -33,8 +35,8 @@ type Peer struct {
 	Node, Endpoint string
 	// Epoch tells one process of the node from another.
 	Epoch uint64
-	// SameBuild tells a handler that its caller can decode what was added since the last release. A node of that
-	// release refuses a record in which a later field has a value.
+	// SameBuild tells that the peer can decode what was added since the last release. Sending any other one a later
+	// operation, or a record in which a later field has a value, fails with failure.ReleasePending.
 	SameBuild bool
 }
 
@@ -71,6 +73,9 @@ func New(config Config) (*Hub, error) {
 	}
 	if config.Entropy == nil {
 		config.Entropy = rand.Reader
+	}
+	if config.Raised == nil {
+		config.Raised = func() bool { return false }
 	}
 	config.Logger = cmp.Or(config.Logger, slog.New(slog.DiscardHandler))
 	h := &Hub{config: config, self: config.Credentials.identity, bound: map[binding]int{}}

@@ -92,14 +92,19 @@ func (in *inbound) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		notify(w, kindRefusal, refusalOf(&failure.OperationUnserved{Operation: name}, name))
 		return
 	}
+	if !in.sameBuild && in.hub.config.Raised() {
+		in.close() // The next hello tells the peer why.
+		panic(http.ErrAbortHandler)
+	}
 	in.answer(w, r, Peer{hello.Node, hello.Endpoint, hello.Epoch, in.sameBuild}, handler)
 }
 
 // greet binds the connection and stays until it ends. The setup timer closes one that is refused.
 func (in *inbound) greet(w http.ResponseWriter, r *http.Request) {
 	h := in.hub
-	w.Header().Set(contractHeader, operation.Contract)
-	if r.Header.Get(contractHeader) != operation.Contract {
+	h.offer(w.Header())
+	sameBuild, agreed := h.agree(r.Header)
+	if !agreed {
 		w.WriteHeader(http.StatusConflict)
 		return
 	}
@@ -115,7 +120,7 @@ func (in *inbound) greet(w http.ResponseWriter, r *http.Request) {
 	}
 	defer h.bind(key, -1)
 	defer in.close()
-	in.sameBuild = r.Header.Get(buildHeader) == operation.Fingerprint
+	in.sameBuild = sameBuild
 	in.hello.Store(hello)
 	notify(w, kindRecord, &message.Welcome{Epoch: h.epoch})
 	in.setup.Stop()

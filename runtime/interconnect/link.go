@@ -99,20 +99,20 @@ func (h *Hub) establish(ctx context.Context, l *link, secured *tls.Conn, class o
 		return nil, err
 	}
 	request := l.request(helloName, io.NopCloser(bytes.NewReader(hello)), len(hello))
-	request.Header.Set(contractHeader, operation.Contract)
-	request.Header.Set(buildHeader, operation.Fingerprint)
+	h.offer(request.Header)
 	response, err := l.client.RoundTrip(request)
 	if err != nil {
 		return nil, err
 	}
-	if response.Header.Get(contractHeader) != operation.Contract {
+	sameBuild, agreed := h.agree(response.Header)
+	if !agreed {
 		return nil, &failure.WireContractMismatch{Endpoint: l.peer.Endpoint}
 	}
 	welcome, err := readNotice(response.Body, l.peer.Node, message.DecodeWelcome)
 	if err != nil {
 		return nil, err
 	}
-	l.peer.Epoch = welcome.Epoch
+	l.peer.Epoch, l.peer.SameBuild = welcome.Epoch, sameBuild
 	return response.Body, nil
 }
 

@@ -41,7 +41,7 @@ func TestFiveConnectionsStandAndBulkOpensOnUse(t *testing.T) {
 		elapse(5 * time.Minute)
 		peer, ready := a.Ready("b")
 		require.True(w, ready)
-		require.Equal(w, interconnect.Peer{Node: "b", Endpoint: "b:1", Epoch: 42}, peer)
+		require.Equal(w, interconnect.Peer{Node: "b", Endpoint: "b:1", Epoch: 42, SameBuild: true}, peer)
 		require.Equal(w, standing, a.Stats().Outgoing.Connections)
 		require.ErrorIs(w, b.call("a", echo(shared), ""), failure.CodePeerDeparted, "connections are directed")
 		w.requireAll(a.burst(8, "b", echo(operation.QuotaResource)), nil)

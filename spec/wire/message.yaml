@@ -1,4 +1,5 @@
 package: message
+exchanged: true
 doc: |
   What nodes send to each other. Nothing of it is stored. Package operation says which operation
   carries which record.

@@ -1,6 +1,7 @@
 package: record
 imports: [model, statement]
 stored: true
+exchanged: true
 doc: |
   Replicated commands and the records that the replicated state machine stores. States are the
   values of the generated machines; instants are UTC, in Unix milliseconds.
@@ -47,6 +48,7 @@ structs:
       - {name: Fence, type: i64, doc: Retry fence; it never moves back (CC-011).}
       - {name: UserRevision, type: u64, doc: Revision that last changed a user.}
       - {name: Cordoned, type: "[]string", doc: "Cluster nodes that get no new owners, in order."}
+      - {name: Release, type: u32, doc: Release that every member runs at least; 0 stands for 2.}
   - name: User
     doc: A user that may open sessions.
     fields:
@@ -480,6 +482,11 @@ structs:
       - {name: Domain, type: string, doc: The domain.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
       - {name: Nodes, type: "[]ScheduledNode", doc: "The placement of all nodes, in key order."}
+  - name: RaiseRelease
+    doc: Lets the cluster use what a release has added.
+    fields:
+      - {name: Release, type: u32, doc: The release.}
+      - {name: Members, type: "[]u64", doc: The members that have shown its build. With any other one the command is stale.}
   - name: Cordoning
     doc: The effect of CORDON NODE and UNCORDON NODE.
     fields:
@@ -491,4 +498,4 @@ unions:
     variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease]

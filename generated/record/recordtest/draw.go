@@ -53,6 +53,7 @@ func DrawProgress(t *rapid.T, depth int) *record.Progress {
 		Cordoned: canonicaltest.List(t, "Cordoned", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Cordoned")
 		}),
+		Release: rapid.Uint32().Draw(t, "Release"),
 	}
 }
 
@@ -1196,6 +1197,23 @@ func DrawReassignment(t *rapid.T, depth int) *record.Reassignment {
 	}
 }
 
+// RaiseRelease draws values of any shape.
+func RaiseRelease() *rapid.Generator[*record.RaiseRelease] {
+	return rapid.Custom(func(t *rapid.T) *record.RaiseRelease {
+		return DrawRaiseRelease(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRaiseRelease draws a value that nests freely for depth levels.
+func DrawRaiseRelease(t *rapid.T, depth int) *record.RaiseRelease {
+	return &record.RaiseRelease{
+		Release: rapid.Uint32().Draw(t, "Release"),
+		Members: canonicaltest.List(t, "Members", 0, 3, func() uint64 {
+			return rapid.Uint64().Draw(t, "Members")
+		}),
+	}
+}
+
 // Cordoning draws values of any shape.
 func Cordoning() *rapid.Generator[*record.Cordoning] {
 	return rapid.Custom(func(t *rapid.T) *record.Cordoning {
@@ -1352,9 +1370,9 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 17
+	variants := 18
 	if depth <= 0 {
-		variants = 5
+		variants = 6
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Command") {
 	case 0:
@@ -1368,26 +1386,28 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 4:
 		return DrawReassignment(t, depth-1)
 	case 5:
-		return DrawConfigure(t, depth-1)
+		return DrawRaiseRelease(t, depth-1)
 	case 6:
-		return DrawEnrol(t, depth-1)
+		return DrawConfigure(t, depth-1)
 	case 7:
-		return DrawAdmit(t, depth-1)
+		return DrawEnrol(t, depth-1)
 	case 8:
-		return DrawRecord(t, depth-1)
+		return DrawAdmit(t, depth-1)
 	case 9:
-		return DrawFinish(t, depth-1)
+		return DrawRecord(t, depth-1)
 	case 10:
-		return DrawDiscard(t, depth-1)
+		return DrawFinish(t, depth-1)
 	case 11:
-		return DrawAdmitCommit(t, depth-1)
+		return DrawDiscard(t, depth-1)
 	case 12:
-		return DrawRecordEngagement(t, depth-1)
+		return DrawAdmitCommit(t, depth-1)
 	case 13:
-		return DrawFinishStep(t, depth-1)
+		return DrawRecordEngagement(t, depth-1)
 	case 14:
-		return DrawStoreReport(t, depth-1)
+		return DrawFinishStep(t, depth-1)
 	case 15:
+		return DrawStoreReport(t, depth-1)
+	case 16:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

@@ -94,6 +94,8 @@ struct Progress {
   # Revision that last changed a user.
   cordoned @7 :List(Text);
   # Cluster nodes that get no new owners, in order.
+  release @8 :UInt32;
+  # Release that every member runs at least; 0 stands for 2.
 }
 
 struct User {
@@ -871,6 +873,14 @@ struct Reassignment {
   # The placement of all nodes, in key order.
 }
 
+struct RaiseRelease {
+  # Lets the cluster use what a release has added.
+  release @0 :UInt32;
+  # The release.
+  members @1 :List(UInt64);
+  # The members that have shown its build. With any other one the command is stale.
+}
+
 struct Cordoning {
   # The effect of CORDON NODE and UNCORDON NODE.
   node @0 :Text;
@@ -985,5 +995,6 @@ struct Command {
     storeReport @15 :StoreReport;
     takeover @16 :Takeover;
     reassignment @17 :Reassignment;
+    raiseRelease @18 :RaiseRelease;
   }
 }

@@ -342,12 +342,12 @@ type Progress capnp.Struct
 const Progress_TypeID = 0x8364db0c0f6f89f8
 
 func NewProgress(s *capnp.Segment) (Progress, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 56, PointerCount: 2})
 	return Progress(st), err
 }
 
 func NewRootProgress(s *capnp.Segment) (Progress, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 56, PointerCount: 2})
 	return Progress(st), err
 }
 
@@ -462,13 +462,20 @@ func (s Progress) NewCordoned(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s Progress) Release() uint32 {
+	return capnp.Struct(s).Uint32(48)
+}
+
+func (s Progress) SetRelease(v uint32) {
+	capnp.Struct(s).SetUint32(48, v)
+}
 
 // Progress_List is a list of Progress.
 type Progress_List = capnp.StructList[Progress]
 
 // NewProgress creates a new list of Progress.
 func NewProgress_List(s *capnp.Segment, sz int32) (Progress_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 56, PointerCount: 2}, sz)
 	return capnp.StructList[Progress](l), err
 }
 
@@ -7818,6 +7825,89 @@ func NewReassignment_List(s *capnp.Segment, sz int32) (Reassignment_List, error)
 	return capnp.StructList[Reassignment](l), err
 }
 
+type RaiseRelease capnp.Struct
+
+// RaiseRelease_TypeID is the unique identifier for the type RaiseRelease.
+const RaiseRelease_TypeID = 0x9d538ad73035c439
+
+func NewRaiseRelease(s *capnp.Segment) (RaiseRelease, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RaiseRelease(st), err
+}
+
+func NewRootRaiseRelease(s *capnp.Segment) (RaiseRelease, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RaiseRelease(st), err
+}
+
+func ReadRootRaiseRelease(msg *capnp.Message) (RaiseRelease, error) {
+	root, err := msg.Root()
+	return RaiseRelease(root.Struct()), err
+}
+
+func (s RaiseRelease) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RaiseRelease) DecodeFromPtr(p capnp.Ptr) RaiseRelease {
+	return RaiseRelease(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RaiseRelease) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RaiseRelease) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RaiseRelease) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RaiseRelease) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RaiseRelease) Release() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RaiseRelease) SetRelease(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RaiseRelease) Members() (capnp.UInt64List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.UInt64List(p.List()), err
+}
+
+func (s RaiseRelease) HasMembers() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RaiseRelease) SetMembers(v capnp.UInt64List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewMembers sets the members field to a newly
+// allocated capnp.UInt64List, preferring placement in s's segment.
+func (s RaiseRelease) NewMembers(n int32) (capnp.UInt64List, error) {
+	l, err := capnp.NewUInt64List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt64List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// RaiseRelease_List is a list of RaiseRelease.
+type RaiseRelease_List = capnp.StructList[RaiseRelease]
+
+// NewRaiseRelease creates a new list of RaiseRelease.
+func NewRaiseRelease_List(s *capnp.Segment, sz int32) (RaiseRelease_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[RaiseRelease](l), err
+}
+
 type Cordoning capnp.Struct
 
 // Cordoning_TypeID is the unique identifier for the type Cordoning.
@@ -8971,10 +9061,11 @@ const (
 	Command_Which_storeReport      Command_Which = 15
 	Command_Which_takeover         Command_Which = 16
 	Command_Which_reassignment     Command_Which = 17
+	Command_Which_raiseRelease     Command_Which = 18
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignment"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignmentraiseRelease"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -9012,6 +9103,8 @@ func (w Command_Which) String() string {
 		return s[122:130]
 	case Command_Which_reassignment:
 		return s[130:142]
+	case Command_Which_raiseRelease:
+		return s[142:154]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -9605,6 +9698,38 @@ func (s Command) NewReassignment() (Reassignment, error) {
 	ss, err := NewReassignment(capnp.Struct(s).Segment())
 	if err != nil {
 		return Reassignment{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) RaiseRelease() (RaiseRelease, error) {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		panic("Which() != raiseRelease")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RaiseRelease(p.Struct()), err
+}
+
+func (s Command) HasRaiseRelease() bool {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetRaiseRelease(v RaiseRelease) error {
+	capnp.Struct(s).SetUint16(0, 18)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRaiseRelease sets the raiseRelease field to a newly
+// allocated RaiseRelease struct, preferring placement in s's segment.
+func (s Command) NewRaiseRelease() (RaiseRelease, error) {
+	capnp.Struct(s).SetUint16(0, 18)
+	ss, err := NewRaiseRelease(capnp.Struct(s).Segment())
+	if err != nil {
+		return RaiseRelease{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1,0 +1,67 @@
+package state
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"fmt"
+	"testing"
+
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/consensus"
+	"nervix/generated/failure"
+	"nervix/generated/record"
+)
+
+// join applies a membership of the given voters.
+func (l *log) join(ids ...consensus.MemberID) {
+	membership := consensus.Membership{Voters: ids}
+	for _, id := range ids {
+		membership.Members = append(membership.Members, consensus.Member{ID: id, Node: fmt.Sprint("n", id)})
+	}
+	l.index++
+	entry := consensus.Entry{Position: consensus.Position{Index: l.index, Term: 1}, Kind: consensus.EntryMembership, Membership: membership}
+	_, err := l.machine.Apply(context.Background(), []consensus.Entry{entry})
+	require.NoError(l.t, err)
+}
+
+func TestTheReleaseOfTheBuildFollowsTheLastKeptOne(t *testing.T) {
+	require.FileExists(t, fmt.Sprintf("../../spec/released/%d.wire", ReleaseOfBuild-1))
+	require.NoFileExists(t, fmt.Sprintf("../../spec/released/%d.wire", ReleaseOfBuild))
+}
+
+func TestARaiseCoversEveryMemberAndIsKept(t *testing.T) {
+	l := prepared(t)
+	l.join(1, 2, 3)
+	require.Equal(t, 2, l.machine.View().Release())
+	require.ErrorIs(t, l.machine.View().Require("REBALANCE"), failure.CodeReleasePending)
+
+	require.True(t, l.apply(&record.RaiseRelease{Release: ReleaseOfBuild, Members: []uint64{1, 2}}).Stale)
+	require.Equal(t, 2, l.machine.View().Release())
+	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild, Members: []uint64{1, 2, 3}})
+	l.ok(&record.RaiseRelease{Release: 2, Members: []uint64{1, 2, 3}})
+	require.NoError(t, l.machine.View().Require("REBALANCE"))
+
+	disk := vfs.NewCrashableMem()
+	to := newLog(t, disk)
+	defer to.machine.Close()
+	at, membership := l.machine.Applied()
+	require.NoError(t, to.machine.Restore(t.Context(), bytes.NewReader(l.bytes()), at, membership))
+	crashed := newLog(t, disk.CrashClone(vfs.CrashCloneCfg{}))
+	defer crashed.machine.Close()
+	require.Equal(t, ReleaseOfBuild, crashed.machine.View().Release())
+}
+
+func TestASnapshotHasTheStampOfRelease2UntilTheRaise(t *testing.T) {
+	l := prepared(t)
+	stamp := func() string {
+		stamp, err := readBytes(bufio.NewReader(bytes.NewReader(l.bytes())), maxFormatBytes)
+		require.NoError(t, err)
+		return string(stamp)
+	}
+	require.Equal(t, "1:1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6", stamp())
+	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
+	require.Equal(t, "1:"+record.Fingerprint, stamp())
+}

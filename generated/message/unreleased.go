@@ -1,0 +1,41 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+package message
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Order) Unreleased() string {
+	if v.Detach {
+		return "Order.Detach"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Compliance) Unreleased() string {
+	if v.Phase != "" {
+		return "Compliance.Phase"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *NodeReading) Unreleased() string {
+	if v.Waiting != 0 {
+		return "NodeReading.Waiting"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Readings) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
