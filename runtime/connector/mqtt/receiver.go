@@ -3,6 +3,7 @@ package mqtt
 import (
 	"context"
 	"encoding/binary"
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -22,6 +23,8 @@ const (
 	receiptBytes = 4
 	// sweepPause lies between two searches for a subscription that nobody remembers.
 	sweepPause = time.Second
+	// tellingDelay is how long discarded messages are counted for one report.
+	tellingDelay = time.Second
 )
 
 // The values of Retain Handling among the options of a subscription.
@@ -67,6 +70,9 @@ type receiver struct {
 	received uint64 // messages that need one
 	queued   uint64 // the number of the last one that went to the inbox
 	answered uint64
+	// discarded counts the messages outside of sift that are not reported yet. telling does that; nil before the first.
+	discarded int64
+	telling   *time.Timer
 }
 
 func (s *subscriber) newReceiver(c *connection, inbox *pushed.Inbox) *receiver {
@@ -132,8 +138,28 @@ func (r *receiver) sweep(topic []byte) {
 	r.swept, r.unmarked = time.Now(), false
 }
 
+// discard counts a message that the session has kept for an earlier filter.
+func (r *receiver) discard() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.discarded++; r.discarded == 1 {
+		r.telling = time.AfterFunc(tellingDelay, r.tellDiscarded)
+	}
+}
+
+func (r *receiver) tellDiscarded() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.discarded > 0 {
+		r.telling.Stop()
+		r.source.notices.Gap(r.discarded, fmt.Sprintf("%d message(s) of an earlier filter, which '%s' does not cover, were discarded", r.discarded, r.sift))
+		r.discarded = 0
+	}
+}
+
 // run reads until the connection fails or the context ends, and closes it. It calls answered when the first requests are.
 func (r *receiver) run(ctx context.Context, answered func() error) error {
+	defer r.tellDiscarded()
 	left := make(chan struct{})
 	unwatch := context.AfterFunc(ctx, func() {
 		defer close(left)
@@ -248,6 +274,7 @@ func (r *receiver) message(ctx context.Context, p *packet) error {
 func (r *receiver) wants(first byte, topic, properties []byte) (bool, error) {
 	switch {
 	case r.sift != "" && !matches(r.sift, topic):
+		r.discard()
 		r.sweep(topic)
 		return false, nil
 	case first&retainFlag != 0:

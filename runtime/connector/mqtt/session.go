@@ -58,6 +58,9 @@ func (s *subscriber) planSessions() error {
 		s.sessions = &connector.Sessions{}
 	}
 	s.newcomer = len(s.own()) == 0
+	s.moved = slices.ContainsFunc(s.own(), func(known checkpoint.Session) bool {
+		return slices.ContainsFunc(known.Filters, func(filter string) bool { return unshared(filter) != unshared(s.plan.Topic) })
+	})
 	if err := s.sessions.Assign(s.inherits, s.ingestor); err != nil {
 		return err
 	}
@@ -116,7 +119,7 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 	for _, known := range s.own() {
 		switch {
 		case known.ID == expected && !c.resumed:
-			s.notices.Gap(0, "the broker no longer has the session of client id '"+known.ID+"'; what waited there, and what was published since, is missing")
+			s.tellLost(known.ID)
 			err = s.forget(known.ID)
 		case known.ID == expected && expected != s.ids[instance]:
 			err = s.forget(known.ID)
@@ -129,7 +132,7 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 			return nil, c.close(err)
 		}
 	}
-	if instance == 0 && s.newcomer {
+	if instance == 0 && (s.newcomer || s.moved) {
 		if err := s.tellAbandoned(); err != nil {
 			return nil, c.close(err)
 		}
@@ -141,7 +144,12 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 	return c, nil
 }
 
-// tellAbandoned reports, once, the sessions of dropped ingestors that nobody has inherited. This one may be their successor.
+func (s *subscriber) tellLost(id string) {
+	s.notices.Gap(0, "the broker no longer has the session of client id '"+id+"'; what waited there, and what was published since, is missing")
+}
+
+// tellAbandoned reports, once, the sessions of dropped ingestors that nobody has inherited. One that is new, or has a
+// new filter, may be their successor.
 func (s *subscriber) tellAbandoned() error {
 	for _, known := range s.sessions.List() {
 		if known.Ingestor == "" || !s.sessions.Abandoned(known) || len(known.Filters) == 0 {
@@ -219,6 +227,9 @@ func (s *subscriber) retire(ctx context.Context, known checkpoint.Session, inbox
 	c, err := s.dial(ctx, session{clientID: known.ID, persistent: true})
 	if err != nil {
 		return err
+	}
+	if !c.resumed {
+		s.tellLost(known.ID)
 	}
 	r := s.newReceiver(c, inbox)
 	r.kept = true

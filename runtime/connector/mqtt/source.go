@@ -35,8 +35,8 @@ type subscriber struct {
 	ids []string
 	// asked tells for each instance that the broker had no session of release 2.
 	asked []bool
-	// newcomer tells that no session of the ingestor was remembered.
-	newcomer bool
+	// newcomer tells that no session of the ingestor was remembered, and moved that one has another filter.
+	newcomer, moved bool
 	// leaving are the sessions of earlier definitions, one for each leaver.
 	leaving []checkpoint.Session
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/eclipse/paho.golang/paho"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/revision"
@@ -125,5 +126,75 @@ func TestRemovedInstancesThatNobodyRemembersAreAGap(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+func TestAChangedFilterNamesTheSessionOfADroppedIngestor(t *testing.T) {
+	t.Parallel()
+	for _, id := range []string{"", "k"} {
+		b, n := mqtttest.New(t), &node{ingestors: []string{"j", "i"}}
+		_, stop := n.listen(t, client("addr", b.URL()), durable("a/2/x", 1))
+		stop()
+		n.ingestors = []string{"i", "j"}
+		for _, filter := range []string{"a/1/x", "a/+/x", "a/+/x"} {
+			_, stop = n.listen(t, client("addr", b.URL(), "client_id", id), durable(filter, 1))
+			stop()
+			n.ingestors = []string{"i"}
+		}
+		require.Len(t, n.Gaps(), 1)
+		require.Contains(t, n.Gaps()[0].Text, "of the dropped ingestor 'j' stays at the broker")
+	}
+}
+
+func TestWhatWaitedOutsideOfTheNewFilterIsCounted(t *testing.T) {
+	bothVersions(t, func(t *testing.T, version string) {
+		for _, instances := range []uint64{1, 2} {
+			b, n := mqtttest.New(t), &node{}
+			c := client("addr", b.URL(), "protocol_version", version)
+			waiting := n.leaveWaiting(t, b, c, instances)
+			require.NoError(t, b.Send("a/2", "covered"))
+			missed := func() (sum int) {
+				for _, gap := range n.Gaps() {
+					sum += int(gap.Records)
+				}
+				return sum
+			}
+			graph, stop := n.listen(t, c, durable("a/2", 1))
+			expect(t, graph, "covered")
+			eventually(t, func() bool { return missed() >= len(waiting) })
+			stop()
+			require.Equal(t, len(waiting), missed())
+			require.Less(t, len(n.Gaps()), 10, "not one for each message")
+			require.Contains(t, n.Gaps()[0].Text, "'a/2' does not cover")
+		}
+	})
+}
+
+func TestALostSessionOfAnEarlierNameIsAGap(t *testing.T) {
+	t.Parallel()
+	b, n := mqtttest.New(t), &node{}
+	c := client("addr", b.URL())
+	n.leaveWaiting(t, b, c, 1)
+	b.Forget()
+	n.ingestors = []string{"j"}
+	n.listen(t, c, durable("a/#", 1))
+	eventually(t, func() bool { return len(n.sessions.List()) == 1 })
+	require.Len(t, n.Gaps(), 1)
+	require.Contains(t, n.Gaps()[0].Text, "no longer has the session")
+}
+
+func TestRetainedMessagesComeWithTheSessionOfANewName(t *testing.T) {
+	t.Parallel()
+	for id, want := range map[string][]string{"": {"state", "live"}, "k": {"live"}} {
+		b, n := mqtttest.New(t), &node{}
+		c := client("addr", b.URL(), "client_id", id, "read_retained", "true")
+		require.NoError(t, b.Publish(&paho.Publish{Topic: "a/1", QoS: 1, Retain: true, Payload: []byte("state")}))
+		graph, stop := n.listen(t, c, durable("a/#", 1))
+		expect(t, graph, "state")
+		stop()
+		n.ingestors = []string{"j"}
+		graph, _ = n.listen(t, c, durable("a/#", 1))
+		require.NoError(t, b.Send("a/1", "live"))
+		expect(t, graph, want...)
 	}
 }
