@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 
@@ -136,7 +137,7 @@ func (q *queue) deliver(ctx context.Context, records []*outgoing) {
 	}
 }
 
-// settle frees the room of records and logs those that were lost, at most once a second.
+// settle frees the room of records and counts those that were lost. It logs that at most once a second.
 func (q *queue) settle(records []*outgoing) {
 	if len(records) == 0 {
 		return
@@ -148,6 +149,9 @@ func (q *queue) settle(records []*outgoing) {
 		if q.bytes -= bytesOf(&record.Record); record.outcome != nil {
 			q.lost, q.trouble = q.lost+1, record.outcome
 		}
+	}
+	if q.trouble != nil {
+		q.producer.config.Notices.Show("undelivered rows", strconv.FormatUint(q.lost, 10))
 	}
 	if q.trouble != nil && time.Since(q.logged) >= time.Second {
 		q.logged = time.Now()

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
 )
 
 func openSinkTo(t *testing.T, address string, delivery revision.Delivery, settings ...string) connector.Sink {
@@ -72,6 +73,8 @@ func TestSinkNamesAMissingTopic(t *testing.T) {
 func TestSinkCountsWhatItAcceptedAndNeverDelivered(t *testing.T) {
 	cluster := broker(t, kfake.SeedTopics(1, "t"))
 	opened := openSinkTo(t, address(cluster), revision.Delivery{Mode: revision.AckModeNoAck})
+	notices := new(connectortest.Heard).Notices()
+	opened.(*queue).producer.config.Notices = notices
 	require.Equal(t, []error{nil}, send(opened, messages("arrives")))
 	eventually(t, func() bool { return opened.(*queue).held() == 0 })
 	cluster.Close()
@@ -80,4 +83,5 @@ func TestSinkCountsWhatItAcceptedAndNeverDelivered(t *testing.T) {
 	cancel()
 	_ = opened.Close(ended) // It fails unless the client has given the records up already.
 	require.EqualValues(t, 2, opened.(connector.LossySink).Undelivered())
+	require.Equal(t, "2", connectortest.Standing(notices, "undelivered rows"))
 }

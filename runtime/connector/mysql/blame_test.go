@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/mysql/mysqltest"
@@ -111,4 +112,13 @@ func TestAddressesAsHostsPrintThem(t *testing.T) {
 		require.Equal(t, want, strings.Join(got, " "), query)
 		require.Equal(t, strings.Contains(want, "checked"), config.AllowCleartextPasswords, query)
 	}
+}
+
+func (s subject) nullTimestamp(t *testing.T) {
+	name := s.Create(t, "k bigint, v timestamp(3) NOT NULL")
+	sink := s.Open(t, tabletest.Target{Table: name, Columns: []revision.Field{tabletest.Pair[0], tabletest.Column("v", datatype.KindDatetime)}})
+	require.Equal(t, []string{"", "a value is null that must not be (column 'v')"}, sink.Reasons("[1,2]", `["2026-01-02T03:04:05Z",null]`))
+	s.Must(t, "ALTER TABLE "+name+" MODIFY v timestamp(3) NULL")
+	sink.Store("[3]", "[null]")
+	require.Equal(t, []string{"1|1", "3|0"}, s.Must(t, "SELECT k, count(v) FROM "+name+" GROUP BY k ORDER BY k"))
 }

@@ -148,7 +148,7 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 		return d.transactional, nil
 	}
 	for _, row := range defined {
-		d.statement.define(row[0], row[1])
+		d.statement.define(row[0], row[1], row[2] == "YES")
 	}
 	space, name := table.Split(d.plan.Table)
 	within := "DATABASE()"
@@ -184,20 +184,26 @@ func (d *database) query(ctx context.Context, text string) (result [][]string, e
 	return result, err
 }
 
-func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int32) error {
+func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int32) (stored int, err error) {
 	room := d.packet
 	if len(rows) > 1 {
 		room = min(room, chunkBytes)
 	}
 	text, err := d.statement.write(columns, rows, room)
 	if err != nil {
-		return err
+		return 0, err
 	}
-	if _, err = d.conn.ExecContext(ctx, text, nil); err != nil {
+	result, err := d.conn.ExecContext(ctx, text, nil)
+	if err != nil {
 		d.stale, d.abandoned = true, !isAnswer(err)
-		return d.judge(ctx, err)
+		return 0, d.judge(ctx, err)
 	}
-	return nil
+	// Only DO NOTHING skips rows. An update counts as two rows, or as none if the table has its values already.
+	if d.plan.Conflict == nil || d.plan.Conflict.Update {
+		return len(rows), nil
+	}
+	affected, err := result.RowsAffected()
+	return int(affected), err
 }
 
 func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error {
@@ -208,7 +214,7 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, pl
 	if _, err := d.conn.ExecContext(ctx, "BEGIN", nil); err != nil {
 		return d.trouble(err)
 	}
-	err := d.Insert(ctx, columns, []int32{row})
+	_, err := d.Insert(ctx, columns, []int32{row})
 	if _, ending := d.conn.ExecContext(ctx, "ROLLBACK", nil); ending != nil {
 		_ = d.conn.Close() // no later statement may run in the transaction
 		return d.trouble(ending)

@@ -28,6 +28,7 @@ func TestAgainstTheServer(t *testing.T) {
 	tabletest.Suite(t, s.Subject)
 	t.Run("types", s.types)
 	t.Run("constraints", s.constraints)
+	t.Run("a null does not become the present time", s.nullTimestamp)
 	t.Run("a table without transactions gets no row twice", s.withoutTransactions)
 	t.Run("a value fails alone whatever the code", s.unlistedRefusals)
 	t.Run("a fault of the table fails no row", s.faultsOfTheTable)

@@ -17,6 +17,7 @@ import (
 
 const (
 	unfitValue = "a value does not fit the type of its column"
+	nullValue  = "a value is null that must not be"
 	failsCheck = "it fails a check"
 )
 
@@ -24,7 +25,7 @@ const (
 // own messages repeat the values.
 var (
 	reasons = map[uint16]string{
-		1048: "a value is null that must not be",
+		1048: nullValue,
 		1062: "its key exists",
 		1118: "it is too large for the table",
 		1264: "a number is out of the range of its column",

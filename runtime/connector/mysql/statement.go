@@ -40,6 +40,8 @@ type column struct {
 	name   string
 	kind   datatype.Kind
 	family family
+	// stamps tells of a timestamp NOT NULL. MariaDB stores the present time there for a null, as MySQL may be set to.
+	stamps bool
 	// numbers are the members of an enum or a set that look like numbers. The server reads any other number as a position.
 	numbers [][]byte
 	nulls   table.Nulls // of the batch that is written
@@ -75,11 +77,12 @@ func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
 }
 
 // define notes the type of a column of the table, such as "int(10) unsigned".
-func (s *statement) define(name, definition string) {
+func (s *statement) define(name, definition string, nullable bool) {
 	base := definition[:strings.IndexAny(definition+" ", "( ")]
 	for i := range s.columns {
 		if c := &s.columns[i]; strings.EqualFold(c.name, name) {
 			c.family, c.numbers = families[strings.ToLower(base)], nil
+			c.stamps = !nullable && strings.EqualFold(base, "timestamp")
 			for _, found := range numericMember.FindAllSubmatch([]byte(definition), -1) {
 				c.numbers = append(c.numbers, found[1])
 			}
@@ -103,6 +106,9 @@ func (s *statement) write(values []arrow.Array, rows []int32, room int) (string,
 		s.buffer = append(s.buffer, '(')
 		for i := range s.columns {
 			if c := &s.columns[i]; c.nulls.Has(row) {
+				if c.stamps {
+					return "", table.Refused(s.table, nullValue+" (column '"+c.name+"')")
+				}
 				s.buffer = append(s.buffer, "NULL"...)
 			} else if unfit := s.add(c, values[i], int(row)); unfit != "" {
 				return "", table.Refused(s.table, unfit+" (column '"+c.name+"')")

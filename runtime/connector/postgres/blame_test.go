@@ -161,3 +161,17 @@ func (s subject) systemAuthorities(t *testing.T) {
 	}
 	require.ErrorContains(t, Check(s.Config(with("?sslrootcert=system&sslmode=require")).Client, true), "needs sslmode=verify-full")
 }
+
+func (s subject) skippingTrigger(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint")
+	s.Must(t, "CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'; "+
+		"CREATE TRIGGER skip BEFORE INSERT ON "+name+" FOR EACH ROW EXECUTE FUNCTION skip()")
+	s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair}).Skips(func() { s.Must(t, "DROP TRIGGER skip ON "+name) })
+
+	name = s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	parted := s.NewName()
+	s.Must(t, "CREATE TABLE "+parted+" (k bigint, v bigint) PARTITION BY RANGE (k); ALTER TABLE "+parted+" ATTACH PARTITION "+name+" DEFAULT")
+	sink := s.Open(t, tabletest.Target{Table: parted, Columns: tabletest.Pair})
+	sink.Store("[1,2,3]", "[1,2,3]")
+	require.Empty(t, sink.Notices.List(), "the rows of partitions count")
+}

@@ -97,7 +97,7 @@ func (d *database) Prepare(ctx context.Context) (transactional bool, err error) 
 
 // Insert sends all statements of the rows at once. They end with one Sync, which makes them a transaction. The
 // statement has no name, so a pooler may hand each transaction to another session.
-func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int32) error {
+func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int32) (stored int, err error) {
 	var batch pgconn.Batch
 	room := chunkBytes
 	if len(rows) == 1 {
@@ -108,7 +108,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	for first := 0; first < len(rows); {
 		end := d.repeats.next(first)
 		if err := d.fill(columns, rows[first:end], room); err != nil {
-			return err
+			return 0, err
 		}
 		if first == 0 {
 			batch.ExecParams(d.statement, d.arrays, nil, binaryFormat, nil)
@@ -117,14 +117,18 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 		}
 		first, room = end, room-len(d.buffer)
 	}
-	err := d.conn.ExecBatch(ctx, &batch).Close()
-	if err != nil {
+	results := d.conn.ExecBatch(ctx, &batch)
+	for results.NextResult() {
+		tag, _ := results.ResultReader().Close() // results keeps the error
+		stored += int(tag.RowsAffected())
+	}
+	if err = results.Close(); err != nil {
 		err = d.judge(ctx, err, len(rows) == 1)
 	}
 	if cap(d.buffer) > 2*chunkBytes {
 		d.buffer, d.arrays = nil, nil
 	}
-	return err
+	return stored, err
 }
 
 func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error {

@@ -31,6 +31,7 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("keys that only the database knows as equal", s.equalKeys)
 	t.Run("repeated keys share a transaction", s.repeatedKeys)
 	t.Run("trouble of a trigger blames no row", s.triggerTrouble)
+	t.Run("rows that a trigger skips are told", s.skippingTrigger)
 	t.Run("a value fails alone whatever the code", s.unlistedRefusals)
 	t.Run("a fault of the table fails no row", s.faultsOfTheTable)
 	t.Run("a fault of the table fails no row with ON CONFLICT", s.conflicts)

@@ -27,7 +27,8 @@ type Database interface {
 	Prepare(ctx context.Context) (transactional bool, err error)
 	// Insert stores the rows in order. A *connector.RecordError tells that one of them is at fault, or that
 	// they are too large together. An *Unexplained tells that this may be so. No error shows a value.
-	Insert(ctx context.Context, columns []arrow.Array, rows []int32) error
+	// stored is the number of rows that the table has not skipped.
+	Insert(ctx context.Context, columns []arrow.Array, rows []int32) (stored int, err error)
 	// Try is Insert of one row in a transaction that is rolled back. plain leaves ON CONFLICT out.
 	Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error
 	// Keys returns the columns of VALUES that decide whether ON CONFLICT applies to a row; none without that clause.
@@ -91,6 +92,7 @@ type sink struct {
 	transactional bool
 	chunk         connector.Chunk
 	rows          []int32
+	skips         skips
 	// example is a row that was stored, for the experiments of blame; nil before the first.
 	example []arrow.Array
 }
@@ -100,6 +102,7 @@ func NewSink(config connector.SinkConfig, options Options, table string, maxBatc
 	s := &sink{
 		emitter: config.Emitter, table: table, maxBatch: int(min(max(maxBatch, 1), 1<<30)), database: database,
 		timeout: cmp.Or(options.Timeout, time.Duration(config.Delivery.AckTimeout), DefaultTimeout),
+		skips:   skips{notices: config.Notices, table: table},
 	}
 	s.unwatch = config.Holding.Watch(s.held.Load)
 	return s
@@ -137,11 +140,16 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 
 // write tries to settle a count of the first rows, and returns how many it has.
 func (s *sink) write(ctx context.Context, columns []arrow.Array, rows []int32, count int, outcomes []error) (settled int, err error) {
-	err = s.bounded(ctx, func(ctx context.Context) error { return s.database.Insert(ctx, columns, rows[:count]) })
+	var stored int
+	err = s.bounded(ctx, func(ctx context.Context) (err error) {
+		stored, err = s.database.Insert(ctx, columns, rows[:count])
+		return err
+	})
 	s.held.Store(int64(s.database.Held()))
 	switch {
 	case err == nil:
 		s.chunk.Succeeded(count)
+		s.skips.note(count, stored)
 		clear(outcomes[:count])
 		return count, nil
 	case !isAnswer(err):
@@ -196,6 +204,7 @@ func (s *sink) Close(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.disconnect(ctx)
+	s.skips.end()
 	s.unwatch()
 	return nil
 }

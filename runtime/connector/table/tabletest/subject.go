@@ -60,6 +60,7 @@ func Column(name string, kinds ...datatype.Kind) revision.Field {
 // Sink is an open sink.
 type Sink struct {
 	connector.Sink
+	Notices *connector.Notices
 	t       *testing.T
 	columns []revision.Field
 }
@@ -75,10 +76,12 @@ func (s *Subject) Config(target Target) connector.SinkConfig {
 
 // Open opens a sink that lasts as long as the test.
 func (s *Subject) Open(t *testing.T, target Target) *Sink {
-	sink, err := s.Opener(t.Context(), s.Config(target))
+	config := s.Config(target)
+	config.Notices = connector.NewNotices(func(connector.Notice) {})
+	sink, err := s.Opener(t.Context(), config)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, sink.Close(context.Background())) })
-	return &Sink{sink, t, target.Columns}
+	return &Sink{sink, config.Notices, t, target.Columns}
 }
 
 // Rows makes messages from a JSON array of values for each column.

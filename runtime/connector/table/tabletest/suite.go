@@ -30,6 +30,7 @@ func Suite(t *testing.T, s *Subject) {
 	t.Run("names and values stay text", s.text)
 	t.Run("waits for its table and follows its columns", s.definition)
 	t.Run("a column of another type changes no value", s.retyped)
+	t.Run("rows that ON CONFLICT skips are told", s.skipped)
 	t.Run("waits for its login and needs only INSERT", s.login)
 	t.Run("gives up on a silent server", s.silence)
 	t.Run("trusts only its authority", s.authority)
@@ -111,6 +112,41 @@ func (s *Subject) retyped(t *testing.T) {
 	require.NotEmpty(t, sink.Reasons("[2]", "[1.5]")[0])
 	sink.Store("[3]", "[16777217]")
 	require.Equal(t, []string{"1|2", "3|16777217"}, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"))
+}
+
+// skipped gives a table a column by which every new row conflicts.
+func (s *Subject) skipped(t *testing.T) {
+	name := s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	updating := s.Open(t, Target{Table: name, Columns: Pair, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true}})
+	updating.Store("[1,1,1,1]", "[2,1,1,1]")
+	updating.Store("[1,1,1]", "[1,1,1]")
+	sink := s.Open(t, Target{Table: name, Columns: Pair, Conflict: &revision.Conflict{}})
+	s.Must(t, "ALTER TABLE "+name+" ADD x int DEFAULT 0 UNIQUE")
+	sink.Skips(func() { s.Must(t, "ALTER TABLE "+name+" DROP x") })
+	require.Empty(t, updating.Notices.List(), "a row that the table has already is not skipped by DO UPDATE")
+	sink.Store("[1,6]", "[1,6]")
+	require.Equal(t, "4", sink.standing("skipped rows"))
+}
+
+// standing returns the text of the fact or warning about a subject; empty without one.
+func (s *Sink) standing(subject string) string {
+	for _, notice := range s.Notices.List() {
+		if notice.Subject == subject {
+			return notice.Text
+		}
+	}
+	return ""
+}
+
+// Skips requires a warning while the table skips every row of Pair, and none once it is mended.
+func (s *Sink) Skips(mend func()) {
+	s.Store("[2,3,4]", "[2,3,4]")
+	require.Equal(s.t, "3", s.standing("skipped rows"))
+	warned := func() bool { return strings.Contains(s.standing("skips"), "stores no row") }
+	require.Eventually(s.t, warned, 30*time.Second, 10*time.Millisecond)
+	mend()
+	s.Store("[5]", "[5]")
+	require.False(s.t, warned())
 }
 
 func (s *Subject) login(t *testing.T) {
