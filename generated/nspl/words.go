@@ -922,4 +922,7 @@ var foreign = []Foreign{
 	{"LIKE", "contains(a, b), starts_with(a, b) or regexp_like(a, pattern)"},
 	{"BETWEEN", "(a >= low AND a <= high)"},
 	{"IN", "(a = x OR a = y)"},
+	{"NOT LIKE", "NOT contains(a, b), NOT starts_with(a, b) or NOT regexp_like(a, pattern)"},
+	{"NOT BETWEEN", "(a < low OR a > high)"},
+	{"NOT IN", "(a != x AND a != y)"},
 }

@@ -102,6 +102,9 @@ foreign:
   - {text: "LIKE", instead: "contains(a, b), starts_with(a, b) or regexp_like(a, pattern)"}
   - {text: "BETWEEN", instead: "(a >= low AND a <= high)"}
   - {text: "IN", instead: "(a = x OR a = y)"}
+  - {text: "NOT LIKE", instead: "NOT contains(a, b), NOT starts_with(a, b) or NOT regexp_like(a, pattern)"}
+  - {text: "NOT BETWEEN", instead: "(a < low OR a > high)"}
+  - {text: "NOT IN", instead: "(a != x AND a != y)"}
 
 # Tokens that stand for many texts, with the words that name them in a diagnostic.
 classes:

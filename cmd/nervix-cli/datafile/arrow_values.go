@@ -86,6 +86,7 @@ func (t *tally) arrow(from arrow.DataType, as *datatype.Type, value jsontext.Val
 		t.texts, t.respelled, t.dated = t.texts+1, t.respelled || seen.respelled, t.dated || t.texts == 0 && seen.dated
 		t.count[other], t.instants, t.days = t.count[other]+1, t.instants+seen.instants, t.days+seen.days
 		t.dates, t.clocks, t.slashed = t.dates+seen.dates, t.clocks+seen.clocks, t.slashed+seen.slashed
+		t.figured += seen.figured + seen.count[quoted]
 	}
 }
 

@@ -53,6 +53,8 @@ type Column struct {
 	// points tells of decimal points in a file that has decimal commas.
 	// marked tells that values are no numbers only because of their commas.
 	points, marked bool
+	// figured tells that most values have a number in them, and some more than that.
+	figured bool
 	// typed tells that no value comes from a table of text, and declared that a file names the type.
 	typed, declared bool
 	// odd is the first value that keeps the column from having one type.
@@ -168,6 +170,12 @@ func (c Column) OrderedAs() (datatype.Kind, bool) {
 	}
 	declared := c.Converted && c.Readings == nil
 	return datatype.KindDatetime, (c.Instants || c.Ambiguous) && !declared
+}
+
+// Figured reports whether the values are texts such as $9, 9% and 9:30, which no type orders by their numbers, and
+// which no flag has declared as texts.
+func (c Column) Figured() bool {
+	return c.figured && !c.marked && !c.Instants && !c.Ambiguous && (!c.Converted || c.Readings != nil)
 }
 
 // Wide tells that DATETIME cannot hold all instants of the column.

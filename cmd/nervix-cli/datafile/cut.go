@@ -46,6 +46,9 @@ func (p *Piece) Single() connector.Payloads {
 func (in *Input) Objects(fields []revision.WireField) (cut Cutter, err error) {
 	switch in.Format {
 	case JSON:
+		if in.inference == nil {
+			in.tellUnmatched(fields)
+		}
 		cut = in.Values(true)
 	case Arrow, Parquet:
 		cut, err = in.arrowObjects(fields)

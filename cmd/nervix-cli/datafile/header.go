@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"nervix/generated/revision"
 )
@@ -250,7 +249,7 @@ func (l *layout) judgeHeader() {
 	case like && (len(below) == 0 || !first.numbersColumns(&below[0])):
 		l.headless = true
 		l.doubt("its first row has the types of the others, and is read as a record with the columns column_1, column_2 and so on; --header takes it for their names")
-	case first.hasValue(), null, len(below) > 0 && !l.contrasts(l.first) && !l.plausible(l.first):
+	case first.hasValue(), null, !first.provesHeader(below):
 		l.doubt("its first row is taken for the header, and could be a record; --no-header reads it as one, and --header confirms it")
 	}
 }
@@ -297,23 +296,11 @@ func (l *layout) contrasts(index int) bool {
 	return false
 }
 
-// usualNames are words of headers that are hardly ever a value.
-var usualNames = strings.Fields("id name key value code type date time title city country state email text description label tags tag url category status comment")
-
 // plausible reports whether a row of texts is spelled like a header: with a usual name, or unlike all values below it.
 func (l *layout) plausible(index int) bool {
-	marked := func(text string) bool { return strings.ContainsAny(text, "0123456789@/") }
-	capital := func(text string) bool { return strings.ContainsFunc(text, unicode.IsUpper) }
 	for column, cell := range l.rows[index].cells {
-		words := strings.Split(Identifier(cell), "_")
-		if len(words) <= 2 && !marked(cell) && slices.Contains(usualNames, words[len(words)-1]) {
+		if isUsualName(cell) || spelledUnlike(cell, l.rows[index+1:], column) {
 			return true
-		}
-		for _, has := range []func(string) bool{marked, capital} {
-			below := l.rows[index+1:]
-			if cell != "" && len(below) > 0 && !has(cell) && !slices.ContainsFunc(below, func(r row) bool { return column >= len(r.cells) || !has(r.cells[column]) }) {
-				return true
-			}
 		}
 	}
 	return false

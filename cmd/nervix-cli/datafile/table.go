@@ -160,6 +160,16 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	return cells, size, err
 }
 
+// isEmptyRow reports whether a line has a cell for each column, and nothing in them.
+func (t *textTable) isEmptyRow(line []byte) bool {
+	d, is := t.scanner.(*delimited)
+	if !is {
+		return false
+	}
+	separator := []byte{d.separator}
+	return bytes.Count(line, separator)+1 >= len(t.names) && len(bytes.TrimSpace(bytes.ReplaceAll(line, separator, nil))) == 0
+}
+
 // mark returns the decimal mark of a column, and whether it is a guess. 0 is a point without marks between thousands.
 func (in *Input) mark(column int) (mark byte, guessed bool) {
 	for name, mark := range in.options.Decimals {
@@ -189,6 +199,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 	unread := in.prepare(members)
 	var group records
 	var cells []cell
+	empty := 0 // the line of the first row without a value; -1 once that is told
 	return func() (Piece, error) {
 		group.reset()
 		for full := false; ; {
@@ -199,6 +210,18 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			}
 			if table.tabs && size > 0 && (errors.Is(err, errQuote) || slices.ContainsFunc(cells, cell.joinsLines)) {
 				in.doubtQuotes(table, in.lines)
+			}
+			if size > 0 && len(cells) == 0 && table.isEmptyRow(in.text[:size]) {
+				if in.options.namesNull(nil) {
+					cells = append(cells, make([]cell, len(table.names))...)
+				} else if empty == 0 {
+					empty = in.lines + 1
+				}
+			}
+			// Empty lines at the end of a file are no rows of one column.
+			if empty > 0 && size > 0 && (len(cells) > 0 || len(table.names) > 1) {
+				in.notice("line %d is the first row without any value, and such rows are left out; --null '' reads them as rows of nulls", empty)
+				empty = -1
 			}
 			switch {
 			case size == 0 && len(group.list)+len(group.refused) > 0:
@@ -374,6 +397,7 @@ type member struct {
 // match finds the column of each field.
 func (in *Input) match(names []string, fields []revision.WireField) ([]member, error) {
 	var members []member
+	var absent []string
 	for i := range fields {
 		field := &fields[i]
 		name := strings.TrimPrefix(field.Name, Original)
@@ -392,10 +416,18 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 			in.notice("it has no column '%s', so the flags see null in all its rows", field.Name)
 		case slices.ContainsFunc(foldersOf(in.Name, func(string) bool { return false }), func(f folder) bool { return strings.EqualFold(f.name, field.Name) }):
 			in.notice("only its folder has '%s', which a graph does not read; a run without a graph adds the column", field.Name)
+		case in.inference == nil:
+			absent = append(absent, field.Name)
 		}
 	}
 	if len(members) == 0 && len(in.folders) == 0 {
 		return nil, unusable(in.Name, fmt.Sprintf("none of its columns is a field of the schema; it was read as %s", in.Format))
+	}
+	unread := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
+		return slices.ContainsFunc(members, func(m member) bool { return names[m.column] == name })
+	})
+	for _, name := range absent {
+		in.notice("it has no column '%s', so that field is null%s", name, nearest(unread, name))
 	}
 	return members, nil
 }

@@ -48,6 +48,8 @@ type tally struct {
 	zone string
 	// marked counts the texts that are numbers with the marks of another country.
 	marked int
+	// figured counts the texts that are no numbers and have one in them, such as $9 and 9:30.
+	figured int
 	// fixed tells that a file declares the type.
 	fixed bool
 	// dated tells that the first text is an instant.
@@ -160,6 +162,9 @@ func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 	case is:
 		t.number(s, plain, value, at)
 	default:
+		if bytes.ContainsAny(value, "0123456789") {
+			t.figured++
+		}
 		t.addresses = t.addresses || mark == ',' && address.Match(value)
 		if t.note(other, value, at); groupedNumber.Match(value) || thousands.Match(value) {
 			t.marked++
@@ -244,6 +249,7 @@ func (t *tally) column() Column {
 	c.Numbers, c.Zone, c.null = 2*(t.count[number]+t.count[quoted]) > values, t.zone, t.first[blank]
 	c.Instants = t.dated || 2*t.instants > values
 	c.Days, c.Clocks, c.Ambiguous = c.Instants && t.days > 0 && t.days == t.instants, t.clocks > 0 && 2*t.clocks >= values, t.slashed > 0 && 2*t.slashed >= values
+	c.figured = t.figured > 0 && 2*(t.figured+t.count[number]+t.count[quoted]) >= values
 	if c.Dates = c.Days && t.dates == t.instants; c.Instants && c.Readings == nil && c.Type.Kind == datatype.KindString {
 		c.Readings = []datatype.Type{text, datetime}
 	}

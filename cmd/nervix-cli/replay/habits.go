@@ -119,12 +119,21 @@ func (s *scope) noteOrder(e model.Expression) {
 		if len(names) > 0 {
 			s.drawn.remark("the texts of '%s' are ordered letter by letter; --type %s orders their values%s", strings.Join(names, "' and '"), strings.Join(types, ","), further)
 		}
+		for _, at := range s.columnsOf(operands, textFunctions...) {
+			if column := &s.drawn.short.columns[at]; column.Figured() && s.input[at].Type.Kind == datatype.KindString && !slices.Contains(names, column.field) {
+				s.drawn.remark("the texts of '%s' are ordered letter by letter, so 10 comes before 9; a number that is cut out and cast, "+
+					"as in replace(%[1]s, '$', '') AS F64, has its own order, and --type %[1]s=STRING confirms the letters", column.field)
+			}
+		}
 		return true
 	})
 }
 
-// columnsOf returns the indexes of the columns whose values expressions may have as they are.
-func (s *scope) columnsOf(expressions []model.Expression) (columns []int) {
+// textFunctions give a text that may still have the numbers of their argument.
+var textFunctions = strings.Fields("lower upper replace regexp_replace regexp_substr split_part substr substring left right ltrim rtrim concat nullif")
+
+// columnsOf returns the indexes of the columns whose values expressions may have as they are, or through some functions.
+func (s *scope) columnsOf(expressions []model.Expression, through ...string) (columns []int) {
 	for _, e := range expressions {
 		switch e := e.(type) {
 		case *model.FieldReference:
@@ -132,8 +141,8 @@ func (s *scope) columnsOf(expressions []model.Expression) (columns []int) {
 				columns = append(columns, at)
 			}
 		case *model.Call:
-			if e.Function == "coalesce" || e.Function == "trim" {
-				columns = append(columns, s.columnsOf(e.Arguments)...)
+			if e.Function == "coalesce" || e.Function == "trim" || slices.Contains(through, e.Function) {
+				columns = append(columns, s.columnsOf(e.Arguments, through...)...)
 			}
 		}
 	}

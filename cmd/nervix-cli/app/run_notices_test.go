@@ -1,0 +1,109 @@
+package app
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestTextsWithNumbersInThemAreToldWhenOrdered(t *testing.T) {
+	told := []string{"the texts of 'v' are ordered letter by letter", "AS F64"}
+	const prices = "name,v / a,$9.00 / b,$12.00"
+	above := func(where string, more ...string) []string {
+		return append(flags("--fields", "name", "--where", where), more...)
+	}
+	const a, b = `{"name":"a"}`, `{"name":"b"}`
+	try(t, map[string]trial{
+		"prices":       {"a.csv", prices, above("v > '$2'"), 0, a, told},
+		"percentages":  {"a.csv", "name,v / a,9% / b,12%", above("v < '2%'"), 0, b, told},
+		"times of day": {"a.csv", "name,v / a,9:30 / b,12:00", above("v >= '2:00'"), 0, a, told},
+		"units":        {"a.json", `{"name":"a","v":"9 kg"} / {"name":"b","v":"12 kg"}`, above("v > '2 kg'"), 0, a, told},
+		"a part":       {"a.csv", prices, above("replace(v, '$', '') > '2'"), 0, a, told},
+		"the largest": {
+			"a.csv", "time,v / 2026-03-01T10:00:00Z,v1.9 / 2026-03-01T10:00:00Z,v1.10", flags("--window", "1m", "--time", "time", "--set", "m = max(v)"), 0,
+			`{"window_start":"2026-03-01T10:00:00+00:00","m":"v1.9"}`, told,
+		},
+		"corrected": {"a.csv", prices, above("replace(v, '$', '') AS F64 > 10"), 0, b, nil},
+		"confirmed": {"a.csv", prices, above("v > '$2'", "--type", "v=STRING"), 0, a, nil},
+		"equality":  {"a.csv", prices, above("v = '$9.00'"), 0, a, nil},
+		"words":     {"a.csv", prices, above("name > 'a'"), 0, b, nil},
+	})
+
+	d := newDesk(t, map[string]string{"a.csv": "v,w\n$9,9\n$12,12\n"})
+	d.ends(0, "", "run", "a.csv", "--type", "w=STRING", "--out", "a.parquet")
+	_, errs := d.ends(0, "", "run", "a.parquet", "--where", "v > '$2' AND w > '2'")
+	require.Contains(t, errs, "'v' are ordered letter by letter")
+	require.Contains(t, errs, "'w' are ordered letter by letter")
+}
+
+func TestAHeaderThatNothingProvesIsTold(t *testing.T) {
+	for in, told := range map[string]bool{
+		"anna,- / bob,4":                       true,
+		"anna,? / bob,4 / cy,5":                true,
+		"anna,yes / bob,true":                  true,
+		"anna,N / bob,TRUE / cy,FALSE":         true,
+		"anna,absent / bob,4 / cy,5":           true,
+		"anna,about 6 / bob,4 / cy,5":          true,
+		"anna,sick / bob,4 / cy,away / dora,5": true,
+		"anna,sick / bob,4 / anna,5":           true,
+		"anna,unknown / bob,2026-03-01":        true,
+		"anna,x / bob,Y":                       true,
+		"anna,berlin":                          true,
+		"k,n / a,4":                            false,
+		"k,v / a,9 / b,? / c,100":              false,
+		"k,paid / a,true":                      false,
+		"name,missing / a,4":                   false,
+		"k,v / a,4 / k,v / b,5":                false,
+		"who,where / Anna,Rome / Bob,Oslo":     false,
+		"id,name":                              false,
+	} {
+		t.Run(in, func(t *testing.T) {
+			d := newDesk(t, map[string]string{"a.csv": withLineEnds(in)})
+			if _, errs := d.ends(0, "", "run", "a.csv"); told {
+				require.Contains(t, errs, "--no-header")
+			} else {
+				require.NotContains(t, errs, "header")
+			}
+			_, errs := d.ends(0, "", "run", "a.csv", "--header")
+			require.NotContains(t, errs, "--no-header")
+		})
+	}
+}
+
+func TestAFieldOfAGraphWithoutAColumnIsTold(t *testing.T) {
+	const graph = "CREATE SCHEMA s (id I64, name STRING OPTIONAL, unit_price F64 OPTIONAL); CREATE RELAY r SCHEMA s UNBRANCHED;"
+	for _, c := range []struct{ file, in, told string }{
+		{"a.csv", "id,name,unit_prize / 1,a,2", "it has no column 'unit_price', so that field is null; the nearest is 'unit_prize'"},
+		{"a.csv", "id,name / 1,a", "it has no column 'unit_price', so that field is null\n"},
+		{"a.csv", "ID,Name,Unit Price,more / 1,a,2,3", ""},
+		{"a.json", `{"id":1,"Name":"a","unit_price":2}`, "have no member 'name', so that field is null there; the nearest is 'Name'"},
+		{"a.json", `[{"id":1,"name":"a","unitPrice":2}]`, "the nearest is 'unitPrice'"},
+		{"a.json", `{"id":1,"name":"a","cost":2}`, "have no member 'unit_price'"},
+		{"a.json", `{"id":1,"name":"a","unit_price":2} / {"id":2,"NAME":"b"}`, "the nearest is 'NAME'"},
+		{"a.json", `{"id":1} / {"id":2,"name":"a"}`, ""},
+		{"a.json", `{"id":1,"name":null,"unit_price":2,"names":3}`, ""},
+	} {
+		t.Run(c.in, func(t *testing.T) {
+			d := newDesk(t, map[string]string{c.file: withLineEnds(c.in), "g.nspl": graph})
+			if _, errs := d.ends(0, "", "run", "g.nspl", "--in", "r="+c.file, "--out", "r=-"); c.told == "" {
+				require.Empty(t, errs)
+			} else {
+				require.Contains(t, errs, c.told)
+			}
+		})
+	}
+}
+
+func TestRowsWithoutAValueAreTold(t *testing.T) {
+	told := []string{"line 3", "--null ''"}
+	try(t, map[string]trial{
+		"one column":        {"a.csv", "v / 1 /  / 3", nil, 0, `{"v":1} / {"v":3}`, told},
+		"corrected":         {"a.csv", "v / 1 /  / 3", flags("--null", ""), 0, `{"v":1} / {} / {"v":3}`, nil},
+		"texts":             {"a.tsv", "name / a /  / b", flags("--null", ""), 0, `{"name":"a"} / {} / {"name":"b"}`, nil},
+		"at the end":        {"a.csv", "v / 1 / ", nil, 0, `{"v":1}`, nil},
+		"empty cells":       {"a.csv", "k,v / a,1 / , / b,3", nil, 0, `{"k":"a","v":1} / {"k":"b","v":3}`, told},
+		"as the last row":   {"a.csv", "k,v / a,1 / ,", nil, 0, `{"k":"a","v":1}`, told},
+		"kept":              {"a.csv", "k,v / a,1 / , /  / b,3", flags("--null", ""), 0, `{"k":"a","v":1} / {} / {"k":"b","v":3}`, nil},
+		"too few for a row": {"a.csv", "k,v / a,1 /  / b,3", nil, 0, `{"k":"a","v":1} / {"k":"b","v":3}`, nil},
+	})
+}

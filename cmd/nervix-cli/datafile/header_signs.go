@@ -1,0 +1,64 @@
+package datafile
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+)
+
+var (
+	// usualNames are words of headers that are hardly ever a value.
+	usualNames = strings.Fields("id name key value code type date time title city country state email text description label tags tag url category status comment")
+	// People write absences in place of any value, and answers in place of a truth.
+	absences = strings.Fields("absent missing unknown undefined unavailable invalid pending empty blank nil tbd tba n_a n_d never free")
+	answers  = strings.Fields("yes no y n t f on off ja nein oui non si maybe")
+)
+
+func isMarked(text string) bool { return strings.ContainsAny(text, "0123456789@/") }
+
+func hasCapital(text string) bool { return strings.ContainsFunc(text, unicode.IsUpper) }
+
+func isUsualName(cell string) bool {
+	words := strings.Split(Identifier(cell), "_")
+	return len(words) <= 2 && !isMarked(cell) && slices.Contains(usualNames, words[len(words)-1])
+}
+
+// spelledUnlike reports whether a cell lacks the capitals, or the digits and signs, that all values of a column have.
+func spelledUnlike(cell string, below []row, column int) bool {
+	return cell != "" && len(below) > 0 && slices.ContainsFunc([]func(string) bool{isMarked, hasCapital}, func(has func(string) bool) bool {
+		return !has(cell) && !slices.ContainsFunc(below, func(r row) bool { return column >= len(r.cells) || !has(r.cells[column]) })
+	})
+}
+
+// hasNoWords reports whether a column has numbers, dates or truths, and no text that could pass for a name.
+func hasNoWords(rows []row, column int) (typed bool) {
+	for _, r := range rows {
+		if column >= len(r.cells) {
+			continue
+		}
+		if r.kinds[column] == textKind && nameLike.MatchString(r.cells[column]) {
+			return false
+		}
+		typed = typed || r.kinds[column] > textKind
+	}
+	return typed
+}
+
+// provesHeader reports whether a row of texts is a header beyond doubt: no cell is also a value of its column, and one
+// is a name that could not be such a value.
+func (r *row) provesHeader(below []row) (proven bool) {
+	below = slices.DeleteFunc(slices.Clone(below), func(other row) bool { return slices.Equal(other.cells, r.cells) }) // files were joined
+	for column, cell := range r.cells {
+		switch kind, word := commonKind(below, column), Identifier(cell); {
+		case !nameLike.MatchString(cell):
+		case slices.ContainsFunc(below, func(other row) bool { return column < len(other.cells) && other.cells[column] == cell }):
+			return false
+		case slices.Contains(absences, word), kind == truthKind && slices.Contains(answers, word), slices.ContainsFunc(strings.Fields(cell), isNumber):
+		case isUsualName(cell), hasNoWords(below, column), len(below) > 1 && spelledUnlike(cell, below, column):
+			proven = true
+		case len(below) == 0 && len(cell) == 1: // as in x,y
+			proven = true
+		}
+	}
+	return proven
+}
