@@ -57,6 +57,8 @@ type Config struct {
 	Runtime Runtime
 	// Crashes counts the crashes during installations. Default: none are known.
 	Crashes *crashloop.Guard
+	// Admit returns once State has caught up with the cluster for the first time in this process. It may be nil.
+	Admit func(context.Context) error
 	// Ready is called, again and again, once the leader has installed every domain here. It may be nil.
 	Ready func()
 }
@@ -181,6 +183,12 @@ func (a *Agent) Handle(ctx context.Context, leader string, request Request) (Sta
 			return Status{}, err
 		}
 		return o.proceed(ctx, request), nil
+	// A status request about nothing asks whether this node has applied the index.
+	case request.Domain == "" && request.Pause.Number == 0:
+		if !a.catchUp(ctx, request.Index) {
+			return at(message.StageWorking), nil
+		}
+		return at(message.StageDone), nil
 	case request.Domain == "":
 		return describe(a.config.Runtime.Status(id)), nil
 	// A status request with a domain asks whether this process has installed it.

@@ -107,12 +107,9 @@ func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err er
 
 // agree catches up with the leader and waits for the other nodes. It reports whether all see its revision of the domain.
 func (a *Agent) agree(ctx context.Context, o *operation) (_ *state.View, agreed bool) {
-	for view, changed := a.config.State.Watch(); view.Position.Index < o.request.Index; view, changed = a.config.State.Watch() {
-		select {
-		case <-changed:
-		case <-ctx.Done():
-			return nil, false
-		}
+	// A leader that was deposed without knowing it could have a restarted node run what others own by now.
+	if a.config.Admit != nil && a.config.Admit(ctx) != nil || !a.catchUp(ctx, o.request.Index) {
+		return nil, false
 	}
 	if a.config.Runtime.Depose(ctx, o.request.Term) != nil {
 		return nil, false
@@ -126,6 +123,18 @@ func (a *Agent) agree(ctx context.Context, o *operation) (_ *state.View, agreed 
 	// The wait names no phase: a node that restarts during a drain comes here while the others are further on.
 	anyDiffers, released := o.wait(ctx, "", differs)
 	return view, released && !differs && !anyDiffers
+}
+
+// catchUp reports whether this node has applied an index before the context ended.
+func (a *Agent) catchUp(ctx context.Context, index uint64) bool {
+	for view, changed := a.config.State.Watch(); view.Position.Index < index; view, changed = a.config.State.Watch() {
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return false
+		}
+	}
+	return true
 }
 
 // Revision returns the revision of a domain in a view; 0 for a dropped one.

@@ -11,10 +11,11 @@ import (
 	"nervix/runtime/interconnect"
 )
 
-// Serve answers the leader when that is another node.
-func (a *Agent) Serve(hub *interconnect.Hub) error {
+// Serve answers the leader when that is another node. It tells called of each heartbeat.
+func (a *Agent) Serve(hub *interconnect.Hub, called func(leader string)) error {
 	return errors.Join(
-		interconnect.HandleCall(hub, contract.RollCall, func(ctx context.Context, _ interconnect.Peer, beat *Heartbeat) (*Presence, error) {
+		interconnect.HandleCall(hub, contract.RollCall, func(ctx context.Context, leader interconnect.Peer, beat *Heartbeat) (*Presence, error) {
+			called(leader.Node)
 			return a.Heartbeat(ctx, beat)
 		}),
 		interconnect.HandleCall(hub, contract.DomainOrder, a.answer),

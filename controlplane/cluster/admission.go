@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"slices"
@@ -25,9 +26,9 @@ type removal struct {
 	outcome chan error // capacity 1
 }
 
-// admit makes all changes of the membership. It waits for the end of each without a deadline, so that
-// none is planned on a membership that an earlier one still alters. A leader without a quorum steps down.
+// admit makes all changes of the membership, one at a time.
 func (c *Cluster) admit() {
+	defer c.changes.wait()
 	for {
 		select {
 		case <-time.After(admissionInterval):
@@ -43,6 +44,9 @@ func (c *Cluster) admit() {
 }
 
 func (c *Cluster) reconcile() error {
+	if c.changes.open() {
+		return nil
+	}
 	status := c.node.Status()
 	if !status.Established || len(status.Membership.Outgoing) > 0 {
 		return nil
@@ -64,7 +68,13 @@ func (c *Cluster) reconcile() error {
 }
 
 func (c *Cluster) commit(next change) error {
-	_, err := c.node.ChangeMembership(c.life, next...)
+	err := c.changes.run(func() error {
+		_, err := c.node.ChangeMembership(c.life, next...)
+		return err
+	})
+	if errors.Is(err, context.DeadlineExceeded) {
+		c.config.Logger.Warn("a change of the members is not applied yet; no other begins before it has ended", "waited", changeTimeout)
+	}
 	return err
 }
 
@@ -118,6 +128,9 @@ func (c *Cluster) Remove(ctx context.Context, node string) error {
 }
 
 func (c *Cluster) remove(node string) error {
+	if c.changes.open() {
+		return &failure.MembershipRefused{Reason: "an earlier change is not applied yet"}
+	}
 	// A node that was never heard of has been away since this process started.
 	fence := consensus.Removal{Node: node, Incarnation: c.self.Incarnation}
 	for _, p := range c.Peers() {
@@ -138,7 +151,7 @@ func (c *Cluster) remove(node string) error {
 	if steps == nil {
 		return &failure.MembershipRefused{Reason: fmt.Sprintf("node '%s' is no member", node)}
 	}
-	if time.Since(time.Unix(0, int64(c.self.Incarnation))) < c.config.Unavailability {
+	if time.Since(time.Unix(0, int64(c.self.Incarnation))) < c.config.Unavailability() {
 		return &failure.LiveNode{Node: node} // This process is too young to tell.
 	}
 	steps[0].Lineage.Removals = []consensus.Removal{fence}

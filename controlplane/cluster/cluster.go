@@ -19,6 +19,9 @@ import (
 	"nervix/runtime/interconnect"
 )
 
+// MinUnavailability spans two probes that fail.
+const MinUnavailability = 3 * probeInterval
+
 // Config assembles one node of a cluster.
 type Config struct {
 	// Hub is started by its owner after Start, and closed after Close.
@@ -31,13 +34,15 @@ type Config struct {
 	Seeds []string
 	// Found lets a node with an empty store found the cluster, if it hears of none.
 	Found bool
-	// Unavailability is how long probes must fail. Default 10 s; at least 3 s, so that it spans two probes.
-	Unavailability time.Duration
+	// Unavailability returns how long probes must fail. Default 10 s; at least MinUnavailability.
+	Unavailability func() time.Duration
 	Logger         *slog.Logger
 }
 
 func (c *Config) prepare() error {
-	c.Unavailability = cmp.Or(c.Unavailability, 10*time.Second)
+	if c.Unavailability == nil {
+		c.Unavailability = func() time.Duration { return 10 * time.Second }
+	}
 	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	c.Consensus.Self.ID, c.Consensus.Bootstrap = 0, false
 	limits := &c.Consensus.Limits
@@ -45,7 +50,7 @@ func (c *Config) prepare() error {
 	switch {
 	case max(uint64(limits.ProposalBytes), limits.MessageBytes) > rafttransport.MaxEntryBytes:
 		return &failure.InvalidConsensusConfig{Reason: "a proposal or an append may exceed what one frame holds"}
-	case c.Unavailability < 3*probeInterval:
+	case c.Unavailability() < MinUnavailability:
 		return &failure.InvalidConsensusConfig{Reason: "the unavailability interval does not span two probes"}
 	}
 	return nil
@@ -59,6 +64,7 @@ type Cluster struct {
 	transport *rafttransport.Transport
 	directory directory
 	removals  chan removal
+	changes   changes
 	isolated  bool // the log says so; probeRounds owns it
 
 	life   context.Context

@@ -71,7 +71,7 @@ func TestPlan(t *testing.T) {
 }
 
 func TestLimitsThatCannotWorkAreRefused(t *testing.T) {
-	for _, config := range []Config{{Unavailability: time.Second}, {Consensus: consensus.Config{Limits: consensus.Limits{ProposalBytes: 8 << 20}}}} {
+	for _, config := range []Config{{Unavailability: func() time.Duration { return time.Second }}, {Consensus: consensus.Config{Limits: consensus.Limits{ProposalBytes: 8 << 20}}}} {
 		require.ErrorIs(t, config.prepare(), failure.CodeInvalidConsensusConfig)
 	}
 }

@@ -79,7 +79,7 @@ func (c *Cluster) probeRounds() {
 				<-places
 				c.mu.Lock()
 				defer c.mu.Unlock()
-				p.health.observe(outcome, time.Now(), c.config.Unavailability)
+				p.health.observe(outcome, time.Now(), c.config.Unavailability())
 				if p.unreached++; reached {
 					p.unreached = 0
 				}
@@ -94,7 +94,7 @@ func (c *Cluster) probeRounds() {
 // logAvailability writes one line when a peer goes and one when it returns. The caller holds the mutex.
 func (c *Cluster) logAvailability(p *peer) {
 	switch {
-	case !p.missed && p.health.Outcome == Failed && !p.available(time.Now(), c.config.Unavailability) && c.life.Err() == nil:
+	case !p.missed && p.health.Outcome == Failed && !p.available(time.Now(), c.config.Unavailability()) && c.life.Err() == nil:
 		p.missed = true
 		c.config.Logger.Warn("a node is unavailable", "node", p.target.Node, "endpoint", p.target.Endpoint)
 	case p.missed && p.health.Outcome == Healthy:

@@ -74,7 +74,7 @@ func (c *Cluster) Peers() (list []Peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.sorted() {
-		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability), p.health, p.addresses, p.generation, p.unfit, p.sameBuild})
+		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability()), p.health, p.addresses, p.generation, p.unfit, p.sameBuild})
 	}
 	return list
 }
@@ -118,7 +118,7 @@ func (c *Cluster) refresh() {
 		if isMember && recorded.Node != process.Node {
 			p.member, isMember = 0, false // a copy of another node's store must not speak for it
 		}
-		present := p.live || p.available(time.Now(), c.config.Unavailability)
+		present := p.live || p.available(time.Now(), c.config.Unavailability())
 		p.joined = process.Node != c.self.Node && (present || isMember) && c.config.Hub.Join(p.target) == nil
 		peers[process.Node], members[process.Node] = p, p.member
 		if present {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 )
 
 // startUpgrading returns a node whose cluster is of the former release, until the function has upgraded its members.
@@ -29,4 +30,37 @@ func TestTheReleaseIsRaisedWhenEveryMemberHasShownTheBuild(t *testing.T) {
 	n.must("s", "", "CREATE DOMAIN d;")
 	require.Equal(t, 2, n.service.View().Release())
 	upgrade()
+}
+
+func TestWhatTheLastReleaseCannotRunWaitsForTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	for _, text := range split(t, `
+CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE RELAY q SCHEMA s UNBRANCHED;
+CREATE WIRE JSON SCHEMA w MODE LOOSE (a INTEGER); CREATE CODEC k FROM WIRE JSON SCHEMA w TO SCHEMA s;
+CREATE CLIENT m TYPE MQTT CONFIG {'addr' = 'mqtt://127.0.0.1:1'}; CREATE CLIENT n TYPE NATS CONFIG {'addr' = 'nats://127.0.0.1:1'};
+CREATE WINDOW PROCESSOR old FROM r WIDTH 2 MESSAGES STEP 2 MESSAGES UNBRANCHED TO q SET a = count(input.a) ON MESSAGE ERROR LOG;`) {
+		n.must("s", "d", text)
+	}
+	newer := map[string]string{
+		"count(*)": "CREATE WINDOW PROCESSOR rows FROM r WIDTH 2 MESSAGES STEP 2 MESSAGES UNBRANCHED TO q SET a = count(*) ON MESSAGE ERROR LOG;",
+		"write_retain": `CREATE EMITTER e FROM q TO MQTT m TOPIC t MODE QOS 0 RETRY POLICY BACKOFF 1s MAX 1s ENCODE USING k
+			INHERIT ALL INVOKE write_retain(true) FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`,
+		"metadata.subject": `CREATE INGESTOR i FROM NATS n SUBJECT t QUEUE GROUP g INSTANCES 1 MODE NO_ACK SEQUENTIAL ON QUIESCE DROP DECODE USING k
+			TO r SET a = length(metadata.subject) UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`,
+		"the setting 'read_retained'": "CREATE CLIENT retaining TYPE MQTT CONFIG {'addr' = 'mqtt://127.0.0.1:1', 'read_retained' = 'true'};",
+	}
+	for feature, text := range newer {
+		n.must("t", "d", "BEGIN;")
+		for _, session := range []string{"s", "t"} {
+			_, err := n.run(session, "d", text)
+			require.ErrorIs(t, err, failure.CodeReleasePending, session)
+			require.ErrorContains(t, err, feature)
+		}
+		n.must("t", "d", "REVERT;")
+	}
+	upgrade()
+	for _, text := range newer {
+		n.must("s", "d", text)
+	}
 }

@@ -258,6 +258,7 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 			return nil, &failure.ExecutionReferenceExpired{Reference: e.Reference}
 		}
 	}
+	s.rollout().Publish(ctx)
 	s.rebind(r, e)
 	return s.usable(ctx, e)
 }

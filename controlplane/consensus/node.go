@@ -17,12 +17,13 @@ import (
 
 // Node is one running member. All methods may be called from any goroutine.
 type Node struct {
-	cfg     Config
-	core    *core
-	nonce   uint64 // of this Open
-	seq     atomic.Uint64
-	view    view
-	counter counters
+	cfg      Config
+	core     *core
+	nonce    uint64 // of this Open
+	seq      atomic.Uint64
+	admitted atomic.Bool
+	view     view
+	counter  counters
 
 	ctx    context.Context // ends when Close is called or a fault occurs
 	cancel context.CancelFunc

@@ -55,7 +55,8 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		"[raft]", "raft.id: " + c.Self, "raft.current_leader: " + orNone(c.Leader),
 		fmt.Sprintf("raft.current_term: %d", c.Term), "raft.state: " + c.Role,
 		"raft.node_unavailability_timeout: " + c.UnavailabilityInterval.String(), "raft.cordoned_nodes: " + orNone(strings.Join(view.Cordoned, ",")),
-		fmt.Sprintf("raft.last_log_index: %d", c.Index), fmt.Sprintf("raft.last_applied: %d", c.Applied), "raft.membership:",
+		fmt.Sprintf("raft.last_log_index: %d", c.Index), fmt.Sprintf("raft.last_applied: %d", c.Applied),
+		fmt.Sprintf("raft.cluster_release: %d", view.Release()), "raft.membership:",
 	}
 	for _, m := range slices.SortedStableFunc(slices.Values(c.Members), func(a, b Member) int { return cmp.Compare(a.Name, b.Name) }) {
 		kind := "learner"
@@ -65,7 +66,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
-	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), warningLines(c.Troubles, c.Waits, mayRead))
+	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), warningLines(c.Troubles, c.Waits, mayRead))
 	unread := warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) })
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
@@ -133,6 +134,21 @@ func (c *Cluster) warnings() (lines []string) {
 	}
 	slices.Sort(lines)
 	return slices.Compact(lines)
+}
+
+// lagging names the members that keep the release of the cluster from being raised.
+func (c *Cluster) lagging(view *state.View) []string {
+	var names []string
+	for _, m := range c.Members {
+		if m.Name != c.Self && !slices.ContainsFunc(c.Peers, func(p cluster.Peer) bool { return p.Node == m.Name && p.SameBuild }) {
+			names = append(names, m.Name)
+		}
+	}
+	if view.Raised() || len(names) == 0 {
+		return nil
+	}
+	slices.Sort(names)
+	return []string{fmt.Sprintf("- the cluster runs as release %d until these members are upgraded or dropped: %s", view.Release(), strings.Join(slices.Compact(names), ","))}
 }
 
 // cordons warns when no node may become an owner.

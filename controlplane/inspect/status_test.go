@@ -48,7 +48,7 @@ func viewOf(t *testing.T, domains ...string) *state.View {
 
 func TestStatusOfAHealthyCluster(t *testing.T) {
 	a := probed("a", cluster.Healthy, true)
-	a.Addresses.Session, a.Generation = "a:1", 2
+	a.Addresses.Session, a.Generation, a.SameBuild = "a:1", 2, true
 	c := &Cluster{
 		ID: "demo", Self: "b", Role: "Follower", Leader: "a", Term: 3, Index: 9, Applied: 8, Seeds: []string{"a:5", "b:5"},
 		Members: []Member{{Name: "b", Address: "b:5"}, {Name: "a", Address: "a:5", Voter: true}},
@@ -58,7 +58,7 @@ func TestStatusOfAHealthyCluster(t *testing.T) {
 		"[chitchat]", "cluster_id: demo", "seed_nodes: a:5,b:5", "self: b", "live_nodes: a,b",
 		"[raft]", "raft.id: b", "raft.current_leader: a", "raft.current_term: 3", "raft.state: Follower",
 		"raft.node_unavailability_timeout: 10s", "raft.cordoned_nodes: (none)", "raft.last_log_index: 9", "raft.last_applied: 8",
-		"raft.membership:", "- a [voter] a:5", "- b [learner] b:5",
+		"raft.cluster_release: 2", "raft.membership:", "- a [voter] a:5", "- b [learner] b:5",
 		"[interconnect]", "- a: addr=a:5 status=connected generation=2 observation=healthy age=1s availability=available sessions=a:1",
 		"[domains]", "- hidden status=Stopped pace=UNPACED", "- open status=Stopped pace=UNPACED",
 		"[schedule]", "- domain=open nodes=none", "- 1 schedule(s) hidden; the right READ on a domain shows its own",
@@ -102,6 +102,7 @@ func TestStatusWarnsWhereItsSourcesDisagree(t *testing.T) {
 		"[warnings]", "- member 'gone' is unavailable", "- member 'unheard' is not visible in gossip",
 		"- no leader is known; nothing changes or fails over until one is, and this status may be out of date",
 		"- node 'stranger' is visible in gossip but is no member",
+		"- the cluster runs as release 2 until these members are upgraded or dropped: gone,unheard",
 	}, lines[slices.Index(lines, "[warnings]"):])
 }
 
@@ -112,4 +113,14 @@ func TestStatusWarnsWhenNoNodeMayBecomeAnOwner(t *testing.T) {
 	}
 	require.Empty(t, c.cordons([]string{"self"}))
 	require.Len(t, c.cordons([]string{"other", "self"}), 1)
+}
+
+func TestStatusNamesTheMembersThatHoldTheReleaseBack(t *testing.T) {
+	upgraded := probed("upgraded", cluster.Healthy, true)
+	upgraded.SameBuild = true
+	c := &Cluster{
+		Self: "self", Members: []Member{{Name: "unheard"}, {Name: "self"}, {Name: "upgraded"}, {Name: "old"}},
+		Peers: []cluster.Peer{upgraded, probed("old", cluster.Healthy, true), probed("stranger", cluster.Healthy, true)},
+	}
+	require.Equal(t, []string{"- the cluster runs as release 2 until these members are upgraded or dropped: old,unheard"}, c.lagging(viewOf(t)))
 }

@@ -17,7 +17,7 @@
 //
 // # Who takes part
 //
-// Every voter takes part until it is lost: it has not answered for the unavailability interval (liveness.go). A
+// Every voter takes part until it is lost: it has not answered for the unavailability interval (liveness.go, attendance.go). A
 // command waits for a node that is silent but not lost. It does not wait for one that is lost.
 //
 // The leader sends a heartbeat four times a second (heartbeat.go). A node answers with its incarnation, and the leader
@@ -28,6 +28,8 @@
 //
 // A request goes to all live nodes (requests.go). Each works until it waits at a barrier, and the leader lets all go on
 // when the last has come. A domain has one request with barriers at a time.
+//
+// Before a command is answered, every node that answers has applied its result (visibility.go).
 //
 // Main types: Rollout, Nodes, Liveness.
 package rollout

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
@@ -67,17 +68,23 @@ func (r *Rollout) failOver(ctx context.Context, domain string) (changed bool, _ 
 		if err != nil {
 			return false, err
 		}
-		members = members.Without(view.Cordoned)
-		members.Load = view.Load(domain)
-		next, err := scheduler.Repair(d.Schedule, graph, d.Record.Placement, members)
+		candidates := members.Without(view.Cordoned)
+		candidates.Load = view.Load(domain)
+		next, err := scheduler.Repair(d.Schedule, graph, d.Record.Placement, candidates)
 		if err != nil {
 			return false, err
 		}
-		answer, err := r.config.Propose(ctx, &record.Reassignment{Domain: domain, Base: d.Record.Revision, Nodes: next.Nodes})
+		// Health is not replicated, so only the leader can see that it has changed (CP-193).
+		if now := r.config.Nodes.Members(); !slices.Equal(now.Live, members.Live) || !slices.Equal(now.Eligible, members.Eligible) {
+			continue
+		}
+		answer, err := r.config.Propose(ctx, &record.Reassignment{
+			Domain: domain, Base: d.Record.Revision, Nodes: next.Nodes, Premises: view.Premises(r.config.Term),
+		})
 		switch {
 		case err != nil:
 			return false, fmt.Errorf("%w: %w", errNotStored, err)
-		case answer.Stale: // The domain has changed meanwhile.
+		case answer.Stale: // The domain, the voters or the cordons have changed meanwhile.
 		case answer.Refusal != nil:
 			return false, answer.Refusal
 		default:

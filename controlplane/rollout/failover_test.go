@@ -1,6 +1,7 @@
 package rollout_test
 
 import (
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -11,6 +12,7 @@ import (
 
 	"nervix/controlplane/agent"
 	"nervix/generated/metric"
+	"nervix/generated/record"
 )
 
 // The node is lost after it has built its part, and the installation is the first to notice.
@@ -60,5 +62,22 @@ func TestFailoverCutsNoDrainOfANewLeaderShort(t *testing.T) {
 		resume()
 		elapse(time.Minute)
 		require.Equal(w, []any{[]string{row("x", 1)}, 0}, []any{w.take(), w.lost()}, "%q", w.reported())
+	})
+}
+
+func TestAFailoverIsPlannedAgainAfterACordon(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(declarations + relays("r1") + ingestor("in", acknowledged, "json", "r1", immediate))
+		w.on("b", emitter("r1"))
+		w.must("START;")
+		chosen := make(chan string, 1)
+		w.failingOver.Store(new(func(failover *record.Reassignment) {
+			at := slices.IndexFunc(failover.Nodes, func(n record.ScheduledNode) bool { return n.Key.Name == "sink" })
+			_, _ = w.try("CORDON NODE " + failover.Nodes[at].Primary + ";")
+			chosen <- failover.Nodes[at].Primary
+		}))
+		w.kill("b")
+		elapse(unavailability + 2*time.Second)
+		require.ElementsMatch(w, []string{"a", "c"}, []string{<-chosen, w.scheduled("sink").Primary})
 	})
 }

@@ -19,12 +19,18 @@ type node struct {
 	ready, told uint64
 	// calling tells that a heartbeat is under way.
 	calling bool
+	// live ends when the node is lost, and answering also when a heartbeat has failed. Waits for the node end with them.
+	live, answering context.Context
+	lose, fail      context.CancelFunc
 }
 
 // node returns the record of a node, a new one if there is none. The caller holds the lock.
 func (r *Rollout) node(name string) *node {
 	if r.nodes[name] == nil {
-		r.nodes[name] = &node{}
+		n := new(node)
+		n.live, n.lose = context.WithCancel(context.Background())
+		n.answering, n.fail = context.WithCancel(n.live)
+		r.nodes[name] = n
 	}
 	return r.nodes[name]
 }
@@ -69,7 +75,11 @@ func (r *Rollout) heartbeat(ctx context.Context, name string, beat *agent.Heartb
 	n := r.node(name)
 	n.calling = false
 	if err != nil {
+		n.fail()
 		return
+	}
+	if n.answering.Err() != nil {
+		n.answering, n.fail = context.WithCancel(n.live)
 	}
 	if presence.Arrivals != n.arrivals {
 		r.arrivals++

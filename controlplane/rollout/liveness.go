@@ -18,13 +18,16 @@ import (
 // notices and viewers pass a silent node over, and one late probe of a busy node must not cause that.
 const silenceShare = 5
 
+// grace is the least time that a node has to appear after a start or an outage, when people start the nodes one by one (CP-391).
+const grace = 10 * time.Second
+
 // Liveness tells which members of the cluster are lost. It is safe for concurrent use.
 //
 // Package cluster calls a process unavailable that it does not know yet. That must not cost a node what it owns, so
-// such a node has one interval to appear. This covers its restart and that of the whole cluster (CP-391).
+// such a node has one interval to appear.
 type Liveness struct {
 	self       string
-	interval   time.Duration
+	interval   func() time.Duration
 	membership func() consensus.Membership
 	peers      func() []cluster.Peer
 
@@ -32,14 +35,19 @@ type Liveness struct {
 	// missed has the members that are not available, with the time since which they are missed.
 	missed map[string]time.Time
 	// answering has the members that have answered the last heartbeat of this node.
-	answering map[string]bool
-	// outage is when this node last saw no majority of the voters.
+	answering  map[string]bool
+	attendance map[string]*attendance
+	// outage is when this node began or last saw no majority of the voters, and seen has the members that were available since.
 	outage time.Time
+	seen   map[string]bool
 }
 
 // NewLiveness returns the liveness as a node sees it.
-func NewLiveness(self string, interval time.Duration, membership func() consensus.Membership, peers func() []cluster.Peer) *Liveness {
-	return &Liveness{self: self, interval: interval, membership: membership, peers: peers, missed: map[string]time.Time{}, answering: map[string]bool{}}
+func NewLiveness(self string, interval func() time.Duration, membership func() consensus.Membership, peers func() []cluster.Peer) *Liveness {
+	return &Liveness{
+		self: self, interval: interval, membership: membership, peers: peers, outage: time.Now(),
+		missed: map[string]time.Time{}, answering: map[string]bool{}, attendance: map[string]*attendance{}, seen: map[string]bool{},
+	}
 }
 
 // Run looks at the members until the context ends, to notice from when a node is missed also while this one follows.
@@ -53,14 +61,14 @@ func (l *Liveness) Run(ctx context.Context) {
 type member struct {
 	forward.Node
 	voter, available, answering bool
-	// away tells that it is lost for schedules too. After an outage people start the nodes one by one, so each has
-	// one interval again from the return of a majority.
+	// away tells that it is lost for schedules too. After an outage each node has one interval again, and the grace
+	// until it was seen.
 	away bool
 }
 
 // members lists all members by name, this node included.
 func (l *Liveness) members() (list []member) {
-	membership, peers, now := l.membership(), l.peers(), time.Now()
+	membership, peers, interval, now := l.membership(), l.peers(), l.interval(), time.Now()
 	voters := map[string]bool{}
 	for _, m := range membership.Members {
 		voters[m.Node] = voters[m.Node] || membership.IsVoter(m.ID) // a node that replaces its store is a member twice
@@ -68,6 +76,7 @@ func (l *Liveness) members() (list []member) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	maps.DeleteFunc(l.missed, func(name string, _ time.Time) bool { _, is := voters[name]; return !is })
+	maps.DeleteFunc(l.attendance, func(name string, _ *attendance) bool { _, is := voters[name]; return !is })
 	for _, name := range slices.Sorted(maps.Keys(voters)) {
 		var p cluster.Peer
 		if at := slices.IndexFunc(peers, func(p cluster.Peer) bool { return p.Node == name }); at >= 0 {
@@ -75,16 +84,23 @@ func (l *Liveness) members() (list []member) {
 		}
 		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name], answering: l.answering[name]}
 		// A new process answers probes before gossip counts it as live.
-		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < l.interval
-		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= l.interval/silenceShare
-		m.Lost = l.lost(name, m.available, p.Health, now)
+		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < interval
+		absent := l.absent(name, p.Health, voters, now.Add(-interval))
+		m.available = m.available && !absent
+		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= interval/silenceShare
+		m.Lost = l.missedFor(name, m.available, p.Health, now) >= interval || absent
 		list = append(list, m)
 	}
 	if !majority(list) {
 		l.outage = now
+		clear(l.seen)
 	}
-	for i := range list {
-		list[i].away = list[i].Lost && now.Sub(l.outage) >= l.interval
+	for i, m := range list {
+		if m.available && now.After(l.outage) {
+			l.seen[m.Name] = true
+		}
+		calm := now.Sub(l.outage)
+		list[i].away = m.Lost && calm >= interval && (l.seen[m.Name] || calm >= grace)
 	}
 	return list
 }
@@ -103,10 +119,11 @@ func majority(list []member) bool {
 	return lead > 0
 }
 
-func (l *Liveness) lost(name string, available bool, health cluster.Health, now time.Time) bool {
+// missedFor returns how long a member has not been available. The caller holds the lock.
+func (l *Liveness) missedFor(name string, available bool, health cluster.Health, now time.Time) time.Duration {
 	if available {
 		delete(l.missed, name)
-		return false
+		return 0
 	}
 	since, known := l.missed[name]
 	if !known {
@@ -116,19 +133,7 @@ func (l *Liveness) lost(name string, available bool, health cluster.Health, now 
 		since = health.Since
 	}
 	l.missed[name] = since
-	return now.Sub(since) >= l.interval
-}
-
-// answered notes how a heartbeat has ended. A restarted node takes requests before the next probe has found it, and may
-// become an owner from then on.
-func (l *Liveness) answered(name string, answered bool) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if answered {
-		l.answering[name] = true
-	} else {
-		delete(l.answering, name)
-	}
+	return now.Sub(since)
 }
 
 // Others lists the other members.

@@ -2,6 +2,7 @@ package rollout
 
 import (
 	"context"
+	"time"
 
 	"nervix/controlplane/agent"
 	"nervix/controlplane/scheduler"
@@ -63,7 +64,8 @@ type watched struct {
 }
 
 func (w watched) Heartbeat(ctx context.Context, beat *agent.Heartbeat) (*agent.Presence, error) {
+	sent := time.Now()
 	presence, err := w.Remote.Heartbeat(ctx, beat)
-	w.liveness.answered(w.Node, err == nil)
+	w.liveness.answered(w.Node, sent, err == nil)
 	return presence, err
 }

@@ -3,11 +3,18 @@ package rollout
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/record"
+)
+
+// A build that has failed is tried again after firstRetry, and after twice as long each further time, up to lastRetry (CP-037).
+const (
+	firstRetry = 2 * time.Second
+	lastRetry  = time.Minute
 )
 
 // progress is the leader's record of one domain. The lock of the Rollout guards it.
@@ -26,6 +33,9 @@ type progress struct {
 	// widened and err tell how the last installation ended.
 	widened bool
 	err     error
+	// ended is when it did, and backoff how long after that its build is tried again; 0 for never.
+	ended   time.Time
+	backoff time.Duration
 	// prepared has the incarnation of each node that was last prepared, well or not, and was not lost before the
 	// activation. finished is that of the last installation that has ended.
 	prepared, finished map[string]uint64
@@ -46,6 +56,7 @@ type facts struct {
 	moved   bool // of its schedule, only owners and listeners have changed
 	lacking bool // a node has started or returned
 	content bool // it failed for want of a resource, which may be there now
+	retry   bool // its build failed, and enough time has passed
 }
 
 type action int
@@ -75,7 +86,7 @@ func decide(p *progress, f facts) action {
 			return interrupt
 		}
 	case machine.RolloutStateSettled:
-		if p.awaited || f.changed || f.lacking || f.content {
+		if p.awaited || f.changed || f.lacking || f.content || f.retry {
 			return begin
 		}
 	}
@@ -132,3 +143,16 @@ func (p *progress) mayHaveContent(d *state.Domain, arrivals uint64) bool {
 }
 
 func (p *progress) lacksContent() bool { return errors.Is(p.err, failure.CodeResourceMissing) }
+
+// planRetry follows the end of an installation. A build depends on files, secrets and ports, which may be repaired
+// without a command. Missing content is tried when it arrives, and any other failure would only come again.
+func (p *progress) planRetry() {
+	p.ended = time.Now()
+	if errors.Is(p.err, failure.CodeBuildFailed) && !p.lacksContent() {
+		p.backoff = min(max(2*p.backoff, firstRetry), lastRetry)
+	} else {
+		p.backoff = 0
+	}
+}
+
+func (p *progress) retryIsDue() bool { return p.backoff > 0 && time.Since(p.ended) >= p.backoff }

@@ -119,7 +119,7 @@ func commonPhase(waiting []*answer) (phase string) {
 func (r *Rollout) pursue(ctx context.Context, a *answer, request agent.Request) {
 	for ctx.Err() == nil {
 		request.Met = a.Meeting
-		status, err := r.config.Nodes.Agent(a.node).Handle(ctx, r.config.Self, request)
+		status, err := r.ask(ctx, a.node, request)
 		if err == nil && status.Stage != message.StageWorking {
 			a.Status = status
 			if status.Stage != message.StageMeeting || !request.Detach {
@@ -134,4 +134,15 @@ func (r *Rollout) pursue(ctx context.Context, a *answer, request agent.Request) 
 		}
 	}
 	a.lost = true
+}
+
+// ask sends a request once. The loss of the node ends the wait, whose deadline is longer than a failover may take.
+func (r *Rollout) ask(ctx context.Context, name string, request agent.Request) (agent.Status, error) {
+	r.mu.Lock()
+	live := r.node(name).live
+	r.mu.Unlock()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer context.AfterFunc(live, cancel)()
+	return r.config.Nodes.Agent(name).Handle(ctx, r.config.Self, request)
 }

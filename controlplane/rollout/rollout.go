@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"log/slog"
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -108,7 +107,12 @@ func (r *Rollout) review(live []string) (begun []*progress) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	// A node that was lost has missed changes, also if its incarnation is the same.
-	maps.DeleteFunc(r.nodes, func(name string, _ *node) bool { return !slices.Contains(live, name) })
+	for name, n := range r.nodes {
+		if !slices.Contains(live, name) {
+			n.lose()
+			delete(r.nodes, name)
+		}
+	}
 	view := r.config.State.View()
 	for _, d := range view.Domains() {
 		r.progress(d.Record.Name)
@@ -116,7 +120,7 @@ func (r *Rollout) review(live []string) (begun []*progress) {
 	for name, p := range r.domains {
 		d := committed(view, name)
 		f := facts{changed: p.differs(d), lacking: d.Schedule != nil && r.lacks(p), content: p.mayHaveContent(d, r.arrivals)}
-		f.moved = f.changed && p.onlyPlacementDiffers(d)
+		f.moved, f.retry = f.changed && p.onlyPlacementDiffers(d), p.retryIsDue()
 		switch decide(p, f) {
 		case begin:
 			p.advance(machine.RolloutEventBegin)

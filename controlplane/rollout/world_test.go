@@ -87,6 +87,8 @@ type world struct {
 	delay, logDelay atomic.Int64
 	// answerDelay lies between the effect of a proposal and its answer.
 	answerDelay atomic.Int64
+	// failingOver runs once, before the next failover enters the log.
+	failingOver atomic.Pointer[func(*record.Reassignment)]
 	// built runs once, when node a has next built a revision.
 	built atomic.Pointer[func()]
 }
@@ -145,6 +147,13 @@ func elapse(d time.Duration) {
 
 // Propose implements command.Log.
 func (w *world) Propose(ctx context.Context, proposal []byte) (consensus.Result, error) {
+	if envelope, err := record.DecodeEnvelope(proposal); err == nil {
+		if failover, is := envelope.Command.(*record.Reassignment); is {
+			if hook := w.failingOver.Swap(nil); hook != nil {
+				(*hook)(failover)
+			}
+		}
+	}
 	result, err := w.apply(ctx, proposal)
 	if delay := time.Duration(w.answerDelay.Load()); delay > 0 && !clock.Sleep(ctx, delay) {
 		return consensus.Result{}, ctx.Err()
@@ -214,7 +223,7 @@ func (c counted) Write(p []byte) (int, error) {
 func (n *node) assemble() {
 	quiet := slog.New(slog.DiscardHandler)
 	metrics, _ := metric.New(nil)
-	liveness := rollout.NewLiveness(n.name, unavailability, membership, n.peers)
+	liveness := rollout.NewLiveness(n.name, always(unavailability), membership, n.peers)
 	var err error
 	n.metrics = metrics
 	n.store, err = nodestate.Open(n.disks[n.name], "nodes", nil)
@@ -233,7 +242,7 @@ func (n *node) assemble() {
 		Node: n.name, Log: n.world, State: n.machine, Cluster: several{Several: rollout.Several{Liveness: liveness, Local: n.agent, Hub: n.hub}},
 		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin",
 	})
-	require.NoError(n, n.agent.Serve(n.hub))
+	require.NoError(n, n.agent.Serve(n.hub, liveness.Called))
 	ctx, cancel := context.WithCancel(context.Background())
 	var tasks sync.WaitGroup
 	tasks.Go(func() { liveness.Run(ctx) })
@@ -259,6 +268,10 @@ func (several) Distribute(context.Context, *record.ResourceVersion) error { retu
 func (several) Redirect() error                                           { return &failure.NoLeaderAddress{} }
 func (several) Upgraded(consensus.Member) bool                            { return true }
 func (several) Takeover(*state.View) (*record.Takeover, error)            { return nil, nil }
+
+func always(interval time.Duration) func() time.Duration {
+	return func() time.Duration { return interval }
+}
 
 func membership() (m consensus.Membership) {
 	for i, name := range names {

@@ -46,6 +46,8 @@ type configuration struct {
 	// cluster is the name of the cluster; shutdown and drain are the deadlines of a stop.
 	cluster         string
 	shutdown, drain time.Duration
+	// unavailability is 0 where it follows the cluster.
+	unavailability time.Duration
 }
 
 // addresses are those of the listeners; an empty one turns its listener off.
@@ -68,7 +70,7 @@ func configure(s *setting.Server) configuration {
 		},
 		advertise: addresses{sessions: s.GRPCEndpoint, intake: s.HTTPEndpoint, secure: s.HTTPSEndpoint, interconnect: s.InterconnectEndpoint},
 		identity:  interconnect.Files{CA: s.InterconnectCa, Certificate: s.InterconnectCertificate, Key: s.InterconnectKey},
-		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster, Unavailability: s.NodeUnavailabilityInterval},
+		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster},
 		transport: transport{
 			files:          session.TLSFiles{Certificate: s.GRPCTLSCertFile, Key: s.GRPCTLSKeyFile, ClientCA: s.GRPCTLSClientCaFile},
 			allowPlaintext: s.GRPCAllowPlaintext,
@@ -109,6 +111,7 @@ func configure(s *setting.Server) configuration {
 		audit:    s.AuditLog,
 		cluster:  s.ClusterID,
 		shutdown: s.ShutdownTimeout, drain: s.DrainTimeout,
+		unavailability: s.NodeUnavailabilityInterval,
 	}
 }
 
@@ -132,6 +135,9 @@ func invalid(flag, reason string) *failure.InvalidSetting {
 
 // checkMembership refuses settings with which the node could not take part in a cluster, or would not.
 func checkMembership(s *setting.Server) error {
+	if s.NodeUnavailabilityInterval != 0 && s.NodeUnavailabilityInterval < cluster.MinUnavailability {
+		return invalid("node-unavailability-interval", "must be at least "+cluster.MinUnavailability.String())
+	}
 	alone := s.InterconnectListen == ""
 	if alone && (s.Seeds != "" || s.FoundCluster || s.InterconnectEndpoint != "") {
 		return invalid("interconnect-listen", "is needed for --seeds, --found-cluster and --interconnect-endpoint")

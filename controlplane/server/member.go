@@ -14,6 +14,7 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/pacing"
 	"nervix/controlplane/resource/distribution"
 	"nervix/controlplane/rollout"
 	"nervix/controlplane/state"
@@ -35,6 +36,7 @@ type member struct {
 	group       *cluster.Cluster
 	port        *forward.Port
 	distributor *distribution.Distributor
+	pacer       *pacing.Pacer
 	export      func(context.Context) // carries notices to the other nodes
 }
 
@@ -82,7 +84,7 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 		}
 	}
 	known, group := m.state.View().Membership, m.config.member
-	group.Hub, group.Consensus, group.Logger = m.hub, config, m.log
+	group.Hub, group.Consensus, group.Unavailability, group.Logger = m.hub, config, m.unavailability, m.log
 	if m.group, err = cluster.Start(ctx, group); err != nil {
 		return nil, err
 	}
@@ -92,6 +94,14 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	}
 	return m.group.Node(), nil
 }
+
+// unavailability returns the time without an answer after which a node is lost.
+func (m *member) unavailability() time.Duration {
+	return cmp.Or(m.config.unavailability, defaultUnavailability(m.state.View()))
+}
+
+// defaultUnavailability leaves a node the time to restart, because a failover costs it its state.
+func defaultUnavailability(*state.View) time.Duration { return 10 * time.Second }
 
 func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
 	for _, id := range ids {
@@ -104,7 +114,7 @@ func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
 
 func (m *member) peers() (_ *execution.Peers, err error) {
 	membership := func() consensus.Membership { return m.consensus.Status().Membership }
-	m.Liveness = rollout.NewLiveness(m.settings.NodeID, m.config.member.Unavailability, membership, m.group.Peers)
+	m.Liveness = rollout.NewLiveness(m.settings.NodeID, m.unavailability, membership, m.group.Peers)
 	if m.port, err = forward.New(forward.Config{Self: m.settings.NodeID, Hub: m.hub, Nodes: m.Others, Metrics: m.metrics}); err != nil {
 		return nil, err
 	}
@@ -132,11 +142,21 @@ func (m *member) connect() (err error) {
 	m.frontend.Absent = func(domain string) error { return m.agent.Installation(domain).Err }
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()
-	return errors.Join(m.frontend.Serve(), m.agent.Serve(m.hub))
+	m.pacer = &pacing.Pacer{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Authority: m.clockAuthority, Clocks: m.domains.PacedClocks}
+	return errors.Join(m.frontend.Serve(), m.agent.Serve(m.hub, m.Called), m.pacer.Serve())
+}
+
+// clockAuthority returns the leader once every node can follow its clocks.
+func (m *member) clockAuthority() (leader string, term uint64) {
+	status := m.consensus.Status()
+	if known, is := status.Membership.Member(status.Leader); is && m.state.View().Raised() {
+		leader = known.Node
+	}
+	return leader, status.Term
 }
 
 func (m *member) tasks() []func(context.Context) {
-	return []func(context.Context){m.Liveness.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady}
+	return []func(context.Context){m.Liveness.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run}
 }
 
 // beforeFirstTenure has nothing to do: the node fetches the content that it lacks, and sweeps whether or not it leads.
@@ -171,7 +191,7 @@ func (m *member) resign(ctx context.Context) {
 
 func (m *member) describe(c *inspect.Cluster) {
 	membership := m.consensus.Status().Membership
-	c.Seeds, c.UnavailabilityInterval = m.config.member.Seeds, m.config.member.Unavailability
+	c.Seeds, c.UnavailabilityInterval = m.config.member.Seeds, m.unavailability()
 	c.Peers = slices.DeleteFunc(m.group.Peers(), func(p cluster.Peer) bool {
 		return p.Node == c.Self || membership.Excludes(p.Node, p.Incarnation) && !p.Available
 	})

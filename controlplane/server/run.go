@@ -35,7 +35,11 @@ func (s *Server) Run(ctx context.Context, ready func(Addresses)) error {
 		start("observability listener", func() error { return health.Serve(s.listeners.observability) })
 	}
 	s.checkDisk()
-	clearDropped := func(ctx context.Context) { s.domains.ClearDropped(ctx, s.state, s.nodes, s.resources) }
+	clearDropped := func(ctx context.Context) {
+		if s.consensus.Admit(ctx) == nil {
+			s.domains.ClearDropped(ctx, s.state, s.nodes, s.resources)
+		}
+	}
 	for _, task := range append(s.topology.tasks(), s.budget.Run, s.frontend.Run, s.watchDisk, clearDropped) {
 		parts.Go(func() { task(serving) })
 	}

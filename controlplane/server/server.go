@@ -229,7 +229,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
 	s.domains.Clients.Connectors = s.program.Checks
-	s.agent = agent.New(agent.Config{State: s.state, Runtime: s.domains, Crashes: s.crashes, Ready: s.setReady})
+	s.agent = agent.New(agent.Config{State: s.state, Runtime: s.domains, Crashes: s.crashes, Admit: s.consensus.Admit, Ready: s.setReady})
 
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
 	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit(), Clients: s.domains.Clients}

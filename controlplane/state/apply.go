@@ -1,6 +1,7 @@
 package state
 
 import (
+	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 )
@@ -29,13 +30,13 @@ func Encode(at int64, command record.Command) ([]byte, error) {
 
 // apply applies one proposed command to a view. It returns the view that follows with the writes
 // that lead to it; a refused command gives the same view and none. It never fails otherwise.
-func apply(v *View, proposal []byte) (*View, []write, Answer) {
+func apply(v *View, entry consensus.Position, proposal []byte) (*View, []write, Answer) {
 	envelope, err := record.DecodeEnvelope(proposal)
 	if err != nil {
 		refusal := &failure.CorruptRecord{Record: "replicated command", Reason: "it does not decode"}
 		return v, nil, Answer{Refusal: refusal.WithCause(err)}
 	}
-	w := &work{View: v.fork(), at: envelope.At}
+	w := &work{View: v.fork(), entry: entry, at: envelope.At}
 	answer, err := commands{w}.run(envelope.Command)
 	if err != nil {
 		return v, nil, Answer{Refusal: err}

@@ -9,11 +9,23 @@ import (
 	"nervix/generated/record"
 )
 
-// reassign gives a domain the owners and listeners that the live cluster nodes allow. It needs no fence: a failover
-// cannot wait for a COMMIT that may wait for the lost node. The frozen steps of that COMMIT follow in the same write.
+// Premises returns what the leader of a term decides a failover by; nil while the cluster cannot check them.
+func (v *View) Premises(term uint64) *record.Premises {
+	if !v.Raised() {
+		return nil
+	}
+	p := &record.Premises{Term: term, Cordoned: v.Cordoned}
+	for _, id := range v.Membership.Voters {
+		p.Voters = append(p.Voters, uint64(id))
+	}
+	return p
+}
+
+// reassign gives a domain the owners and listeners that the live cluster nodes allow. It ignores the fence of a COMMIT,
+// which may be waiting for the lost node. The frozen steps of that COMMIT follow in the same write.
 func (w *work) reassign(c *record.Reassignment) (Answer, error) {
 	d, err := w.Domain(c.Domain)
-	if err != nil || d.Record.Revision != c.Base {
+	if err != nil || d.Record.Revision != c.Base || c.Premises != nil && !c.Premises.Equal(w.Premises(w.entry.Term)) {
 		return Answer{Stale: true}, nil
 	}
 	changed := map[model.Key][2]record.ScheduledNode{}

@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 // join applies a membership of the given voters.
@@ -64,4 +65,40 @@ func TestASnapshotHasTheStampOfRelease2UntilTheRaise(t *testing.T) {
 	require.Equal(t, "1:1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6", stamp())
 	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
 	require.Equal(t, "1:"+record.Fingerprint, stamp())
+}
+
+func TestNothingNewerIsPermittedBeforeTheRaise(t *testing.T) {
+	l := prepared(t)
+	newer := &record.Reassignment{Premises: &record.Premises{}}
+	require.NoError(t, l.machine.View().Permits(&record.Reassignment{Premises: l.machine.View().Premises(1)}))
+	require.NoError(t, l.machine.View().Permits(&record.RaiseRelease{}))
+	require.ErrorIs(t, l.machine.View().Permits(newer), failure.CodeReleasePending)
+	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
+	require.NoError(t, l.machine.View().Permits(newer))
+}
+
+func TestAFailoverIsStaleOnceItsPremisesHaveChanged(t *testing.T) {
+	l := prepared(t)
+	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
+	l.join(1, 2, 3)
+	commit := func(effect record.Effect) {
+		r := reference(l.at, uint16(l.index))
+		l.ok(admit(r, &statement.StartDomain{}))
+		l.ok(&record.Record{Reference: r, Effect: effect, Outcome: text("x"), Final: true})
+	}
+	commit(&record.DomainCreation{Name: "d"})
+	staleAfter := func(term uint64, meanwhile func()) bool {
+		view := l.machine.View()
+		d, err := view.Domain("d")
+		require.NoError(t, err)
+		meanwhile()
+		answer := l.apply(&record.Reassignment{Domain: "d", Base: d.Record.Revision, Premises: view.Premises(term)})
+		require.NoError(t, answer.Refusal)
+		return answer.Stale
+	}
+	require.True(t, staleAfter(1, func() { commit(&record.Cordoning{Node: "n2", Cordoned: true}) }))
+	require.True(t, staleAfter(1, func() { l.join(1, 2) }))
+	require.True(t, staleAfter(2, func() {}))
+	// Busy neighbours must not hold a failover up.
+	require.False(t, staleAfter(1, func() { commit(&record.DomainCreation{Name: "other"}) }))
 }

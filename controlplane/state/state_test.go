@@ -356,12 +356,12 @@ func FuzzApply(f *testing.F) {
 	f.Fuzz(func(t *testing.T, proposal []byte) {
 		base := newView()
 		base.Settings = limits()
-		next, writes, answer := apply(base, proposal)
+		next, writes, answer := apply(base, base.Position, proposal)
 		if answer.Refusal != nil {
 			require.Same(t, base, next)
 			require.Empty(t, writes)
 		}
-		again, same, _ := apply(base, proposal)
+		again, same, _ := apply(base, base.Position, proposal)
 		require.Equal(t, writes, same)
 		require.Equal(t, next.Fence, again.Fence)
 	})

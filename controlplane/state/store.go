@@ -122,7 +122,7 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 		switch entry.Kind {
 		case consensus.EntryCommand:
 			var answer Answer
-			view, writes, answer = apply(view, entry.Command)
+			view, writes, answer = apply(view, entry.Position, entry.Command)
 			results[i] = answer
 		case consensus.EntryMembership:
 			view = view.fork()

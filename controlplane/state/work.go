@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"nervix/controlplane/consensus"
 	"nervix/controlplane/registry"
 	"nervix/generated/failure"
 	"nervix/generated/machine"
@@ -21,6 +22,8 @@ type write struct{ key, value []byte }
 // A refused command is dropped with its work, so that it leaves nothing.
 type work struct {
 	*View
+	// entry is where the command stands in the log. The Position of the view may lie several entries before it.
+	entry  consensus.Position
 	at     int64
 	writes []write
 	// offered are the topologies that came with the command, unshared those that lost a reference;

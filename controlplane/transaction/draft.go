@@ -145,11 +145,12 @@ func (r *openRun) assess(key model.Key) {
 	rule, _ := m.(*model.Placement)
 	r.colocating.put(key, rule != nil && rule.Policy == model.PlacementPolicyRequireColocation)
 	r.moving.put(key, exists && scheduler.Moves(r.base.schedule, m, r.base.in.Members))
-	if r.base.domain.Status == record.DomainStatusRunning {
+	running := r.base.domain.Status == record.DomainStatusRunning
+	if running {
 		r.pausingDomain.put(key, level == model.LevelDomainPause)
 		r.pausingEntities.put(key, level == model.LevelEntityPause || r.moving[key])
-		r.unexecutable.put(key, exists && !planner.Executable(graph, m, r.base.in.PlainOnly))
 	}
+	r.unexecutable.put(key, exists && (running && !planner.Executable(graph, m, r.base.in.PlainOnly) || r.base.released(m) != nil))
 }
 
 // answer returns the result of the last statement. It is not certain when anything speaks for a refusal, or groups may move.

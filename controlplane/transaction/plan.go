@@ -268,6 +268,11 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 		return nil
 	}
 	change := s.change(step.Change, candidate.Graph, placed)
+	for _, m := range change.Put {
+		if err := s.released(m); err != nil {
+			return err
+		}
+	}
 	step.Effect = change
 	s.plan.Steps = append(s.plan.Steps, step)
 	next := s.domain.Clone()

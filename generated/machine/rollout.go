@@ -53,7 +53,7 @@ type RolloutEvent uint8
 // The values of RolloutEvent.
 const (
 	// RolloutEventBegin: the schedule has changed, a command waits, a node lacks the domain, missing
-	// content has arrived, or the domain has its turn to come up.
+	// content has arrived, a failed build is due again, or the domain has its turn to come up.
 	RolloutEventBegin RolloutEvent = iota
 	// RolloutEventPrepared: every live node has built the revision of a running domain.
 	RolloutEventPrepared

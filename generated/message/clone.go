@@ -481,6 +481,37 @@ func (v *Attendance) Clone() *Attendance {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Frontier) Clone() *Frontier {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ClockProgress) Clone() *ClockProgress {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Frontiers = slices.Clone(v.Frontiers)
+	for i := range c.Frontiers {
+		c.Frontiers[i] = *v.Frontiers[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ClockReceipt) Clone() *ClockReceipt {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Pause) Clone() *Pause {
 	if v == nil {
 		return nil

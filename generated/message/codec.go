@@ -844,6 +844,63 @@ func (v *Attendance) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Frontier) Encode() ([]byte, error) {
+	return canonical.Encode("Frontier", messagewire.NewRootFrontier, v.ToWire)
+}
+
+// DecodeFrontier reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeFrontier(data []byte) (*Frontier, error) {
+	v := new(Frontier)
+	if err := canonical.Decode("Frontier", data, messagewire.ReadRootFrontier, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Frontier) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClockProgress) Encode() ([]byte, error) {
+	return canonical.Encode("ClockProgress", messagewire.NewRootClockProgress, v.ToWire)
+}
+
+// DecodeClockProgress reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClockProgress(data []byte) (*ClockProgress, error) {
+	v := new(ClockProgress)
+	if err := canonical.Decode("ClockProgress", data, messagewire.ReadRootClockProgress, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClockProgress) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClockReceipt) Encode() ([]byte, error) {
+	return canonical.Encode("ClockReceipt", messagewire.NewRootClockReceipt, v.ToWire)
+}
+
+// DecodeClockReceipt reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClockReceipt(data []byte) (*ClockReceipt, error) {
+	v := new(ClockReceipt)
+	if err := canonical.Decode("ClockReceipt", data, messagewire.ReadRootClockReceipt, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClockReceipt) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Pause) Encode() ([]byte, error) {
 	return canonical.Encode("Pause", messagewire.NewRootPause, v.ToWire)
 }

@@ -406,6 +406,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Attendance).Equal,
 		})
 	})
+	t.Run("Frontier", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Frontier]{
+			Clone:  (*message.Frontier).Clone,
+			Decode: message.DecodeFrontier,
+			Draw:   messagetest.Frontier(),
+			Encode: (*message.Frontier).Encode,
+			Equal:  (*message.Frontier).Equal,
+		})
+	})
+	t.Run("ClockProgress", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ClockProgress]{
+			Clone:  (*message.ClockProgress).Clone,
+			Decode: message.DecodeClockProgress,
+			Draw:   messagetest.ClockProgress(),
+			Encode: (*message.ClockProgress).Encode,
+			Equal:  (*message.ClockProgress).Equal,
+		})
+	})
+	t.Run("ClockReceipt", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ClockReceipt]{
+			Clone:  (*message.ClockReceipt).Clone,
+			Decode: message.DecodeClockReceipt,
+			Draw:   messagetest.ClockReceipt(),
+			Encode: (*message.ClockReceipt).Encode,
+			Equal:  (*message.ClockReceipt).Equal,
+		})
+	})
 	t.Run("Pause", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Pause]{
 			Clone:  (*message.Pause).Clone,
@@ -738,6 +765,24 @@ func FuzzDecodeAttendance(f *testing.F) {
 		Draw:   messagetest.Attendance(),
 		Encode: (*message.Attendance).Encode,
 		Equal:  (*message.Attendance).Equal,
+	})
+}
+func FuzzDecodeClockProgress(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ClockProgress]{
+		Clone:  (*message.ClockProgress).Clone,
+		Decode: message.DecodeClockProgress,
+		Draw:   messagetest.ClockProgress(),
+		Encode: (*message.ClockProgress).Encode,
+		Equal:  (*message.ClockProgress).Equal,
+	})
+}
+func FuzzDecodeClockReceipt(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ClockReceipt]{
+		Clone:  (*message.ClockReceipt).Clone,
+		Decode: message.DecodeClockReceipt,
+		Draw:   messagetest.ClockReceipt(),
+		Encode: (*message.ClockReceipt).Encode,
+		Equal:  (*message.ClockReceipt).Equal,
 	})
 }
 func FuzzDecodeOrder(f *testing.F) {

@@ -456,6 +456,35 @@ func (a *Attendance) Equal(b *Attendance) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Frontier) Equal(b *Frontier) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Started == b.Started &&
+		a.Elapsed == b.Elapsed
+}
+
+// Equal compares all fields deeply.
+func (a *ClockProgress) Equal(b *ClockProgress) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Term == b.Term &&
+		slices.EqualFunc(a.Frontiers, b.Frontiers, func(x, y Frontier) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *ClockReceipt) Equal(b *ClockReceipt) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Followed == b.Followed
+}
+
+// Equal compares all fields deeply.
 func (a *Pause) Equal(b *Pause) bool {
 	if a == nil || b == nil {
 		return a == b

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "c4aaf8acda157401f393049496b84926cccf1903d7643077410499338aa44113"
+const Fingerprint = "fd576bc17b94401dea4b14eaadac6adeab359ce0e8a4108bbb39da1ce96107d1"

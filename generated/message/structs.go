@@ -401,6 +401,32 @@ type Attendance struct {
 	Arrivals uint64
 }
 
+// Frontier: How far the clock of a paced domain has come.
+type Frontier struct {
+	// Domain: The domain.
+	Domain string
+	// Started: The UTC of its START in the committed mapping, in Unix nanoseconds. It names the
+	// clock.
+	Started int64
+	// Elapsed: The nanoseconds of UTC since then. The mapping turns them into domain time.
+	Elapsed int64
+}
+
+// ClockProgress: The clocks of the leader.
+type ClockProgress struct {
+	// Term: The term of the leader.
+	Term uint64
+	// Frontiers: One for each paced domain that runs.
+	Frontiers []Frontier
+}
+
+// ClockReceipt: Confirms that progress was checked against the leader and the clocks that the
+// node knows.
+type ClockReceipt struct {
+	// Followed: The clocks that it counted for.
+	Followed uint64
+}
+
 // Pause: What a pause engages.
 type Pause struct {
 	// Number: With the leader and its term it names the pause.

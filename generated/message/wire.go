@@ -590,6 +590,42 @@ func (v *Attendance) FromWire(w messagewire.Attendance, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Frontier) ToWire(w messagewire.Frontier, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	w.SetStarted(v.Started)
+	w.SetElapsed(v.Elapsed)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Frontier) FromWire(w messagewire.Frontier, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Started = w.Started()
+	v.Elapsed = w.Elapsed()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ClockProgress) ToWire(w messagewire.ClockProgress, e *canonical.Encoder) {
+	w.SetTerm(v.Term)
+	canonical.PutStructs(e, "frontiers", v.Frontiers, w.NewFrontiers, (*Frontier).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClockProgress) FromWire(w messagewire.ClockProgress, d *canonical.Decoder) {
+	v.Term = w.Term()
+	v.Frontiers = canonical.Structs(d, "frontiers", w.Frontiers, (*Frontier).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ClockReceipt) ToWire(w messagewire.ClockReceipt, e *canonical.Encoder) {
+	w.SetFollowed(v.Followed)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClockReceipt) FromWire(w messagewire.ClockReceipt, d *canonical.Decoder) {
+	v.Followed = w.Followed()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Pause) ToWire(w messagewire.Pause, e *canonical.Encoder) {
 	w.SetNumber(v.Number)
 	w.SetWhole(v.Whole)

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "24954258bc8e80217f985ffb53224a4a0685c463efa6299b956bcb482d8d0795"
+const Fingerprint = "ed18570606806327900968d4f0372496ee8ec303665f9b155afb6c2be1b1927d"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -358,6 +358,13 @@ var RollCall = &Request[*message.Roll, *message.Attendance]{
 	Operation: Operation{Name: "roll_call", Quota: QuotaAdmission, Deadline: 1 * time.Second, Limit: 1 << 10},
 	Request:   message.DecodeRoll,
 	Answer:    message.DecodeAttendance,
+}
+
+// ClockProgress tells a node how far the paced clocks of the leader have come.
+var ClockProgress = &Request[*message.ClockProgress, *message.ClockReceipt]{
+	Operation: Operation{Name: "clock_progress", Quota: QuotaProgress, Deadline: 2 * time.Second, Limit: 256 << 10, Unreleased: true},
+	Request:   message.DecodeClockProgress,
+	Answer:    message.DecodeClockReceipt,
 }
 
 // DomainOrder carries a request of the leader, and is answered at the next barrier, at its end,

@@ -763,6 +763,18 @@ func (v *Reassignment) Clone() *Reassignment {
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
+	c.Premises = v.Premises.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Premises) Clone() *Premises {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Voters = slices.Clone(v.Voters)
+	c.Cordoned = slices.Clone(v.Cordoned)
 	return &c
 }
 

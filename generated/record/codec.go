@@ -1198,9 +1198,19 @@ func (v *ResourceRemoval) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Reassignment) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Premises != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Reassignment) Encode() ([]byte, error) {
-	return canonical.Encode("Reassignment", recordwire.NewRootReassignment, v.ToWire)
+	return canonical.Encode("Reassignment", canonical.Root[recordwire.Reassignment](v.WireSize()), v.ToWire)
 }
 
 // DecodeReassignment reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1214,6 +1224,25 @@ func DecodeReassignment(data []byte) (*Reassignment, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Reassignment) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Premises) Encode() ([]byte, error) {
+	return canonical.Encode("Premises", recordwire.NewRootPremises, v.ToWire)
+}
+
+// DecodePremises reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePremises(data []byte) (*Premises, error) {
+	v := new(Premises)
+	if err := canonical.Decode("Premises", data, recordwire.ReadRootPremises, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Premises) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

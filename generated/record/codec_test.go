@@ -532,6 +532,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Reassignment).Equal,
 		})
 	})
+	t.Run("Premises", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Premises]{
+			Clone:  (*record.Premises).Clone,
+			Decode: record.DecodePremises,
+			Draw:   recordtest.Premises(),
+			Encode: (*record.Premises).Encode,
+			Equal:  (*record.Premises).Equal,
+		})
+	})
 	t.Run("RaiseRelease", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.RaiseRelease]{
 			Clone:  (*record.RaiseRelease).Clone,

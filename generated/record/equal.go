@@ -770,7 +770,18 @@ func (a *Reassignment) Equal(b *Reassignment) bool {
 		a.Base == b.Base &&
 		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Premises.Equal(b.Premises)
+}
+
+// Equal compares all fields deeply.
+func (a *Premises) Equal(b *Premises) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Term == b.Term &&
+		slices.Equal(a.Voters, b.Voters) &&
+		slices.Equal(a.Cordoned, b.Cordoned)
 }
 
 // Equal compares all fields deeply.

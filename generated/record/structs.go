@@ -821,6 +821,19 @@ type Reassignment struct {
 	Base uint64
 	// Nodes: The placement of all nodes, in key order.
 	Nodes []ScheduledNode
+	// Premises: What else it was planned against; absent until the release is raised.
+	Premises *Premises
+}
+
+// Premises: What a failover was decided by, beside its domain. It is stale once any of it has
+// changed (CP-203).
+type Premises struct {
+	// Term: Term of the leader.
+	Term uint64
+	// Voters: The voting members, in order.
+	Voters []uint64
+	// Cordoned: The cordoned cluster nodes, in order.
+	Cordoned []string
 }
 
 // RaiseRelease: Lets the cluster use what a release has added.

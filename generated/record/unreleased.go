@@ -20,10 +20,21 @@ func (v *Envelope) Unreleased() string {
 	return ""
 }
 
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Reassignment) Unreleased() string {
+	if v.Premises != nil {
+		return "Reassignment.Premises"
+	}
+	return ""
+}
+
 // UnreleasedCommand names the first thing in v that the last release cannot decode; it is empty
 // if there is none.
 func UnreleasedCommand(v Command) string {
-	switch v.(type) {
+	switch v := v.(type) {
+	case *Reassignment:
+		return v.Unreleased()
 	case *RaiseRelease:
 		return "RaiseRelease"
 	}

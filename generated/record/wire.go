@@ -1181,6 +1181,9 @@ func (v *Reassignment) ToWire(w recordwire.Reassignment, e *canonical.Encoder) {
 	e.Text("domain", v.Domain, w.SetDomain)
 	w.SetBase(v.Base)
 	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+	if v.Premises != nil {
+		canonical.PutStruct(e, "premises", w.NewPremises, v.Premises.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1188,6 +1191,24 @@ func (v *Reassignment) FromWire(w recordwire.Reassignment, d *canonical.Decoder)
 	v.Domain = d.Text("domain", w.Domain)
 	v.Base = w.Base()
 	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+	if w.HasPremises() {
+		v.Premises = new(Premises)
+		canonical.Struct(d, "premises", w.Premises, v.Premises.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Premises) ToWire(w recordwire.Premises, e *canonical.Encoder) {
+	w.SetTerm(v.Term)
+	canonical.PutScalars(e, "voters", v.Voters, w.NewVoters)
+	canonical.PutTexts(e, "cordoned", v.Cordoned, w.NewCordoned)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Premises) FromWire(w recordwire.Premises, d *canonical.Decoder) {
+	v.Term = w.Term()
+	v.Voters = canonical.Scalars[uint64](d, "voters", w.Voters)
+	v.Cordoned = canonical.Texts(d, "cordoned", w.Cordoned)
 }
 
 // ToWire fills the wire form of the record.
@@ -1436,7 +1457,7 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 	case *Takeover:
 		canonical.PutVariant(e, w.NewTakeover, v.ToWire)
 	case *Reassignment:
-		canonical.PutVariant(e, w.NewReassignment, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetReassignment), v.ToWire)
 	case *RaiseRelease:
 		canonical.PutVariant(e, w.NewRaiseRelease, v.ToWire)
 	default:

@@ -74,10 +74,10 @@ type Server struct {
 	// FoundCluster: founds the cluster if the store is empty and no seed knows of one. Set it on one
 	// node only. Flag --found-cluster, environment NERVIX_FOUND_CLUSTER, default false.
 	FoundCluster bool
-	// NodeUnavailabilityInterval: time for which health probes must fail before a node counts as
-	// unavailable and can be dropped. Elections do not wait for it. Flag
-	// --node-unavailability-interval, environment NERVIX_NODE_UNAVAILABILITY_INTERVAL, default 10s,
-	// at least 3s.
+	// NodeUnavailabilityInterval: time without an answer after which a node is lost: its work goes to
+	// others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise
+	// 10s. Elections do not wait for it. Flag --node-unavailability-interval, environment
+	// NERVIX_NODE_UNAVAILABILITY_INTERVAL, default 0s.
 	NodeUnavailabilityInterval time.Duration
 	// GRPCEndpoint: session address that clients are sent to. Empty takes --grpc-listen; where that
 	// names all interfaces, with the host of --interconnect-endpoint. Flag --grpc-endpoint,
@@ -311,7 +311,7 @@ func NewServer() *Server {
 		MemoryLowWatermark:            0,
 		NewUsersAreAdmins:             false,
 		NodeID:                        "node-1",
-		NodeUnavailabilityInterval:    10 * time.Second,
+		NodeUnavailabilityInterval:    0,
 		ObservabilityListen:           "127.0.0.1:47392",
 		ProposalQueue:                 256,
 		ProposalSizeLimit:             4 * MiB,
@@ -363,7 +363,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.InterconnectCa, "interconnect-ca", "", s.InterconnectCa, "PEM authorities that issue the certificates of nodes. Environment: NERVIX_INTERCONNECT_CA")
 	flags.StringVarP(&s.Seeds, "seeds", "", s.Seeds, "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them. Environment: NERVIX_SEEDS")
 	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only. Environment: NERVIX_FOUND_CLUSTER")
-	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time for which health probes must fail before a node counts as unavailable and can be dropped. Elections do not wait for it. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
+	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
 	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint. Environment: NERVIX_GRPC_ENDPOINT")
 	flags.StringVarP(&s.HTTPEndpoint, "http-endpoint", "", s.HTTPEndpoint, "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way. Environment: NERVIX_HTTP_ENDPOINT")
 	flags.StringVarP(&s.HTTPSEndpoint, "https-endpoint", "", s.HTTPSEndpoint, "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way. Environment: NERVIX_HTTPS_ENDPOINT")
@@ -461,9 +461,6 @@ func (s *Server) Validate() error {
 	}
 	if s.Seeds != "" && !areAddresses(s.Seeds) {
 		found.add("seeds", "NERVIX_SEEDS", "must be a host:port address")
-	}
-	if s.NodeUnavailabilityInterval < 3*time.Second {
-		found.add("node-unavailability-interval", "NERVIX_NODE_UNAVAILABILITY_INTERVAL", "must be at least 3s")
 	}
 	if s.GRPCEndpoint != "" && !isAddress(s.GRPCEndpoint) {
 		found.add("grpc-endpoint", "NERVIX_GRPC_ENDPOINT", "must be a host:port address")
@@ -749,7 +746,7 @@ func ServerSettings() []Description {
 			Type:        "bool",
 		},
 		{
-			Default:     "10s",
+			Default:     "0s",
 			Environment: "NERVIX_NODE_UNAVAILABILITY_INTERVAL",
 			Flag:        "node-unavailability-interval",
 			Group:       "Cluster",

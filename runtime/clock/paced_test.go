@@ -169,3 +169,40 @@ func TestWallWaits(t *testing.T) {
 		require.Zero(t, wall.Until(due))
 	})
 }
+
+func TestPacedNeverGoesBackWhateverItFollows(t *testing.T) {
+	bubble(t, func(t *rapid.T) {
+		plan := drawPlan(t)
+		c := NewPaced(&plan)
+		last := c.Now()
+		for range 40 {
+			c.Follow(c.Elapsed() + rapid.Int64Range(-int64(time.Hour), int64(time.Minute)).Draw(t, "report"))
+			time.Sleep(time.Duration(rapid.Int64Range(0, int64(time.Second)).Draw(t, "sleep")))
+			now := c.Now()
+			require.GreaterOrEqual(t, now, last)
+			last = now
+		}
+	})
+}
+
+func TestPacedStandsStillOnlyForAnAuthorityThatStaysBehind(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c := NewPaced(&revision.Clock{Wall: time.Now().Add(-time.Hour).UnixNano(), Rate: 2, Period: 1})
+		report := func(count int, behind time.Duration) {
+			for range count {
+				c.Follow(c.Elapsed() - int64(behind))
+			}
+		}
+		untilTwoSecondsOn := func() time.Duration { return c.Until(c.Now() + int64(2*time.Second)) }
+		report(lateReports-1, time.Minute)
+		report(1, time.Millisecond)
+		report(lateReports-1, time.Minute)
+		require.Equal(t, time.Second, untilTwoSecondsOn())
+
+		report(1, 5*time.Second)
+		require.Equal(t, 6*time.Second, untilTwoSecondsOn())
+		before := c.Now()
+		time.Sleep(6 * time.Second)
+		require.Equal(t, before+int64(2*time.Second), c.Now())
+	})
+}

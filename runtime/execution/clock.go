@@ -25,3 +25,19 @@ func (d *Domain) watchClock(ctx context.Context) {
 			" and no flush or window is due any more; stop the domain and start it at an earlier time",
 	})
 }
+
+// PacedClocks returns the clocks of the paced domains that run here, by domain.
+func (h *Host) PacedClocks() map[string]*clock.Paced {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	clocks := map[string]*clock.Paced{}
+	for name, s := range h.slots {
+		if s.current == nil {
+			continue
+		}
+		if paced, is := s.current.clock.(*clock.Paced); is {
+			clocks[name] = paced
+		}
+	}
+	return clocks
+}

@@ -7,7 +7,7 @@ states:
   - {name: ACTIVATING, doc: "All nodes are prepared, and start their sources."}
   - {name: SETTLED, doc: "The last installation has succeeded or failed. Nothing is under way."}
 events:
-  - {name: BEGIN, doc: "The schedule has changed, a command waits, a node lacks the domain, missing content has arrived, or the domain has its turn to come up."}
+  - {name: BEGIN, doc: "The schedule has changed, a command waits, a node lacks the domain, missing content has arrived, a failed build is due again, or the domain has its turn to come up."}
   - {name: PREPARED, doc: "Every live node has built the revision of a running domain."}
   - {name: REPEAT, doc: "The schedule or the nodes have changed during the installation."}
   - {name: END, doc: "All nodes have finished, or one has failed."}

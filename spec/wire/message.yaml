@@ -294,6 +294,21 @@ structs:
     fields:
       - {name: Run, type: u64, doc: The incarnation; it differs for each process.}
       - {name: Arrivals, type: u64, doc: It grows when the content of a resource arrives.}
+  - name: Frontier
+    doc: How far the clock of a paced domain has come.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Started, type: i64, doc: "The UTC of its START in the committed mapping, in Unix nanoseconds. It names the clock."}
+      - {name: Elapsed, type: i64, doc: The nanoseconds of UTC since then. The mapping turns them into domain time.}
+  - name: ClockProgress
+    doc: The clocks of the leader.
+    fields:
+      - {name: Term, type: u64, doc: The term of the leader.}
+      - {name: Frontiers, type: "[]Frontier", doc: One for each paced domain that runs.}
+  - name: ClockReceipt
+    doc: Confirms that progress was checked against the leader and the clocks that the node knows.
+    fields:
+      - {name: Followed, type: u64, doc: The clocks that it counted for.}
   - name: Pause
     doc: What a pause engages.
     fields:

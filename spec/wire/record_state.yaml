@@ -482,6 +482,13 @@ structs:
       - {name: Domain, type: string, doc: The domain.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
       - {name: Nodes, type: "[]ScheduledNode", doc: "The placement of all nodes, in key order."}
+      - {name: Premises, type: "?Premises", doc: What else it was planned against; absent until the release is raised.}
+  - name: Premises
+    doc: What a failover was decided by, beside its domain. It is stale once any of it has changed (CP-203).
+    fields:
+      - {name: Term, type: u64, doc: Term of the leader.}
+      - {name: Voters, type: "[]u64", doc: "The voting members, in order."}
+      - {name: Cordoned, type: "[]string", doc: "The cordoned cluster nodes, in order."}
   - name: RaiseRelease
     doc: Lets the cluster use what a release has added.
     fields:

@@ -728,6 +728,53 @@ func DrawAttendance(t *rapid.T, _ int) *message.Attendance {
 	}
 }
 
+// Frontier draws values of any shape.
+func Frontier() *rapid.Generator[*message.Frontier] {
+	return rapid.Custom(func(t *rapid.T) *message.Frontier {
+		return DrawFrontier(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFrontier draws a value that nests freely for depth levels.
+func DrawFrontier(t *rapid.T, _ int) *message.Frontier {
+	return &message.Frontier{
+		Domain:  canonicaltest.Text().Draw(t, "Domain"),
+		Started: rapid.Int64().Draw(t, "Started"),
+		Elapsed: rapid.Int64().Draw(t, "Elapsed"),
+	}
+}
+
+// ClockProgress draws values of any shape.
+func ClockProgress() *rapid.Generator[*message.ClockProgress] {
+	return rapid.Custom(func(t *rapid.T) *message.ClockProgress {
+		return DrawClockProgress(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClockProgress draws a value that nests freely for depth levels.
+func DrawClockProgress(t *rapid.T, depth int) *message.ClockProgress {
+	return &message.ClockProgress{
+		Term: rapid.Uint64().Draw(t, "Term"),
+		Frontiers: canonicaltest.List(t, "Frontiers", 0, max(0, min(3, depth)), func() message.Frontier {
+			return *DrawFrontier(t, depth-1)
+		}),
+	}
+}
+
+// ClockReceipt draws values of any shape.
+func ClockReceipt() *rapid.Generator[*message.ClockReceipt] {
+	return rapid.Custom(func(t *rapid.T) *message.ClockReceipt {
+		return DrawClockReceipt(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClockReceipt draws a value that nests freely for depth levels.
+func DrawClockReceipt(t *rapid.T, _ int) *message.ClockReceipt {
+	return &message.ClockReceipt{
+		Followed: rapid.Uint64().Draw(t, "Followed"),
+	}
+}
+
 // Pause draws values of any shape.
 func Pause() *rapid.Generator[*message.Pause] {
 	return rapid.Custom(func(t *rapid.T) *message.Pause {

@@ -487,6 +487,30 @@ struct Attendance {
   # It grows when the content of a resource arrives.
 }
 
+struct Frontier {
+  # How far the clock of a paced domain has come.
+  domain @0 :Text;
+  # The domain.
+  started @1 :Int64;
+  # The UTC of its START in the committed mapping, in Unix nanoseconds. It names the clock.
+  elapsed @2 :Int64;
+  # The nanoseconds of UTC since then. The mapping turns them into domain time.
+}
+
+struct ClockProgress {
+  # The clocks of the leader.
+  term @0 :UInt64;
+  # The term of the leader.
+  frontiers @1 :List(Frontier);
+  # One for each paced domain that runs.
+}
+
+struct ClockReceipt {
+  # Confirms that progress was checked against the leader and the clocks that the node knows.
+  followed @0 :UInt64;
+  # The clocks that it counted for.
+}
+
 struct Pause {
   # What a pause engages.
   number @0 :UInt64;

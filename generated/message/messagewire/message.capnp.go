@@ -4187,6 +4187,233 @@ func NewAttendance_List(s *capnp.Segment, sz int32) (Attendance_List, error) {
 	return capnp.StructList[Attendance](l), err
 }
 
+type Frontier capnp.Struct
+
+// Frontier_TypeID is the unique identifier for the type Frontier.
+const Frontier_TypeID = 0x8f9087a2ec133140
+
+func NewFrontier(s *capnp.Segment) (Frontier, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return Frontier(st), err
+}
+
+func NewRootFrontier(s *capnp.Segment) (Frontier, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return Frontier(st), err
+}
+
+func ReadRootFrontier(msg *capnp.Message) (Frontier, error) {
+	root, err := msg.Root()
+	return Frontier(root.Struct()), err
+}
+
+func (s Frontier) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Frontier) DecodeFromPtr(p capnp.Ptr) Frontier {
+	return Frontier(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Frontier) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Frontier) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Frontier) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Frontier) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Frontier) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Frontier) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Frontier) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Frontier) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Frontier) Started() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s Frontier) SetStarted(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+func (s Frontier) Elapsed() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s Frontier) SetElapsed(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// Frontier_List is a list of Frontier.
+type Frontier_List = capnp.StructList[Frontier]
+
+// NewFrontier creates a new list of Frontier.
+func NewFrontier_List(s *capnp.Segment, sz int32) (Frontier_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[Frontier](l), err
+}
+
+type ClockProgress capnp.Struct
+
+// ClockProgress_TypeID is the unique identifier for the type ClockProgress.
+const ClockProgress_TypeID = 0xaec6129c8e882384
+
+func NewClockProgress(s *capnp.Segment) (ClockProgress, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ClockProgress(st), err
+}
+
+func NewRootClockProgress(s *capnp.Segment) (ClockProgress, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ClockProgress(st), err
+}
+
+func ReadRootClockProgress(msg *capnp.Message) (ClockProgress, error) {
+	root, err := msg.Root()
+	return ClockProgress(root.Struct()), err
+}
+
+func (s ClockProgress) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClockProgress) DecodeFromPtr(p capnp.Ptr) ClockProgress {
+	return ClockProgress(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClockProgress) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClockProgress) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClockProgress) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClockProgress) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClockProgress) Term() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s ClockProgress) SetTerm(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s ClockProgress) Frontiers() (Frontier_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Frontier_List(p.List()), err
+}
+
+func (s ClockProgress) HasFrontiers() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClockProgress) SetFrontiers(v Frontier_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewFrontiers sets the frontiers field to a newly
+// allocated Frontier_List, preferring placement in s's segment.
+func (s ClockProgress) NewFrontiers(n int32) (Frontier_List, error) {
+	l, err := NewFrontier_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Frontier_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// ClockProgress_List is a list of ClockProgress.
+type ClockProgress_List = capnp.StructList[ClockProgress]
+
+// NewClockProgress creates a new list of ClockProgress.
+func NewClockProgress_List(s *capnp.Segment, sz int32) (ClockProgress_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[ClockProgress](l), err
+}
+
+type ClockReceipt capnp.Struct
+
+// ClockReceipt_TypeID is the unique identifier for the type ClockReceipt.
+const ClockReceipt_TypeID = 0xb6c280a3a5c9cd33
+
+func NewClockReceipt(s *capnp.Segment) (ClockReceipt, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ClockReceipt(st), err
+}
+
+func NewRootClockReceipt(s *capnp.Segment) (ClockReceipt, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ClockReceipt(st), err
+}
+
+func ReadRootClockReceipt(msg *capnp.Message) (ClockReceipt, error) {
+	root, err := msg.Root()
+	return ClockReceipt(root.Struct()), err
+}
+
+func (s ClockReceipt) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClockReceipt) DecodeFromPtr(p capnp.Ptr) ClockReceipt {
+	return ClockReceipt(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClockReceipt) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClockReceipt) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClockReceipt) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClockReceipt) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClockReceipt) Followed() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s ClockReceipt) SetFollowed(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// ClockReceipt_List is a list of ClockReceipt.
+type ClockReceipt_List = capnp.StructList[ClockReceipt]
+
+// NewClockReceipt creates a new list of ClockReceipt.
+func NewClockReceipt_List(s *capnp.Segment, sz int32) (ClockReceipt_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ClockReceipt](l), err
+}
+
 type Pause capnp.Struct
 
 // Pause_TypeID is the unique identifier for the type Pause.

@@ -1194,6 +1194,29 @@ func DrawReassignment(t *rapid.T, depth int) *record.Reassignment {
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
 			return *DrawScheduledNode(t, depth-1)
 		}),
+		Premises: canonicaltest.Maybe(t, "Premises", depth > 0, func() *record.Premises {
+			return DrawPremises(t, depth-1)
+		}),
+	}
+}
+
+// Premises draws values of any shape.
+func Premises() *rapid.Generator[*record.Premises] {
+	return rapid.Custom(func(t *rapid.T) *record.Premises {
+		return DrawPremises(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPremises draws a value that nests freely for depth levels.
+func DrawPremises(t *rapid.T, depth int) *record.Premises {
+	return &record.Premises{
+		Term: rapid.Uint64().Draw(t, "Term"),
+		Voters: canonicaltest.List(t, "Voters", 0, 3, func() uint64 {
+			return rapid.Uint64().Draw(t, "Voters")
+		}),
+		Cordoned: canonicaltest.List(t, "Cordoned", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Cordoned")
+		}),
 	}
 }
 

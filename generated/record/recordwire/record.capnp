@@ -871,6 +871,19 @@ struct Reassignment {
   # Revision of the domain that it was planned against.
   nodes @2 :List(ScheduledNode);
   # The placement of all nodes, in key order.
+  premises @3 :Premises;
+  # What else it was planned against; absent until the release is raised.
+}
+
+struct Premises {
+  # What a failover was decided by, beside its domain. It is stale once any of it has changed
+  # (CP-203).
+  term @0 :UInt64;
+  # Term of the leader.
+  voters @1 :List(UInt64);
+  # The voting members, in order.
+  cordoned @2 :List(Text);
+  # The cordoned cluster nodes, in order.
 }
 
 struct RaiseRelease {

@@ -7730,12 +7730,12 @@ type Reassignment capnp.Struct
 const Reassignment_TypeID = 0xadd47f824ca73bcd
 
 func NewReassignment(s *capnp.Segment) (Reassignment, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Reassignment(st), err
 }
 
 func NewRootReassignment(s *capnp.Segment) (Reassignment, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Reassignment(st), err
 }
 
@@ -7815,14 +7815,143 @@ func (s Reassignment) NewNodes(n int32) (ScheduledNode_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s Reassignment) Premises() (Premises, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Premises(p.Struct()), err
+}
+
+func (s Reassignment) HasPremises() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Reassignment) SetPremises(v Premises) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewPremises sets the premises field to a newly
+// allocated Premises struct, preferring placement in s's segment.
+func (s Reassignment) NewPremises() (Premises, error) {
+	ss, err := NewPremises(capnp.Struct(s).Segment())
+	if err != nil {
+		return Premises{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
 
 // Reassignment_List is a list of Reassignment.
 type Reassignment_List = capnp.StructList[Reassignment]
 
 // NewReassignment creates a new list of Reassignment.
 func NewReassignment_List(s *capnp.Segment, sz int32) (Reassignment_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
 	return capnp.StructList[Reassignment](l), err
+}
+
+type Premises capnp.Struct
+
+// Premises_TypeID is the unique identifier for the type Premises.
+const Premises_TypeID = 0xd96035a7bf601773
+
+func NewPremises(s *capnp.Segment) (Premises, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Premises(st), err
+}
+
+func NewRootPremises(s *capnp.Segment) (Premises, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Premises(st), err
+}
+
+func ReadRootPremises(msg *capnp.Message) (Premises, error) {
+	root, err := msg.Root()
+	return Premises(root.Struct()), err
+}
+
+func (s Premises) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Premises) DecodeFromPtr(p capnp.Ptr) Premises {
+	return Premises(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Premises) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Premises) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Premises) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Premises) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Premises) Term() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Premises) SetTerm(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Premises) Voters() (capnp.UInt64List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.UInt64List(p.List()), err
+}
+
+func (s Premises) HasVoters() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Premises) SetVoters(v capnp.UInt64List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewVoters sets the voters field to a newly
+// allocated capnp.UInt64List, preferring placement in s's segment.
+func (s Premises) NewVoters(n int32) (capnp.UInt64List, error) {
+	l, err := capnp.NewUInt64List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt64List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Premises) Cordoned() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Premises) HasCordoned() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Premises) SetCordoned(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewCordoned sets the cordoned field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Premises) NewCordoned(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Premises_List is a list of Premises.
+type Premises_List = capnp.StructList[Premises]
+
+// NewPremises creates a new list of Premises.
+func NewPremises_List(s *capnp.Segment, sz int32) (Premises_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Premises](l), err
 }
 
 type RaiseRelease capnp.Struct

@@ -195,6 +195,13 @@ operations:
     deadline: 1s
     limit_kib: 1
     records: [Roll, Attendance]
+  - name: clock_progress
+    doc: Tells a node how far the paced clocks of the leader have come.
+    form: request
+    quota: progress
+    deadline: 2s
+    limit_kib: 256
+    records: [ClockProgress, ClockReceipt]
   - name: domain_order
     doc: Carries a request of the leader, and is answered at the next barrier, at its end, or after a while.
     form: request

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
 	"nervix/controlplane/client"
@@ -52,13 +53,13 @@ func TestClusterCommandTimes(t *testing.T) {
 		"BEGIN; "+createRelay("a")+createRelay("b")+" COMMIT;", "BEGIN; DROP RELAY a; DROP RELAY b; COMMIT;")
 }
 
-// TestClusterFailoverTimes measures from the SIGKILL of the leader, with default settings. The command comes from
+// TestClusterFailoverTimes measures from the SIGKILL of the leader, with the interval of a cluster with replicas. The command comes from
 // a session that was at that leader and has the library's own pauses. The post is tried every 20 ms.
 func TestClusterFailoverTimes(t *testing.T) {
 	if *timedFailovers == 0 {
 		t.Skip("a measurement; give -timed-failovers")
 	}
-	c := startCluster(t, localcluster.Config{})
+	c := startCluster(t, localcluster.Config{Settings: map[string]string{"node-unavailability-interval": "3s"}})
 	c.allow(patience + time.Duration(*timedFailovers)*30*time.Second)
 	var commands, posts []time.Duration
 	for round := range *timedFailovers {
@@ -84,5 +85,35 @@ func TestClusterFailoverTimes(t *testing.T) {
 		s.Close(c.ctx)
 	}
 	t.Logf("kill to the next completed command  %s", spread(commands))
+	t.Logf("kill to the next post answered 200  %s", spread(posts))
+}
+
+// TestClusterFailoverTimesUnderLoad kills each node in turn, while rows cross all three and the others hold some for it.
+func TestClusterFailoverTimesUnderLoad(t *testing.T) {
+	if *timedFailovers == 0 {
+		t.Skip("a measurement; give -timed-failovers")
+	}
+	c := startCluster(t, localcluster.Config{Settings: map[string]string{"node-unavailability-interval": "3s"}})
+	c.allow(patience + time.Duration(*timedFailovers)*30*time.Second)
+	var posts []time.Duration
+	for round := range *timedFailovers {
+		leader := c.startAll()
+		for _, n := range c.Nodes {
+			for _, peer := range c.Running(n) {
+				c.sees(n, peer, "connected")
+			}
+		}
+		victim := c.Nodes[round%3]
+		l := c.in(t, fmt.Sprint("line", round)).startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2])
+		load := l.startRows(each(c.Running(victim))...)
+		killed := time.Now()
+		c.must(victim.Kill())
+		_, err := (&localcluster.Sender{Nodes: c.Running()}).Post(c.ctx, l.path(), oneRow(-1))
+		c.must(err)
+		posts = append(posts, time.Since(killed))
+		t.Logf("%s (leader: %t): %s", victim.Name, victim == leader, posts[round])
+		missing, _ := load.end()
+		require.Empty(t, missing)
+	}
 	t.Logf("kill to the next post answered 200  %s", spread(posts))
 }

@@ -1,9 +1,12 @@
 package scenario
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"net/http"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -14,7 +17,8 @@ import (
 var released = flag.String("released", "", "directory of the programs of the latest release; empty skips TestRollingUpgrade")
 
 // TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
-// and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while.
+// and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while,
+// also when the release of the cluster is raised.
 func TestRollingUpgrade(t *testing.T) {
 	if *released == "" {
 		t.Skip("needs the latest release: make compat")
@@ -45,6 +49,8 @@ func TestRollingUpgrade(t *testing.T) {
 		c.restart(n)
 		load.flows()
 		if upgraded < 2 {
+			c.showsRelease(n, 2)
+			require.Contains(t, strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 			c.electOtherBuild()
 			load.flows()
@@ -53,10 +59,36 @@ func TestRollingUpgrade(t *testing.T) {
 		count()
 	}
 
+	for _, n := range c.Nodes {
+		c.showsRelease(n, 3)
+	}
+	c.run(countsRows)
+	load.flows()
+
 	missing, _ := load.end()
 	require.Empty(t, missing, "missing of %d rows", load.last.Load())
 	c.run("STOP;")
 	require.Equal(t, map[int]int{1<<counted - 1: 1}, line{c, totals}.arrived())
+
+	// The way back is closed now, and the node says so.
+	late := c.Nodes[1]
+	c.must(late.Wipe())
+	late.Binaries = *released
+	c.must(late.Start())
+	c.must(c.Until(c.ctx, func() error {
+		if !strings.Contains(late.Output(), "uses another wire contract") {
+			return errors.New("the node of the former release is not refused")
+		}
+		return nil
+	}))
+}
+
+const countsRows = "CREATE WINDOW PROCESSOR counted FROM rows WIDTH 99 MESSAGES STEP 99 MESSAGES UNBRANCHED TO totals SET id = count(*) ON MESSAGE ERROR LOG;"
+
+func (c *running) showsRelease(n *localcluster.Node, release int) {
+	c.t.Helper()
+	line := fmt.Sprint("raft.cluster_release: ", release)
+	c.shows(n, line, func(s localcluster.Status) bool { return slices.Contains(s.Sections["raft"], line) })
 }
 
 func leading(leader *localcluster.Node) string {
