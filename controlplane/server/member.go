@@ -69,6 +69,7 @@ func (s *Server) openMember() error {
 	hub.Watch(c.identity.Read)
 	m := &member{Server: s, hub: hub}
 	s.topology, c.consensus.Self.Address, c.sessions.Nodes = m, endpoint, m.sessionAddresses
+	c.host.Ownership = m.ownershipOf
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
 		HTTP:    advertised(c.advertise.intake, c.listen.intake, l.intake, endpoint),

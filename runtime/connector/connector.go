@@ -124,6 +124,16 @@ type SourceConfig struct {
 	Progress *watermark.Source
 	// Holding counts what the client library holds.
 	Holding Holding
+	// Ownership is nil where no other node can take the ingestor over.
+	Ownership Ownership
+}
+
+// Ownership is the claim of a node to an ingestor. After a failover two nodes may run it for a while.
+type Ownership interface {
+	// ID is the same on every node, and differs from that of any other ingestor, domain or cluster.
+	ID() string
+	// Confirmed reports whether a majority of the cluster has this node as the owner now.
+	Confirmed(ctx context.Context) bool
 }
 
 // Holding lets the memory budget know what a client library holds, until stop is called: bytes that read gives

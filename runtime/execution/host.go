@@ -62,6 +62,8 @@ type Config struct {
 	// Peers lead to the other nodes. Default: there are none, and the host runs every step of its domains,
 	// whatever its placement.
 	Peers *Peers
+	// Ownership returns the claim of this node to an ingestor. Default: no other node could have one.
+	Ownership func(domain, ingestor string) connector.Ownership
 	// Wall is the wall clock. Default: that of the machine.
 	Wall clock.Wall
 

@@ -61,6 +61,8 @@ type Environment struct {
 	Backlogs map[revision.Identity]*connector.Backlog
 	// Sessions remembers what sources have left at their systems; it may be nil.
 	Sessions *connector.Sessions
+	// Ownership returns the claim of this node to an ingestor; it and its result may be nil.
+	Ownership func(domain, ingestor string) connector.Ownership
 }
 
 func (e *Environment) flow(node revision.Identity, relay string, sent bool) *summary.Flow {

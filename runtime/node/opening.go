@@ -53,6 +53,9 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 		Headers: headers, Clock: env.Clock, Origin: env.Revision.Origin, Holding: env.holding(identity), Backlog: env.Backlogs[identity],
 		Sessions: env.Sessions, Notices: task.notices, Client: client,
 	}
+	if env.Ownership != nil {
+		config.Ownership = env.Ownership(config.Domain, config.Ingestor)
+	}
 	use := driver.UseSource(plan.Source)
 	var err error
 	config.Framing = framing(&env.Revision.Codecs[plan.Codec])

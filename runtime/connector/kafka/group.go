@@ -33,6 +33,8 @@ type groupMember struct {
 	ends    map[int32]int64
 	made    chan struct{} // closed when the client is known; callbacks may come earlier
 	joining atomic.Bool
+	// instanceID is nil for a dynamic member.
+	instanceID *string
 }
 
 func (g *groupMember) options(watch *watch) []kgo.Opt {
@@ -42,6 +44,9 @@ func (g *groupMember) options(watch *watch) []kgo.Opt {
 		kgo.OnPartitionsAssigned(g.assigned), kgo.OnPartitionsRevoked(g.revoked), kgo.OnPartitionsLost(g.lost),
 		kgo.AdjustFetchOffsetsFn(g.locate), kgo.WithHooks(g),
 	)
+	if g.instanceID != nil {
+		options = append(options, kgo.InstanceID(*g.instanceID))
+	}
 	if s.delivery.Mode == revision.AckModeNoAck {
 		return append(options, kgo.AutoCommitMarks())
 	}
@@ -49,8 +54,8 @@ func (g *groupMember) options(watch *watch) []kgo.Opt {
 }
 
 // runMember waits for the topic, then takes part in the group. created tells that the topic is younger than the source.
-func (s *source) runMember(ctx context.Context, created bool) (err error) {
-	g := &groupMember{member: newMember(s), made: make(chan struct{})}
+func (s *source) runMember(ctx context.Context, instance uint64, created bool) (err error) {
+	g := &groupMember{member: newMember(s), made: make(chan struct{}), instanceID: s.instanceID(instance)}
 	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
 	if g.ends, err = s.awaitTopic(ctx, watch, created); err != nil {
 		return err
@@ -231,12 +236,9 @@ func (g *groupMember) cutJoin(ctx, life context.Context, cut context.CancelFunc)
 	}
 	for clock.Sleep(life, joinGrace) {
 		if g.joining.Load() {
-			request := kmsg.NewPtrLeaveGroupRequest()
-			request.Group = *g.source.plan.ConsumerGroup
-			request.MemberID, _ = g.client.GroupMetadata()
-			request.Members = []kmsg.LeaveGroupRequestMember{{MemberID: request.MemberID}}
 			limit, cancel := context.WithTimeout(life, time.Second)
-			_, _ = request.RequestWith(limit, g.client) // the broker removes a member that could not say goodbye
+			member, _ := g.client.GroupMetadata()
+			g.sayGoodbye(limit, member)
 			cancel()
 			cut()
 		}
@@ -249,8 +251,23 @@ func (g *groupMember) leave(life context.Context, cut context.CancelFunc) {
 	defer cancel()
 	g.commitMarks(limit, g.client)
 	g.client.AllowRebalance()
+	member, _ := g.client.GroupMetadata()
 	if g.client.LeaveGroupContext(limit) != nil {
-		cut() // the broker removes a member that could not say goodbye
+		cut()
+	} else if g.instanceID != nil && member != "" {
+		g.sayGoodbye(limit, member) // the client library lets a static member stay
 	}
 	g.client.CloseAllowingRebalance()
+}
+
+// sayGoodbye takes a member out of its group. It names the member and not the instance, which may be another node's by
+// now. The broker removes one that could not say goodbye when its session has run out.
+func (g *groupMember) sayGoodbye(ctx context.Context, member string) {
+	request := kmsg.NewPtrLeaveGroupRequest()
+	request.Group, request.MemberID = *g.source.plan.ConsumerGroup, member
+	request.Members = []kmsg.LeaveGroupRequestMember{{MemberID: member}}
+	if member == "" {
+		request.Members[0].InstanceID = g.instanceID // A static member learns its id only when its first join ends.
+	}
+	_, _ = request.RequestWith(ctx, g.client)
 }

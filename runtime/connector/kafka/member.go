@@ -42,8 +42,8 @@ type member struct {
 	headers   [][]connector.Header
 	arrived   int64
 	held      atomic.Int64 // bytes of the group
-	// orphaned tells that the topic of a consumer group is gone. The client never reads another of the same name.
-	orphaned bool
+	// dead tells why the client of a consumer group will never read again: its topic is gone, or it is fenced.
+	dead error
 
 	// busy has an element while a group is on its way to its commit.
 	busy chan struct{}
@@ -97,8 +97,8 @@ func (m *member) run(ctx context.Context) error {
 		m.group = m.group[:0]
 		m.held.Store(0)
 		for len(m.group) == 0 {
-			if m.orphaned {
-				return kerr.UnknownTopicID
+			if m.dead != nil {
+				return m.dead
 			}
 			if err := m.poll(ctx, records); err != nil {
 				return err
@@ -136,7 +136,9 @@ func (m *member) poll(ctx context.Context, records int) error {
 			m.source.partitions.diverged(loss)
 		} else if ctx.Err() == nil {
 			m.fail(missing(err, topic), retryDelay(1))
-			m.orphaned = m.orphaned || m.source.plan.ConsumerGroup != nil && errors.Is(err, kerr.UnknownTopicID)
+			if m.source.plan.ConsumerGroup != nil && errors.Is(err, kerr.UnknownTopicID) || m.source.ownership != nil && errors.Is(err, kerr.FencedInstanceID) {
+				m.dead = err
+			}
 		}
 	})
 	m.mu.Lock()

@@ -38,7 +38,8 @@ type source struct {
 	skips      bool
 	ingestor   string
 	partitions *partitions
-	group      *knownGroup // nil without one
+	group      *knownGroup         // nil without one
+	ownership  connector.Ownership // nil where the members are dynamic
 
 	// These belong to sources whose domain owns the offsets.
 	offsets    connector.OffsetStore
@@ -61,7 +62,7 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	s := &source{
 		Status:  connector.NewStatus(config.Ingestor),
 		options: options, plan: plan, delivery: config.Delivery, headers: config.Headers, holding: config.Holding,
-		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor,
+		offsets: config.Offsets, origin: config.Origin, clock: config.Clock, ingestor: config.Ingestor, ownership: config.Ownership,
 	}
 	s.reset, s.skips = resetOf(config.Client)
 	s.skips = s.skips && s.reset == resetEnd
@@ -114,15 +115,20 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		return nil
 	}
 	// All members begin again when the topic is gone: the ends that they know are not those of its successor.
-	for created := false; ; created = true {
+	for created := false; ; {
 		group, running := errgroup.WithContext(ctx)
-		for range max(s.plan.Instances, 1) {
-			group.Go(func() error { return s.runMember(running, created) })
+		for instance := range max(s.plan.Instances, 1) {
+			group.Go(func() error { return s.runMember(running, instance, created) })
 		}
-		switch err := group.Wait(); {
+		err := group.Wait()
+		switch created = errors.Is(err, kerr.UnknownTopicID); {
 		case ctx.Err() != nil:
 			return nil
-		case !errors.Is(err, kerr.UnknownTopicID):
+		case errors.Is(err, kerr.FencedInstanceID):
+			if !s.awaitOwnership(ctx, err) {
+				return nil
+			}
+		case !created:
 			return err
 		}
 	}
