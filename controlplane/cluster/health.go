@@ -46,6 +46,8 @@ type Health struct {
 	At      time.Time
 	// Since is the first observation of an unbroken run with this outcome.
 	Since time.Time
+	// Unreachable tells that the probe failed because no connection could be set up, and was not merely late.
+	Unreachable bool
 }
 
 func (h *Health) observe(outcome Outcome, now time.Time, interval time.Duration) {
@@ -75,12 +77,14 @@ func (c *Cluster) probeRounds() {
 		for _, p := range targets {
 			places <- struct{}{}
 			round.Go(func() {
-				outcome, reached := c.probe(message.Process{Node: p.target.Node, Incarnation: p.target.Incarnation})
+				outcome, err := c.probe(message.Process{Node: p.target.Node, Incarnation: p.target.Incarnation})
 				<-places
 				c.mu.Lock()
 				defer c.mu.Unlock()
 				p.health.observe(outcome, time.Now(), c.config.Unavailability())
-				if p.unreached++; reached {
+				p.health.Unreachable = errors.Is(err, failure.CodePeerUnreachable)
+				// A refusal has come back over the way to the process, so nothing speaks against that.
+				if p.unreached++; outcome != Failed || errors.Is(err, failure.CodeRemoteNotReady) {
 					p.unreached = 0
 				}
 				c.logAvailability(p)
@@ -103,16 +107,16 @@ func (c *Cluster) logAvailability(p *peer) {
 	}
 }
 
-// probe also reports whether nothing speaks against the way to the process: a refusal has come back over it.
-func (c *Cluster) probe(expected message.Process) (_ Outcome, reached bool) {
+// probe also returns the error of a call that has failed.
+func (c *Cluster) probe(expected message.Process) (Outcome, error) {
 	answer, err := interconnect.Call(c.life, c.config.Hub, expected.Node, operation.ApplicationHealth, &expected)
 	if full, is := errors.AsType[*failure.InterconnectFull](err); is && full.Node == c.self.Node {
-		return Exhausted, true
+		return Exhausted, nil
 	}
 	if err != nil || *answer != expected {
-		return Failed, errors.Is(err, failure.CodeRemoteNotReady)
+		return Failed, err
 	}
-	return Healthy, true
+	return Healthy, nil
 }
 
 // answerProbe refuses while this node is isolated. The others may well reach it, but it could not pass a row on.

@@ -15,7 +15,8 @@ import (
 )
 
 // silenceShare is the part of the unavailability interval for which probes must fail before a node is silent. Reads,
-// notices and viewers pass a silent node over, and one late probe of a busy node must not cause that.
+// notices and viewers pass a silent node over, and one late probe of a busy node must not cause that. A node that takes
+// no connection is silent at once: the drain of its failover would otherwise wait for it on the other followers.
 const silenceShare = 5
 
 // grace is the least time that a node has to appear after a start or an outage, when people start the nodes one by one (CP-391).
@@ -87,7 +88,7 @@ func (l *Liveness) members() (list []member) {
 		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < interval
 		absent := l.absent(name, p.Health, voters, now.Add(-interval))
 		m.available = m.available && !absent
-		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && p.Health.At.Sub(p.Health.Since) >= interval/silenceShare
+		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && (p.Health.Unreachable || p.Health.At.Sub(p.Health.Since) >= interval/silenceShare)
 		m.Lost = l.missedFor(name, m.available, p.Health, now) >= interval || absent
 		list = append(list, m)
 	}

@@ -21,3 +21,12 @@ func TestOneLateProbeDoesNotSilenceANode(t *testing.T) {
 		require.Equal(t, silent, liveness.Others()[0].Silent, "after %s", failing)
 	}
 }
+
+func TestANodeThatTakesNoConnectionIsSilentAfterOneProbe(t *testing.T) {
+	now := time.Now()
+	health := cluster.Health{Outcome: cluster.Failed, At: now, Since: now, Unreachable: true}
+	b := rollout.NewLiveness("a", always(unavailability), membership, func() []cluster.Peer {
+		return []cluster.Peer{{Target: interconnect.Target{Node: "b"}, Available: true, Health: health}}
+	}).Others()[0]
+	require.Equal(t, []bool{true, false}, []bool{b.Silent, b.Lost})
+}

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/client"
+	"nervix/generated/failure"
 	"nervix/tools/harness/localcluster"
 )
 
@@ -81,6 +84,37 @@ func TestRollingUpgrade(t *testing.T) {
 		}
 		return nil
 	}))
+}
+
+// TestRollingUpgradeLetsANodeGoBack has a node of the release take its whole state from a snapshot of this build.
+func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
+	if *released == "" {
+		t.Skip("needs the latest release: make compat")
+	}
+	config := localcluster.Config{Binaries: *released, Settings: maps.Clone(lasting.Settings)}
+	config.Settings["snapshot-log-entries"] = "100"
+	c := startCluster(t, config)
+	for _, n := range c.Nodes[:2] {
+		n.Binaries = binaries
+		c.restart(n)
+	}
+	if c.settle().Binaries != binaries {
+		c.electOtherBuild()
+	}
+	leader := c.settle()
+	c.run(createRelay("totals"))
+	refused(t, c.ctx, c.session(client.Config{}), countsRows, failure.CodeReleasePending)
+	for before := c.status(leader).Applied; c.status(leader).Applied < before+150; {
+		c.run(slices.Repeat([]string{createRelay("passing"), "DROP RELAY passing;"}, 5)...)
+	}
+
+	back := c.Running(leader, c.Nodes[2])[0]
+	c.must(back.Wipe())
+	back.Binaries = *released
+	require.Same(t, leader, c.startAll())
+	c.holds(c.Nodes, "totals")
+	c.takes(c.Nodes...)
+	c.showsRelease(leader, 2)
 }
 
 const countsRows = "CREATE WINDOW PROCESSOR counted FROM rows WIDTH 99 MESSAGES STEP 99 MESSAGES UNBRANCHED TO totals SET id = count(*) ON MESSAGE ERROR LOG;"

@@ -184,6 +184,20 @@ func TestPeerWhoseNameIsGoneIsLiveAndUnavailable(t *testing.T) {
 	})
 }
 
+func TestOneProbeTellsACrashedPeerFromALateOne(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		w.until("healthy", func() bool {
+			return a.sees(b).Health.Outcome == cluster.Healthy && a.sees(c).Health.Outcome == cluster.Healthy
+		})
+		w.Cut(a.host, b.host)
+		c.crash()
+		w.until("failed", func() bool {
+			return a.sees(b).Health.Outcome == cluster.Failed && a.sees(c).Health.Outcome == cluster.Failed
+		})
+		require.Equal(w, []bool{false, true}, []bool{a.sees(b).Health.Unreachable, a.sees(c).Health.Unreachable})
+	})
+}
+
 func TestLongPartitionHealsWithoutAnElection(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		term := a.status().Term
