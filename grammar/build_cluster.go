@@ -91,3 +91,11 @@ func (b *builder) restore(tree nspl.IRestoreContext) statement.Statement {
 	}
 	return result
 }
+
+// rebalanced returns the domain that REBALANCE names; empty for all.
+func (b *builder) rebalanced(tree nspl.IRebalanceContext) string {
+	if tree.DomainRef() == nil {
+		return ""
+	}
+	return b.folded("domain", tree.DomainRef())
+}

@@ -93,6 +93,10 @@ func (b descriptions) VisitRelocation(tree nspl.IDescribeStatementContext) state
 	return &statement.DescribeRelocation{Relocation: b.relocation(tree.Relocation())}
 }
 
+func (b descriptions) VisitRebalance(tree nspl.IRebalanceContext) statement.Statement {
+	return &statement.DescribeRebalance{Domain: b.rebalanced(tree)}
+}
+
 func (b descriptions) VisitBackupQuoted(tree nspl.IDescribeStatementContext) statement.Statement {
 	return &statement.DescribeBackup{Path: b.filled("path", archive, tree.QUOTED()), Format: b.format(tree.FormatSelector())}
 }

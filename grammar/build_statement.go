@@ -113,6 +113,10 @@ func (b statements) VisitDrainNode(tree nspl.IDrainNodeContext) statement.Statem
 	return &statement.DrainNode{Node: b.nodeID("node", tree.NodeRef())}
 }
 
+func (b statements) VisitRebalance(tree nspl.IRebalanceContext) statement.Statement {
+	return &statement.Rebalance{Domain: b.rebalanced(tree)}
+}
+
 func (b statements) VisitRelocate(tree nspl.IRelocateContext) statement.Statement {
 	return &statement.Relocate{Relocation: b.relocation(tree.Relocation())}
 }

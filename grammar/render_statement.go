@@ -229,6 +229,16 @@ func (renderer) VisitDropNode(s *statement.DropNode) string {
 	return dropping("NODE", s.IfExists) + renderHost(s.Node)
 }
 
+// VisitRebalance renders REBALANCE.
+func (renderer) VisitRebalance(s *statement.Rebalance) string {
+	return s.Form() + prefixed(" DOMAIN ", s.Domain)
+}
+
+// VisitDescribeRebalance renders DESCRIBE REBALANCE.
+func (renderer) VisitDescribeRebalance(s *statement.DescribeRebalance) string {
+	return s.Form() + prefixed(" DOMAIN ", s.Domain)
+}
+
 // VisitRelocate renders RELOCATE.
 func (renderer) VisitRelocate(s *statement.Relocate) string {
 	return "RELOCATE " + relocation(s.Relocation)

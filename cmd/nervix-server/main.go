@@ -11,7 +11,6 @@ import (
 	"strings"
 	"sync"
 	"syscall"
-	"time"
 
 	"github.com/spf13/cobra"
 
@@ -119,15 +118,11 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 	signals := make(chan os.Signal, 2)
 	signal.Notify(signals, syscall.SIGTERM, syscall.SIGINT)
 	defer signal.Stop(signals)
-	ctx, stop := context.WithCancel(context.Background())
-	defer stop()
-	go func() {
-		<-signals
-		stop()
-		os.Exit(insist(signals, settings.ShutdownTimeout+lastGrace))
-	}()
+	ctx, logger := context.Background(), newLogger(settings, log)
+	shutdown := server.NewShutdown(settings.ShutdownTimeout, logger, exit)
+	go obey(signals, shutdown, os.Exit)
 	node, err := server.Open(ctx, server.Config{
-		Settings: settings, Version: version, Logger: newLogger(settings, log), Connectors: connectors.Registry, Checks: connectors.Checks(), Fatal: exit,
+		Settings: settings, Version: version, Logger: logger, Connectors: connectors.Registry, Checks: connectors.Checks(), Fatal: exit, Shutdown: shutdown,
 	})
 	if err != nil {
 		return err
@@ -155,21 +150,12 @@ func greet(out io.Writer, settings *setting.Server, at server.Addresses) {
 	fmt.Fprintf(out, "  store          %s\n\nNext: nervix-cli --address %s\n", settings.DBPath, at.Sessions)
 }
 
-// lastGrace is what an ordered stop has, past its deadline, to report the failure itself.
-const lastGrace = time.Second
-
-// insist waits for a second signal, or until an ordered stop should long have ended the process,
-// and returns the exit code. Ending at any point is safe: what was acknowledged is durable.
-func insist(signals <-chan os.Signal, limit time.Duration) int {
-	timer := time.NewTimer(limit)
-	defer timer.Stop()
-	select {
-	case second := <-signals:
-		if number, isSignal := second.(syscall.Signal); isSignal {
-			return 128 + int(number)
-		}
-		return 1
-	case <-timer.C:
-		return exitCode(&failure.ShutdownDeadline{Deadline: limit - lastGrace})
+// obey requests the shutdown at the first signal, and forces it at the second.
+func obey(signals <-chan os.Signal, shutdown *server.Shutdown, exit func(code int)) {
+	<-signals
+	shutdown.Request()
+	second, _ := (<-signals).(syscall.Signal)
+	if shutdown.Force("a second signal has come; abandoning graceful shutdown") {
+		exit(128 + int(second))
 	}
 }

@@ -1,7 +1,9 @@
 package main
 
 import (
+	"log/slog"
 	"os"
+	"strings"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -9,24 +11,45 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/generated/failure"
+	"nervix/controlplane/server"
 )
 
-func TestSecondSignalEndsAtOnce(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		signals := make(chan os.Signal, 1)
-		signals <- syscall.SIGTERM
-		started := time.Now()
-		require.Equal(t, 128+int(syscall.SIGTERM), insist(signals, time.Minute))
-		require.Zero(t, time.Since(started))
+// signalled runs obey for a server that never gets anywhere. It returns the exit codes with their times, and the log.
+func signalled(t *testing.T, send func(chan<- os.Signal)) (exits map[int]time.Duration, log string) {
+	synctest.Test(t, func(*testing.T) {
+		var lines strings.Builder
+		exits = map[int]time.Duration{}
+		began, signals := time.Now(), make(chan os.Signal, 2)
+		exit := func(code int) { exits[code] = time.Since(began) }
+		go obey(signals, server.NewShutdown(50*time.Second, slog.New(slog.NewTextHandler(&lines, nil)), func(err error) { exit(exitCode(err)) }), exit)
+		send(signals)
+		time.Sleep(time.Hour)
+		synctest.Wait()
+		log = lines.String()
 	})
+	return exits, log
 }
 
-// A part that does not return from its stop cannot hold the process past the deadline.
+func TestSecondSignalEndsAtOnce(t *testing.T) {
+	for second, code := range map[syscall.Signal]int{syscall.SIGINT: 130, syscall.SIGTERM: 143} {
+		exits, log := signalled(t, func(signals chan<- os.Signal) {
+			signals <- syscall.SIGTERM
+			time.Sleep(time.Second)
+			signals <- second
+		})
+		require.Equal(t, map[int]time.Duration{code: time.Second}, exits)
+		require.Contains(t, log, `a second signal has come; abandoning graceful shutdown" phase=serving`)
+	}
+}
+
+// A part that does not return cannot hold the process past the deadline, and a later signal changes nothing.
 func TestStuckStopEndsAfterTheDeadline(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		started := time.Now()
-		require.Equal(t, failure.ClassTimeout.ExitCode(), insist(nil, 50*time.Second+lastGrace))
-		require.Equal(t, 51*time.Second, time.Since(started))
+	exits, log := signalled(t, func(signals chan<- os.Signal) {
+		time.Sleep(time.Minute)
+		signals <- syscall.SIGINT
+		time.Sleep(time.Minute)
+		signals <- syscall.SIGINT
 	})
+	require.Equal(t, map[int]time.Duration{1: time.Minute + 50*time.Second}, exits)
+	require.Contains(t, log, `msg="shutdown deadline expired; abandoning graceful shutdown" phase=serving`)
 }

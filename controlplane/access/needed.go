@@ -43,6 +43,8 @@ func Scope(domain string, s statement.Statement) string {
 		return s.Name
 	case *statement.ShowCreateDomain:
 		return cmp.Or(s.Name, domain)
+	case *statement.DescribeRebalance:
+		return s.Domain
 	case *statement.Relocate: // nodes belong to the cluster
 		return Cluster
 	}

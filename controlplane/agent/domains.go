@@ -138,7 +138,7 @@ func (ds *Domains) Prepare(ctx context.Context, barrier pause.Barrier, view *sta
 	if err := ds.claim(ctx, barrier, d, committed.Record); err != nil {
 		return false, err
 	}
-	desired, delta, err := plan(d, committed, view.Revision)
+	desired, delta, err := plan(d, committed, view)
 	if err != nil {
 		return false, err
 	}
@@ -223,12 +223,12 @@ func (ds *Domains) warnOfClients(d *applied, committed *state.Domain) {
 }
 
 // plan derives the desired revision and the instructions that lead to it.
-func plan(d *applied, committed *state.Domain, clusterRevision uint64) (*revision.ExecutionRevision, *revision.ExecutionDelta, error) {
+func plan(d *applied, committed *state.Domain, view *state.View) (*revision.ExecutionRevision, *revision.ExecutionDelta, error) {
 	var predecessor []byte
 	if d.revision != nil {
 		predecessor = d.revision.SourceDigest
 	}
-	desired, err := planner.Plan(committed.Schedule, clusterRevision, predecessor)
+	desired, err := planner.Plan(committed.Schedule, view.Revision, predecessor)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -247,7 +247,13 @@ func plan(d *applied, committed *state.Domain, clusterRevision uint64) (*revisio
 	moved := slices.DeleteFunc(scheduler.Moved(d.schedule, committed.Schedule), func(key model.Key) bool {
 		return scheduler.FailedOver(d.schedule, committed.Schedule, key)
 	})
-	return desired, planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, moved...)), nil
+	delta := planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, moved...))
+	if view.Raised() {
+		for _, key := range moved {
+			delta.HandedOver = append(delta.HandedOver, planner.Identity(key))
+		}
+	}
+	return desired, delta, nil
 }
 
 func (ds *Domains) observe(name string, applied *revision.ExecutionRevision) {

@@ -255,7 +255,7 @@ func TestFailedPlanLeavesWhatRuns(t *testing.T) {
 	c.effect(&record.ModelChange{Domain: "d", Base: d.Record.Revision, Put: []model.Model{wider}, Nodes: nodes})
 	committed, err := c.machine.View().Domain("d")
 	require.NoError(t, err)
-	_, delta, err := plan(applied, committed, c.machine.View().Revision)
+	_, delta, err := plan(applied, committed, c.machine.View())
 	require.NoError(t, err)
 	require.Equal(t, before.Revision.SourceDigest, delta.PredecessorDigest)
 	require.IsType(t, &revision.Dynamic{}, delta.Change)

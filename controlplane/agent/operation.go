@@ -88,9 +88,11 @@ func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err er
 	}
 	if request.Duty == message.DutyEngage {
 		p := request.Pause
-		return false, runtime.Engage(ctx, o, o.pause, pause.Scope{
-			Domain: request.Domain, Purpose: pause.Alteration, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced,
-		})
+		scope := pause.Scope{Domain: request.Domain, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced}
+		if p.Handoff {
+			scope.Purpose = pause.Handoff
+		}
+		return false, runtime.Engage(ctx, o, o.pause, scope)
 	}
 	d, dropped := view.Domain(request.Domain)
 	last := dropped != nil || !d.Running()

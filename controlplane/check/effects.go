@@ -203,6 +203,8 @@ func (effects) VisitCordonNode(*statement.CordonNode) error               { retu
 func (effects) VisitUncordonNode(*statement.UncordonNode) error           { return nil }
 func (effects) VisitDrainNode(*statement.DrainNode) error                 { return nil }
 func (effects) VisitDropNode(*statement.DropNode) error                   { return nil }
+func (effects) VisitRebalance(*statement.Rebalance) error                 { return nil }
+func (effects) VisitDescribeRebalance(*statement.DescribeRebalance) error { return nil }
 func (effects) VisitListDomains(*statement.ListDomains) error             { return nil }
 func (effects) VisitBackup(*statement.Backup) error                       { return nil }
 func (effects) VisitRestore(*statement.Restore) error                     { return nil }

@@ -16,9 +16,9 @@ import (
 // carrier returns the node that took a gossip request, and its answer.
 type carrier func(*message.Gossip) (node string, _ *message.GossipAnswer, _ error)
 
-func (c *Cluster) toNode(node string) carrier {
+func (c *Cluster) toNode(ctx context.Context, node string) carrier {
 	return func(m *message.Gossip) (string, *message.GossipAnswer, error) {
-		answer, err := interconnect.Call(c.life, c.config.Hub, node, operation.GossipExchange, m)
+		answer, err := interconnect.Call(ctx, c.config.Hub, node, operation.GossipExchange, m)
 		return node, answer, err
 	}
 }
@@ -49,7 +49,7 @@ func (c *Cluster) gossipRound() {
 		}
 		carry := c.toEndpoint(p.target.Endpoint)
 		if p.joined {
-			carry = c.toNode(process.Node)
+			carry = c.toNode(c.life, process.Node)
 		}
 		p.exchanging = true
 		c.tasks.Go(func() {

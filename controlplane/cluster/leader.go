@@ -41,7 +41,7 @@ func (c *Cluster) HandOver(ctx context.Context) {
 	peers := c.Peers()
 	next := slices.IndexFunc(peers, func(p Peer) bool {
 		return p.Member != status.Self && status.Membership.IsVoter(p.Member) && slices.Contains(following, p.Member) &&
-			p.Health.Outcome != Failed && !p.Unfit
+			p.Health.Outcome != Failed && !p.Unfit && p.Stage == Serving
 	})
 	if err != nil || next < 0 || c.node.TransferLeadership(ctx, peers[next].Member) != nil {
 		return

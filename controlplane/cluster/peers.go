@@ -22,6 +22,7 @@ const (
 	keyBirth    = "raft/birth"
 	keyUnfit    = "store/unfit"
 	keyBuild    = "wire/build"
+	keyStage    = "process/stage"
 )
 
 // Addresses are where a node takes sessions and records. One is empty if its listener is off.
@@ -51,6 +52,7 @@ type Peer struct {
 	Unfit bool
 	// SameBuild says that the process has shown the contract of this build.
 	SameBuild bool
+	Stage     Stage
 }
 
 // peer belongs to one Target. Another incarnation or endpoint gets a new one, so a late probe changes nothing.
@@ -65,6 +67,7 @@ type peer struct {
 	generation    uint64
 	unfit         bool
 	sameBuild     bool
+	stage         Stage
 	unreached     int  // the probes in a row that got no answer
 	missed        bool // the log says that it is unavailable
 }
@@ -74,7 +77,7 @@ func (c *Cluster) Peers() (list []Peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.sorted() {
-		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability()), p.health, p.addresses, p.generation, p.unfit, p.sameBuild})
+		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability()), p.health, p.addresses, p.generation, p.unfit, p.sameBuild, p.stage})
 	}
 	return list
 }
@@ -152,6 +155,7 @@ func (c *Cluster) follow(process gossip.Process) *peer {
 		*address = process.Values[key]
 	}
 	p.unfit, p.sameBuild = published(process, keyUnfit) != 0, process.Values[keyBuild] == operation.Fingerprint
+	p.stage = Stage(published(process, keyStage))
 	p.live, p.wasLive = process.Live, p.wasLive || process.Live
 	if c.birth != 0 && published(process, keyBirth) == c.birth {
 		p.member = consensus.MemberID(published(process, keyMember))

@@ -110,7 +110,7 @@ func (s *Service) audit(e *record.Execution, queued bool, err error) {
 
 // auditEnd writes the result of an execution that was unfinished, whether or not its sender still waits.
 func (s *Service) auditEnd(before *record.Execution) {
-	if before == nil {
+	if before == nil || isOwnMove(before) {
 		return
 	}
 	if after, known := s.View().Execution(before.Reference); known && after.Outcome != nil {

@@ -20,6 +20,9 @@
 // again under the same reference when its inputs have changed. After a restart Recover runs the same loop
 // from the same records, and nothing recorded is done twice.
 //
+// RELOCATE is one such step (relocation.go). DRAIN NODE, REBALANCE and the request of a stopping node admit a
+// relocation for each of their moves (moves.go, departure.go).
+//
 // A command that no node has to install, such as BEGIN, is one write (decide.go).
 //
 // # Tenures

@@ -37,10 +37,13 @@ func (s *Service) runPlan(ctx context.Context, e *record.Execution, o origin, re
 		return err
 	}
 	defer lock.Release()
+	if isOwnMove(e) {
+		lock.Moving()
+	}
 	return s.config.Crashes.Run(ctx, crashloop.Command(e.Reference), func() (err error) {
 		for ; e != nil && err == nil; e = s.unfinished(e.Reference) {
 			if next := s.View().NextStep(e); next != nil {
-				err = (&stepRun{service: s, domain: domain, lock: lock, step: next}).run(ctx, e, o)
+				err = (&stepRun{service: s, domain: domain, lock: lock, step: next, deadline: e.Deadline}).run(ctx, e, o)
 			} else if err = s.fatal(e); err == nil {
 				err = o.freeze(ctx, e, domain)
 			}
@@ -61,13 +64,13 @@ func (s *Service) lock(ctx context.Context, e *record.Execution, domain string, 
 	switch e.Statement.(type) {
 	case *statement.StartDomain, *statement.StopDomain:
 		if !resumed {
-			return s.locks.TryLifecycle(domain)
+			return s.locks.AfterMoves(ctx, domain, s.locks.TryLifecycle)
 		}
 	}
 	if resumed || s.View().NextStep(e) != nil {
 		return s.locks.Wait(ctx, domain)
 	}
-	return s.locks.Try(domain)
+	return s.locks.AfterMoves(ctx, domain, s.locks.Try)
 }
 
 // stepRun is one run of a frozen step, under the lock of its domain.
@@ -76,8 +79,10 @@ type stepRun struct {
 	domain  string
 	lock    *Lock
 	step    *record.Step
-	pause   *pause.Identity // nil unless this run has engaged one
-	notes   []string        // for the result
+	// deadline is that of the execution.
+	deadline int64
+	pause    *pause.Identity // nil unless this run has engaged one
+	notes    []string        // for the result
 }
 
 // run applies the step and records its end. A stale step has no end: it is run again, or its command frozen again.
@@ -119,6 +124,9 @@ func (r *stepRun) apply(ctx context.Context) (stale bool, err error) {
 		}
 		defer r.release(ctx)
 		if err := r.engage(ctx, before); err != nil {
+			return false, err
+		}
+		if err := r.revalidate(ctx); err != nil {
 			return false, err
 		}
 		stale, err := r.service.try(ctx, &record.RecordStep{Transaction: r.step.Transaction, Number: r.step.Number})

@@ -20,6 +20,7 @@ type Lock struct {
 	domain string
 	freed  chan struct{}
 	paused bool
+	moving bool
 }
 
 // Try takes the lock of a domain. It never waits: a concurrent alteration is refused, not queued.
@@ -42,7 +43,26 @@ func (l *Locks) TryLifecycle(domain string) (*Lock, error) {
 	return l.Try(domain)
 }
 
-// Wait takes the lock once it is free; only work that was admitted before a restart waits. It fails
+// AfterMoves calls Try or TryLifecycle once no move of the leader holds the lock. Such a move is nobody's alteration,
+// and the stop of a node must not make commands fail.
+func (l *Locks) AfterMoves(ctx context.Context, domain string, try func(domain string) (*Lock, error)) (*Lock, error) {
+	for {
+		l.mu.Lock()
+		holder := l.held[domain]
+		moving := holder != nil && holder.moving
+		l.mu.Unlock()
+		if !moving {
+			return try(domain)
+		}
+		select {
+		case <-holder.freed:
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+}
+
+// Wait takes the lock once it is free; only moves and work from before a restart wait. It fails
 // with the error of the context.
 func (l *Locks) Wait(ctx context.Context, domain string) (*Lock, error) {
 	for {
@@ -83,6 +103,13 @@ func (k *Lock) Pause(paused bool) {
 	k.locks.mu.Lock()
 	defer k.locks.mu.Unlock()
 	k.paused = paused
+}
+
+// Moving marks the holder as a move of the leader.
+func (k *Lock) Moving() {
+	k.locks.mu.Lock()
+	defer k.locks.mu.Unlock()
+	k.moving = true
 }
 
 // Release gives the lock back. It is called once.

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 
-	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -14,8 +13,7 @@ import (
 
 // isMember reports whether a cluster node is in the committed membership, or counts for schedules.
 func (s *Service) isMember(node string) bool {
-	return slices.ContainsFunc(s.View().Membership.Members, func(m consensus.Member) bool { return m.Node == node }) ||
-		slices.Contains(s.config.members().Live, node)
+	return s.View().IsMember(node) || slices.Contains(s.config.members().Live, node)
 }
 
 func (s *Service) member(node, path string) error {

@@ -22,7 +22,7 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	if level == model.LevelDynamic || d == nil || state.Outdated(r.step, d) {
 		return nil
 	}
-	if err := s.rollout().Restore(ctx, r.domain); err != nil {
+	if err := r.inTime(ctx, func(ctx context.Context) error { return s.rollout().Restore(ctx, r.domain) }); err != nil {
 		return err
 	}
 	if s.rollout().ComingUp(r.domain) && !r.stops() {
@@ -40,8 +40,11 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	r.pause = &pause.Identity{Node: s.config.Node, Run: s.View().Position.Term, Number: s.pauses.Add(1)}
 	r.lock.Pause(level == model.LevelDomainPause)
 	change.Forced = impact.Forced
-	began := time.Now()
-	err = s.rollout().Pause(ctx, *r.pause, change.Pause(r.domain))
+	scope, began := change.Pause(r.domain), time.Now()
+	if len(impact.Moved) > 0 && s.View().Raised() {
+		scope.Purpose = pause.Handoff
+	}
+	err = r.inTime(ctx, func(ctx context.Context) error { return s.rollout().Pause(ctx, *r.pause, scope) })
 	s.measures.drained(level, time.Since(began))
 	event := machine.EngagementEventConfirmed
 	switch {

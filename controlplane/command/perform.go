@@ -1,6 +1,7 @@
 package command
 
 import (
+	"cmp"
 	"context"
 	"errors"
 
@@ -63,6 +64,10 @@ func (s *Service) perform(ctx context.Context, reference string, resumed bool) e
 	case way.decision != nil:
 		if err = s.fatal(e); err == nil {
 			err = s.config.Crashes.Run(ctx, crashloop.Command(reference), func() error { return s.decide(ctx, e, way.decision) })
+		}
+	case way.moves != nil:
+		if err = cmp.Or(s.fatal(e), s.permitted(s.View(), e)); err == nil {
+			err = s.config.Crashes.Run(ctx, crashloop.Command(reference), func() error { return way.moves(ctx, e) })
 		}
 	}
 	if err == nil || undecided(ctx, err) {

@@ -64,3 +64,18 @@ CREATE WINDOW PROCESSOR old FROM r WIDTH 2 MESSAGES STEP 2 MESSAGES UNBRANCHED T
 		n.must("s", "d", text)
 	}
 }
+
+func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	n.must("s", "d", schema)
+	n.must("s", "d", relay)
+	relocate := "RELOCATE RELAY r ONTO NODE n1 FOLLOW PREFERENCES;"
+	for _, text := range []string{"DRAIN NODE n1;", relocate, "REBALANCE;"} {
+		_, err := n.run("s", "d", text)
+		require.ErrorIs(t, err, failure.CodeReleasePending, text)
+	}
+	require.Empty(t, n.service.View().Cordoned)
+	upgrade()
+	n.must("s", "d", relocate)
+}

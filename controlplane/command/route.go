@@ -1,6 +1,8 @@
 package command
 
 import (
+	"context"
+
 	"nervix/controlplane/access"
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -11,7 +13,9 @@ import (
 type route struct {
 	origin   origin
 	decision decision
-	refusal  error
+	// moves carries a list of moves to its result.
+	moves   func(context.Context, *record.Execution) error
+	refusal error
 }
 
 func (s *Service) route(e *record.Execution) route {
@@ -96,13 +100,18 @@ func (r router) VisitUncordonNode(m *statement.UncordonNode) route {
 }
 
 func (r router) VisitDrainNode(m *statement.DrainNode) route {
-	return route{refusal: r.s.nodeUnserved(m, m.Node)}
+	return r.s.drainNode(m)
 }
+
+func (r router) VisitRebalance(m *statement.Rebalance) route { return r.s.rebalance(m) }
 
 func (r router) VisitDropNode(m *statement.DropNode) route {
 	return r.s.dropNode(r.e, m)
 }
 
 func (r router) VisitRelocate(m *statement.Relocate) route {
-	return route{refusal: r.s.Relocation(r.e.Domain, m.Form(), &m.Relocation)}
+	if err := r.s.View().Require(m.Form()); err != nil {
+		return route{refusal: err}
+	}
+	return route{origin: relocation{ordinary{r.s}}}
 }

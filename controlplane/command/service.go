@@ -239,28 +239,35 @@ func (s *Service) admit(ctx context.Context, r *Request, e *record.Execution) (*
 // await waits for the terminal result of an execution, which this service takes up if nobody did.
 func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, resumed bool) (*Result, error) {
 	if e.Outcome == nil {
-		owner, err := s.start(e.Reference, resumed)
-		if err != nil {
+		var err error
+		if e, err = s.concluded(ctx, e.Reference, resumed); err != nil {
 			return nil, err
-		}
-		select {
-		case <-owner.done:
-		case <-ctx.Done():
-			return nil, new(failure.StillApplying{Reference: e.Reference}).WithCause(ctx.Err())
-		}
-		finished, ok := s.View().Execution(e.Reference)
-		switch {
-		case ok && finished.Outcome != nil:
-			e = finished
-		case ok && !machine.CommandState(finished.State).Terminal():
-			return nil, unanswered(e.Reference, owner.err)
-		default:
-			return nil, &failure.ExecutionReferenceExpired{Reference: e.Reference}
 		}
 	}
 	s.rollout().Publish(ctx)
 	s.rebind(r, e)
 	return s.usable(ctx, e)
+}
+
+// concluded returns an unfinished execution once it has its terminal result.
+func (s *Service) concluded(ctx context.Context, reference string, resumed bool) (*record.Execution, error) {
+	owner, err := s.start(reference, resumed)
+	if err != nil {
+		return nil, err
+	}
+	select {
+	case <-owner.done:
+	case <-ctx.Done():
+		return nil, new(failure.StillApplying{Reference: reference}).WithCause(ctx.Err())
+	}
+	finished, ok := s.View().Execution(reference)
+	switch {
+	case ok && finished.Outcome != nil:
+		return finished, nil
+	case ok && !machine.CommandState(finished.State).Terminal():
+		return nil, unanswered(reference, owner.err)
+	}
+	return nil, &failure.ExecutionReferenceExpired{Reference: reference}
 }
 
 // start returns the goroutine that owns an execution, a new one if there is none; resumed tells that

@@ -21,10 +21,12 @@ type tenure struct {
 
 	rollout *rollout.Rollout
 	heard   sync.Map // has the open sessions that have sent a command or attached a transaction
+	// departures are the latest ones by node. Service.mu guards them.
+	departures map[string]*departure
 }
 
 func (s *Service) newTenure() *tenure {
-	t := new(tenure)
+	t := &tenure{departures: map[string]*departure{}}
 	t.ctx, t.end = context.WithCancelCause(s.ctx)
 	c := &s.config
 	t.rollout = rollout.New(rollout.Config{

@@ -94,7 +94,30 @@ func (i immediate) VisitDescribeTransaction(s *statement.DescribeTransaction) an
 }
 
 func (i immediate) VisitDescribeRelocation(s *statement.DescribeRelocation) answer {
-	return answer{err: i.server.Commands.Relocation(i.domain, s.Form(), &s.Relocation)}
+	if err := i.previewsMoves(s); err != nil {
+		return answer{err: err}
+	}
+	plan, err := i.server.Commands.Handoffs().Relocate(i.domain, &s.Relocation)
+	if err != nil {
+		return answer{err: err}
+	}
+	return linesOf(plan.Lines, nil)
+}
+
+func (i immediate) VisitDescribeRebalance(s *statement.DescribeRebalance) answer {
+	if err := i.previewsMoves(s); err != nil {
+		return answer{err: err}
+	}
+	return linesOf(i.server.Commands.Handoffs().DescribeRebalance(s.Domain))
+}
+
+// previewsMoves brings the local view up to date, and fails while the cluster can move nothing.
+func (i immediate) previewsMoves(s statement.Statement) error {
+	view, err := i.server.read(i.ctx)
+	if err != nil {
+		return err
+	}
+	return view.Require(s.Form())
 }
 
 func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {

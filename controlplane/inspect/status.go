@@ -10,6 +10,7 @@ import (
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/state"
 	"nervix/generated/message"
+	"nervix/generated/statement"
 )
 
 // Member is one member of the consensus group.
@@ -66,7 +67,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
-	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), warningLines(c.Troubles, c.Waits, mayRead))
+	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), warningLines(c.Troubles, c.Waits, mayRead))
 	unread := warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) })
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
@@ -149,6 +150,22 @@ func (c *Cluster) lagging(view *state.View) []string {
 	}
 	slices.Sort(names)
 	return []string{fmt.Sprintf("- the cluster runs as release %d until these members are upgraded or dropped: %s", view.Release(), strings.Join(slices.Compact(names), ","))}
+}
+
+// draining names the nodes whose steps are being moved away.
+func (c *Cluster) draining(view *state.View) (lines []string) {
+	for _, p := range c.Peers {
+		if p.Stage == cluster.Terminating && p.Available {
+			lines = append(lines, fmt.Sprintf("- node '%s' is draining, because it is terminating; it still owns %d step(s)", p.Node, view.CountOwned(p.Node)))
+		}
+	}
+	for _, e := range view.Unfinished() {
+		if drain, is := e.Statement.(*statement.DrainNode); is {
+			lines = append(lines, fmt.Sprintf("- node '%s' is draining, because of DRAIN NODE; it still owns %d step(s)", drain.Node, view.CountOwned(drain.Node)))
+		}
+	}
+	slices.Sort(lines)
+	return slices.Compact(lines)
 }
 
 // cordons warns when no node may become an owner.

@@ -41,7 +41,14 @@ func (f *Flow) edge(from, to model.Key) {
 // Corridor lists the placed nodes on all paths between two nodes, both ends included, in key
 // order; it is empty when no path leads from the first to the second. Relays without materialized
 // state and nodes that run everywhere are passed and not listed.
-func (f *Flow) Corridor(from, to model.Key) []model.Key {
+func (f *Flow) Corridor(from, to model.Key) []model.Key { return f.between(from, to, contract.Placed) }
+
+// Between is Corridor with the relays without materialized state.
+func (f *Flow) Between(from, to model.Key) []model.Key {
+	return f.between(from, to, func(m model.Model) bool { return contract.Placed(m) || m.ModelKind() == model.KindRelay })
+}
+
+func (f *Flow) between(from, to model.Key, listed func(model.Model) bool) []model.Key {
 	downstream, upstream := reach(f.after, from), reach(f.previous, to)
 	if !downstream[to] {
 		return nil
@@ -49,7 +56,7 @@ func (f *Flow) Corridor(from, to model.Key) []model.Key {
 	var keys []model.Key
 	for key := range downstream {
 		m, exists := f.graph.models.find(key)
-		if upstream[key] && exists && contract.Placed(m) {
+		if upstream[key] && exists && listed(m) {
 			keys = append(keys, key)
 		}
 	}

@@ -2,6 +2,7 @@ package registry
 
 import (
 	"cmp"
+	"iter"
 	"maps"
 	"slices"
 	"sync"
@@ -73,6 +74,26 @@ func (rules *Rules) Decided(key model.Key) map[model.Key]Ruling {
 		}
 	}
 	return decided
+}
+
+// Policies yields the other placed nodes in key order, each with the policy that holds between it and a placed one.
+func (rules *Rules) Policies(key model.Key) iter.Seq2[model.Key, model.PlacementPolicy] {
+	placed := func(key model.Key) bool { m, _ := rules.graph.Find(key); return contract.Placed(m) }
+	return func(yield func(model.Key, model.PlacementPolicy) bool) {
+		if !placed(key) {
+			return
+		}
+		decided := rules.Decided(key)
+		for _, other := range rules.graph.Keys() {
+			policy := rules.fallback
+			if ruling, is := decided[other]; is {
+				policy = ruling.Policy
+			}
+			if other != key && placed(other) && !yield(other, policy) {
+				return
+			}
+		}
+	}
 }
 
 // Groups is the function of that name.

@@ -25,6 +25,9 @@ func (r *Rollout) Repair(ctx context.Context) error {
 	return cmp.Or(err, ctx.Err())
 }
 
+// FailOver gives other owners to what lost nodes have of a domain now, and not a moment later. Run reports a failure.
+func (r *Rollout) FailOver(ctx context.Context, domain string) { _, _ = r.failOver(ctx, domain) }
+
 // failOverAll runs failOver for the domains that need it, and returns their names.
 func (r *Rollout) failOverAll(ctx context.Context) (repaired []string, failed error) {
 	members := r.config.Nodes.Members()

@@ -62,6 +62,7 @@ func (l *Liveness) Run(ctx context.Context) {
 type member struct {
 	forward.Node
 	voter, available, answering bool
+	stage                       cluster.Stage
 	// away tells that it is lost for schedules too. After an outage each node has one interval again, and the grace
 	// until it was seen.
 	away bool
@@ -90,6 +91,9 @@ func (l *Liveness) members() (list []member) {
 		m.available = m.available && !absent
 		m.Silent = !m.available || p.Health.Outcome == cluster.Failed && (p.Health.Unreachable || p.Health.At.Sub(p.Health.Since) >= interval/silenceShare)
 		m.Lost = l.missedFor(name, m.available, p.Health, now) >= interval || absent
+		if m.stage = p.Stage; m.stage == cluster.Gone && name != l.self {
+			m.available, m.Silent, m.Lost = false, true, true
+		}
 		list = append(list, m)
 	}
 	if !majority(list) {
@@ -101,7 +105,7 @@ func (l *Liveness) members() (list []member) {
 			l.seen[m.Name] = true
 		}
 		calm := now.Sub(l.outage)
-		list[i].away = m.Lost && calm >= interval && (l.seen[m.Name] || calm >= grace)
+		list[i].away = m.Lost && (m.stage == cluster.Gone || calm >= interval && (l.seen[m.Name] || calm >= grace))
 	}
 	return list
 }
@@ -161,7 +165,9 @@ func (l *Liveness) Members() (members scheduler.Members) {
 			members.Away = append(members.Away, m.Name)
 		default:
 			members.Live = append(members.Live, m.Name)
-			if m.available || m.answering {
+			if m.stage != cluster.Serving {
+				members.Leaving = append(members.Leaving, m.Name)
+			} else if m.available || m.answering {
 				members.Eligible = append(members.Eligible, m.Name)
 			}
 		}

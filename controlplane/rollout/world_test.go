@@ -91,6 +91,11 @@ type world struct {
 	failingOver atomic.Pointer[func(*record.Reassignment)]
 	// built runs once, when node a has next built a revision.
 	built atomic.Pointer[func()]
+	// sourceEnds runs once, when a source has next been told to end.
+	sourceEnds atomic.Pointer[func()]
+	// closeDelay is what the close of a sink takes, and sinksOverlapped tells that two were open at a time.
+	closeDelay, openSinks atomic.Int64
+	sinksOverlapped       atomic.Bool
 }
 
 // node is one process.
@@ -98,6 +103,7 @@ type node struct {
 	*world
 	name        string
 	incarnation uint64
+	stage       cluster.Stage
 	hub         *interconnect.Hub
 	store       *nodestate.Store // nil once it is closed
 	metrics     *metric.Families
@@ -234,7 +240,7 @@ func (n *node) assemble() {
 	require.NoError(n, err)
 	host := execution.NewHost(execution.Config{
 		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store,
-		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
+		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "KAFKA": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
 	})
 	n.app = agent.NewDomains(n.machine.View, host, metrics, quiet)
 	n.agent = agent.New(agent.Config{State: n.machine, Runtime: n.app, Ready: func() { n.current.Store(true) }})
@@ -243,6 +249,7 @@ func (n *node) assemble() {
 		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin",
 	})
 	require.NoError(n, n.agent.Serve(n.hub, liveness.Called))
+	require.NoError(n, n.commands.Serve(n.hub))
 	ctx, cancel := context.WithCancel(context.Background())
 	var tasks sync.WaitGroup
 	tasks.Go(func() { liveness.Run(ctx) })
@@ -285,7 +292,7 @@ func (n *node) peers() (list []cluster.Peer) {
 	defer n.mu.Unlock()
 	now := time.Now()
 	for name, other := range n.nodes {
-		p := cluster.Peer{Target: interconnect.Target{Node: name, Incarnation: other.incarnation}, Available: true}
+		p := cluster.Peer{Target: interconnect.Target{Node: name, Incarnation: other.incarnation}, Available: true, Stage: other.stage}
 		p.Health = cluster.Health{Outcome: cluster.Healthy, At: now}
 		for _, end := range []string{name, n.name, name + n.name} {
 			if since, silent := n.silent[end]; silent {
@@ -486,20 +493,27 @@ func (s source) Run(ctx context.Context, admission connector.Admission) error {
 	defer s.sources.CompareAndDelete(s.ingestor, admission)
 	close(s.ready)
 	<-ctx.Done()
+	if ends := s.sourceEnds.Swap(nil); ends != nil {
+		(*ends)()
+	}
 	return nil
 }
 
 // offer posts records to a node, and reports whether they were admitted. The attempt is nil without an ACK mode.
 func (w *world) offer(name, ingestor string, records ...string) (_ connector.Attempt, admitted bool) {
+	attempt, err := w.admit(name, ingestor, records...)
+	return attempt, err == nil
+}
+
+func (w *world) admit(name, ingestor string, records ...string) (connector.Attempt, error) {
 	w.mu.Lock()
 	n := w.nodes[name]
 	w.mu.Unlock()
 	admission, runs := n.sources.Load(ingestor)
 	if !runs {
-		return nil, false
+		return nil, errors.New("the source does not run")
 	}
-	attempt, err := admission.(connector.Admission).Admit(w.Context(), connector.Payloads{Lines: []byte(strings.Join(records, "\n")), Arrived: time.Now().UnixNano()})
-	return attempt, err == nil
+	return admission.(connector.Admission).Admit(w.Context(), connector.Payloads{Lines: []byte(strings.Join(records, "\n")), Arrived: time.Now().UnixNano()})
 }
 
 // confirmed posts one record to an ingestor with an ACK mode, and reports whether it succeeded.
@@ -526,10 +540,17 @@ func (w *world) post(name, ingestor string, records ...string) {
 type sink struct{ *world }
 
 func (n *node) openSink(context.Context, connector.SinkConfig) (connector.Sink, error) {
+	if n.openSinks.Add(1) > 1 {
+		n.sinksOverlapped.Store(true)
+	}
 	return sink{n.world}, nil
 }
 
-func (sink) Close(context.Context) error { return nil }
+func (s sink) Close(context.Context) error {
+	time.Sleep(time.Duration(s.closeDelay.Load()))
+	s.openSinks.Add(-1)
+	return nil
+}
 
 func (s sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()

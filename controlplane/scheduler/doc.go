@@ -11,5 +11,7 @@
 //  6. The default policy of the domain counts.
 //  7. The node that owns least takes the rest. A relay without state goes to its consumers and producers instead.
 //
-// Main entry points: Place, Repair, Outdated, Moved.
+// Drain and Even plan moves away from owners that live, by the same rules (move.go).
+//
+// Main entry points: Place, Repair, Outdated, Moved, HandOver.
 package scheduler

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -47,9 +48,7 @@ func (p *placement) hostOf(entries []*record.ScheduledNode) (string, error) {
 		case anchor == nil:
 			anchor = entry
 		case anchor.Primary != entry.Primary:
-			return anchor.Primary, &failure.StateImmovable{
-				First: violation.Owner(anchor.Key), FirstNode: anchor.Primary, Second: violation.Owner(entry.Key), SecondNode: entry.Primary,
-			}
+			return anchor.Primary, Immovable(p.previous, p.graph, entry.Key)
 		}
 	}
 	if anchor != nil {
@@ -63,6 +62,14 @@ func (p *placement) hostOf(entries []*record.ScheduledNode) (string, error) {
 		return "", nil
 	}
 	return slices.MaxFunc(hosts, func(a, b string) int { return cmp.Compare(counts[a], counts[b]) }), nil
+}
+
+// Immovable fails with failure.StateImmovable for a node that a move would take away from its saved state.
+func Immovable(s *record.DomainSchedule, graph *registry.Graph, key model.Key) error {
+	if (&placement{previous: s, graph: graph}).hasState(key) {
+		return &failure.StateImmovable{Step: violation.Owner(key), Node: Find(s, key).Primary}
+	}
+	return nil
 }
 
 // hasState reports whether the owner of a node may have saved something for it.

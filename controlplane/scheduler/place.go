@@ -19,6 +19,8 @@ type Members struct {
 	Away []string
 	// Eligible are those of the live ones that may take new owners: not cordoned, not terminating.
 	Eligible []string
+	// Leaving are those of the live ones whose process is terminating.
+	Leaving []string
 	// Load counts what each owns of other domains; see Load.
 	Load map[string]int
 	// Replicas is the number of state copies besides the primary, as far as nodes are eligible.

@@ -24,6 +24,8 @@ import (
 //	models [fresh]       replaces the graph; fresh forgets the last schedule
 //	place MEMBERS …      places it after the last schedule and prints the new one; it takes start=n, stopped and default=POLICY
 //	repair MEMBERS       prints the last schedule after a change of the members
+//	drain node=N MEMBERS  prints it after the moves of a drain that have a destination
+//	even MEMBERS …       prints it after the moves of a rebalancing
 //
 // MEMBERS are live=(…) [eligible=(…)] [away=(…)] [busy=(…)] [replicas=n]. Each name in busy is one node of another domain.
 func TestPlace(t *testing.T) {
@@ -46,6 +48,10 @@ func TestPlace(t *testing.T) {
 					return "nothing to repair\n"
 				}
 				next, err = scheduler.Repair(previous, graph, lifecycle.Policy, members)
+			case "drain":
+				next = moved(previous, scheduler.Drain(previous, graph, lifecycle.Policy, members, values(d, "node")[0]))
+			case "even":
+				next = moved(previous, scheduler.Even(previous, graph, lifecycle.Policy, members))
 			default:
 				t.Fatalf("unknown command %s", d.Cmd)
 			}
@@ -60,6 +66,15 @@ func TestPlace(t *testing.T) {
 			return text
 		})
 	})
+}
+
+func moved(s *record.DomainSchedule, moves []scheduler.Move) *record.DomainSchedule {
+	for _, m := range moves {
+		if m.To != "" {
+			s = scheduler.HandOver(s, m.Keys, m.To)
+		}
+	}
+	return s
 }
 
 func membersOf(t *testing.T, d *datadriven.TestData) scheduler.Members {

@@ -4,9 +4,10 @@
 //	err = node.Run(ctx, func(server.Addresses) {}) // until the context ends
 //
 // It owns the store's directory, the listeners, health and metrics of the process, the loop that begins a tenure
-// whenever the node leads (lead.go), and the steps of a shutdown (shutdown.go). It reads no flag, handles no signal, and
+// whenever the node leads (lead.go), and the phases of a shutdown (shutdown.go) with its deadline (deadline.go).
+// It reads no flag, handles no signal, and
 // knows no connector but the intake. It decides nothing about domains.
 //
 // A single server is a cluster of one, and runs the same commands, rollout and agent. Open chooses a topology:
-// single.go for a node without an interconnect, member.go for one of several. No other code tells them apart.
+// single.go for a node without an interconnect, member*.go for one of several. No other code tells them apart.
 package server

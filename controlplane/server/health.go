@@ -21,8 +21,8 @@ const (
 
 // health answers /livez, /readyz and /metrics.
 type health struct {
-	// ready is set while the domains are up, stopping from the first stop request on.
-	ready, stopping atomic.Bool
+	// ready is set once the domains are up.
+	ready atomic.Bool
 	// led tells whether the node knows a leader, which may be itself.
 	led func() bool
 	// isolated tells that it reaches no other node of its cluster.
@@ -39,7 +39,7 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 			answer(w, http.StatusServiceUnavailable, "the store "+unfit.Condition)
 			return
 		}
-		led := !h.stopping.Load() && h.led()
+		led := h.led()
 		if led && h.isolated() {
 			answer(w, http.StatusServiceUnavailable, "no other node can be reached")
 			return

@@ -144,7 +144,7 @@ func (m *member) connect() (err error) {
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()
 	m.pacer = &pacing.Pacer{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Authority: m.clockAuthority, Clocks: m.domains.PacedClocks}
-	return errors.Join(m.frontend.Serve(), m.agent.Serve(m.hub, m.Called), m.pacer.Serve())
+	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve())
 }
 
 // clockAuthority returns the leader once every node can follow its clocks.
@@ -183,11 +183,6 @@ func (m *member) yield(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
 	defer cancel()
 	m.group.HandOver(ctx)
-}
-
-func (m *member) resign(ctx context.Context) {
-	m.commands.Resign()
-	m.yield(ctx)
 }
 
 func (m *member) describe(c *inspect.Cluster) {

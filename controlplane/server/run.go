@@ -16,12 +16,15 @@ import (
 // there is.
 const startDelay = 5 * time.Second
 
-// Run serves until the context ends or a part fails, and then stops the node. It calls ready once every domain is up
+// Run serves until the context ends, the shutdown is requested or a part fails, and then stops the node. It calls ready once every domain is up
 // or has failed. It is called once.
 func (s *Server) Run(ctx context.Context, ready func(Addresses)) error {
-	defer s.close()
-	serving, failed := context.WithCancelCause(ctx)
+	serving, failed := context.WithCancelCause(s.shutdown.requested)
 	defer failed(nil)
+	defer context.AfterFunc(ctx, func() { s.shutdown.Request() })()
+	// The node takes part in its cluster until the teardown.
+	living, endTasks := context.WithCancel(context.Background())
+	defer endTasks()
 	var parts sync.WaitGroup
 	start := func(what string, part func() error) {
 		parts.Go(func() {
@@ -41,7 +44,7 @@ func (s *Server) Run(ctx context.Context, ready func(Addresses)) error {
 		}
 	}
 	for _, task := range append(s.topology.tasks(), s.budget.Run, s.frontend.Run, s.watchDisk, clearDropped) {
-		parts.Go(func() { task(serving) })
+		parts.Go(func() { task(living) })
 	}
 	start("consensus", func() error {
 		select {
@@ -52,8 +55,10 @@ func (s *Server) Run(ctx context.Context, ready func(Addresses)) error {
 		}
 	})
 	var leading sync.WaitGroup
+	tenures, endLeading := context.WithCancel(living)
+	defer endLeading()
 	leading.Go(func() {
-		if err := s.lead(serving); err != nil {
+		if err := s.lead(tenures); err != nil {
 			failed(err)
 		}
 	})
@@ -63,9 +68,8 @@ func (s *Server) Run(ctx context.Context, ready func(Addresses)) error {
 		ready(s.announce())
 	}
 	<-serving.Done()
-	err := s.stop(func() { closeIntake(); leading.Wait() }, health)
-	parts.Wait()
-	if cause := context.Cause(serving); ctx.Err() == nil {
+	err := s.stop(running{health, closeIntake, func() { endLeading(); leading.Wait() }, func() { endTasks(); parts.Wait() }})
+	if cause := context.Cause(serving); cause != context.Canceled {
 		return cause
 	}
 	return err

@@ -2,6 +2,7 @@ package server
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -45,6 +46,8 @@ type Config struct {
 	Checks connector.Checks
 	// Fatal ends the process when a database can no longer be written. It must not return.
 	Fatal func(error)
+	// Shutdown lets the program stop the server. Default: one that ends the process by Fatal at its deadline.
+	Shutdown *Shutdown
 }
 
 // Server is one assembled node. Parts are opened in the order in which they depend on each
@@ -77,6 +80,7 @@ type Server struct {
 	sessions     *session.Server
 	listeners    *listeners
 	health       health
+	shutdown     *Shutdown
 	// recovered is reached when the first tenure has begun, usable when the node is ready for the first time.
 	recovered, usable *milestone
 }
@@ -102,8 +106,13 @@ type topology interface {
 	// setUnfit tells the other nodes whether the store takes changes, and yield lets one of them lead.
 	setUnfit(unfit bool)
 	yield(ctx context.Context)
+	// terminate keeps new work away from a node that stops, and handOver has its steps moved until the context ends.
+	terminate(ctx context.Context)
+	handOver(ctx context.Context)
 	// resign ends the tenure of a node that stops, if another can go on with it.
 	resign(ctx context.Context)
+	// leave tells the other nodes if they need not wait for the return of this one.
+	leave(ctx context.Context)
 	// isolated reports whether there are other nodes, and this one reaches none.
 	isolated() bool
 	// describe adds the other nodes to a status.
@@ -118,6 +127,7 @@ type topology interface {
 func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	settings := program.Settings
 	s := &Server{program: program, settings: settings, config: configure(settings), log: program.Logger, registry: prometheus.NewRegistry()}
+	s.shutdown = cmp.Or(program.Shutdown, NewShutdown(s.config.shutdown, s.log, program.Fatal))
 	s.recovered, s.usable = newMilestone(), newMilestone()
 	defer func() {
 		if err != nil {

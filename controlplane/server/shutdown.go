@@ -8,42 +8,76 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/generated/machine"
 )
 
-// stop runs the steps of a shutdown, all within its deadline. A step that is cut short loses nothing acknowledged.
-func (s *Server) stop(closeIntake func(), health *http.Server) error {
+// running is what Run has started, and a shutdown ends.
+type running struct {
+	observability *http.Server
+	// Each of the others returns when its part has ended, but closeIntake.
+	closeIntake, endLeading, endTasks func()
+}
+
+// stop runs the phases of spec/machine/shutdown.yaml. One that is cut short loses nothing acknowledged.
+func (s *Server) stop(parts running) error {
 	began := time.Now()
-	ctx, cancel := context.WithTimeout(context.Background(), s.config.shutdown)
+	ctx, cancel := context.WithDeadline(context.Background(), s.shutdown.Request())
 	defer cancel()
-	// From here on the end of the process is no crash of what runs.
-	s.crashes.Close()
-	s.health.stopping.Store(true)
-	s.log.Info("stopping: intake closes, admitted work is drained")
-	lost := s.lostRows()
-	closeIntake()
-	// The other nodes go on, and need a leader during the drain.
-	s.topology.resign(ctx)
-	s.agent.Leave()
-	s.drain(ctx)
-	s.leaveLost(s.lostRows() - lost)
-	// Sessions end last, so that subscribers get what was drained.
-	s.sessions.Stop(ctx)
-	// Scrapes in flight are cut off; nobody waits for the metrics of an ending process.
-	_ = health.Close()
-	if ctx.Err() != nil {
-		return &failure.ShutdownDeadline{Deadline: s.config.shutdown}
+	s.shutdown.advance(machine.ShutdownEventBegin)
+	for _, phase := range []func(context.Context, running) (outcome string){s.closeAdmission, s.supportDrain, s.tearDown} {
+		outcome := phase(ctx, parts)
+		if ctx.Err() != nil {
+			s.shutdown.Force(deadlineExpired)
+		}
+		if !s.shutdown.finish(outcome) {
+			return &failure.ShutdownDeadline{Deadline: s.config.shutdown}
+		}
 	}
 	s.log.Info("stopped", "after", time.Since(began).Round(time.Millisecond))
 	return nil
 }
 
-// drain ends the domains with what they admitted.
-func (s *Server) drain(ctx context.Context) {
+func (s *Server) closeAdmission(ctx context.Context, parts running) string {
+	// From here on the end of the process is no crash of what runs.
+	s.crashes.Close()
+	s.log.Info("stopping: intake closes, admitted work is drained")
+	s.topology.terminate(ctx)
+	// Scrapes in flight are cut off; nobody waits for the metrics of an ending process.
+	_ = parts.observability.Close()
+	parts.closeIntake()
+	s.sessions.CloseAdmission()
+	// The other nodes go on, and need a leader during the drain.
+	s.topology.yield(ctx)
+	return completed
+}
+
+// supportDrain has the steps moved, and then ends the domains with what they admitted. That gets a third of the time at least.
+func (s *Server) supportDrain(ctx context.Context, parts running) string {
 	limit, cancel := context.WithTimeout(ctx, s.config.drain)
 	defer cancel()
-	if abandoned := s.domains.Close(limit); abandoned > 0 {
-		s.log.Warn("source groups were open when the drain ended; their sources will deliver them again", "groups", abandoned)
+	moving, cancel := context.WithTimeout(ctx, s.config.drain/3*2)
+	defer cancel()
+	lost := s.lostRows()
+	s.topology.handOver(moving)
+	parts.endLeading()
+	s.topology.resign(limit)
+	s.agent.Leave()
+	if open := s.domains.Close(limit); open > 0 {
+		s.log.Warn("source groups were open when the drain ended; their sources will deliver them again", "groups", open)
 	}
+	s.leaveLost(s.lostRows() - lost)
+	if limit.Err() != nil {
+		return abandoned
+	}
+	return completed
+}
+
+func (s *Server) tearDown(ctx context.Context, parts running) string {
+	s.topology.leave(ctx)
+	s.sessions.Stop(ctx)
+	parts.endTasks()
+	s.close()
+	return completed
 }
 
 // close ends what writes, and closes the stores. After a failed Open some parts are missing.

@@ -76,6 +76,9 @@ func (single) tasks() []func(context.Context)   { return nil }
 func (single) setUnfit(bool)                    {}
 func (single) yield(context.Context)            {}
 func (single) resign(context.Context)           {}
+func (single) terminate(context.Context)        {}
+func (single) handOver(context.Context)         {}
+func (single) leave(context.Context)            {}
 func (single) describe(*inspect.Cluster)        {}
 func (single) isolated() bool                   { return false }
 func (single) err() error                       { return nil }

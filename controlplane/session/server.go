@@ -41,9 +41,11 @@ type Server struct {
 	unauthenticated, logins *connlimit.Slots
 	// places holds one token per session.
 	places chan struct{}
-	// stopping ends when Stop begins.
-	stopping context.Context
-	stop     context.CancelFunc
+	// stopping ends with the admission, and stopped when Stop begins. ended is closed once every goroutine has.
+	stopping, stopped context.Context
+	stop, end         context.CancelFunc
+	closing           sync.Once
+	ended             chan struct{}
 	// goroutines counts what may outlive its stream's handler for a moment.
 	goroutines sync.WaitGroup
 }
@@ -68,6 +70,8 @@ func New(config Config, handler Handler) *Server {
 		places:          make(chan struct{}, config.Sessions),
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
+	s.stopped, s.end = context.WithCancel(context.Background())
+	s.ended = make(chan struct{})
 	options := []grpc.ServerOption{
 		grpc.ForceServerCodecV2(frames.Codec()),
 		grpc.Creds(greeter{insecure.NewCredentials(), s}),
@@ -103,22 +107,30 @@ func (s *Server) Serve(listener net.Listener) error {
 	}))
 }
 
-// Stop refuses new sessions, says Bye to the open ones, ends the waits of their requests and
+// CloseAdmission closes the listeners, refuses new sessions, and says Bye to those without a subscription. The others
+// go on until Stop, so that they get the rows of a drain. It does not wait.
+func (s *Server) CloseAdmission() {
+	s.closing.Do(func() {
+		s.stop()
+		go func() {
+			defer close(s.ended)
+			s.grpc.GracefulStop()
+			s.goroutines.Wait()
+		}()
+	})
+}
+
+// Stop closes the admission, says Bye to all sessions, ends the waits of their requests and
 // waits until every goroutine has ended. When the context ends first, the connections are cut;
 // what remains then is only what a handler does not return from.
 func (s *Server) Stop(ctx context.Context) {
-	s.stop()
-	ended := make(chan struct{})
-	go func() {
-		defer close(ended)
-		s.grpc.GracefulStop()
-		s.goroutines.Wait()
-	}()
+	s.CloseAdmission()
+	s.end()
 	select {
-	case <-ended:
+	case <-s.ended:
 	case <-ctx.Done():
 		s.grpc.Stop()
-		<-ended
+		<-s.ended
 	}
 }
 

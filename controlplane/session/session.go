@@ -72,12 +72,9 @@ func (s *session) run(welcome []byte, from reader) error {
 	})
 	s.server.goroutines.Go(func() { s.receive(from) })
 
-	var how ending
-	select {
-	case how = <-s.end:
-	case <-s.server.stopping.Done():
-		how = ending{bye: wire.Bye{Reason: wire.ByeReasonServerStopping, Text: "the server is stopping"}}
-	case <-s.ctx.Done():
+	how := s.awaitEnd(s.server.stopping)
+	if how.bye.Reason == wire.ByeReasonServerStopping && s.out.subscribed() {
+		how = s.awaitEnd(s.server.stopped)
 	}
 	s.cancel()
 	// Publishers that wait are freed first: the conversation may wait for them.
@@ -133,6 +130,17 @@ func (s *session) send(welcome []byte) {
 			return
 		}
 	}
+}
+
+// awaitEnd returns why the session ends, at the latest when the server has come to a stage of its stop.
+func (s *session) awaitEnd(stage context.Context) (how ending) {
+	select {
+	case how = <-s.end:
+	case <-stage.Done():
+		how = ending{bye: wire.Bye{Reason: wire.ByeReasonServerStopping, Text: "the server is stopping"}}
+	case <-s.ctx.Done():
+	}
+	return how
 }
 
 // leave asks the session to end; only the first reason counts.

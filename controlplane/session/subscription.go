@@ -83,6 +83,12 @@ func (s *Sink) Find(name string) (*Subscription, bool) {
 	return subscription, ok
 }
 
+func (o *outbound) subscribed() bool {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	return len(o.named) > 0
+}
+
 // Subscription is one open subscription of a session. Its methods may be called concurrently;
 // rows of concurrent calls are sent in the order in which they were taken.
 type Subscription struct {

@@ -134,6 +134,17 @@ func (e *effects) VisitDomainAlteration(c *record.DomainAlteration) error {
 	return e.putDomain(r, d.Schedule.Models)
 }
 
+// VisitRelocation gives steps other owners.
+func (e *effects) VisitRelocation(c *record.Relocation) error {
+	d, err := e.target(c.Domain, c.Base)
+	if err != nil {
+		return err
+	}
+	r := d.Record.Clone()
+	r.Revision, r.Nodes = e.change(), c.Nodes
+	return e.putDomain(r, d.Schedule.Models)
+}
+
 // VisitResourceCreation declares a resource without versions.
 func (e *effects) VisitResourceCreation(c *record.ResourceCreation) error {
 	d, err := e.target(c.Domain, c.Base)

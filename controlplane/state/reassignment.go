@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"nervix/controlplane/consensus"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -36,8 +37,12 @@ func (w *work) reassign(c *record.Reassignment) (Answer, error) {
 	}
 	follow := func(nodes []record.ScheduledNode) {
 		for i := range nodes {
-			if change, moves := changed[nodes[i].Key]; moves && change[0].Primary == nodes[i].Primary {
+			switch change, differs := changed[nodes[i].Key]; {
+			case differs && change[0].Primary == nodes[i].Primary:
 				nodes[i] = *change[1].Clone()
+			case differs && w.Raised():
+				// The step moves it. A count that went back would let the lost owner take itself for the present one.
+				nodes[i].Failovers = max(nodes[i].Failovers, change[1].Failovers)
 			}
 		}
 	}
@@ -74,6 +79,8 @@ func domainOf(effect record.Effect) string {
 		return c.Domain
 	case *record.DomainAlteration:
 		return c.Domain
+	case *record.Relocation:
+		return c.Domain
 	}
 	return ""
 }
@@ -87,6 +94,29 @@ func (v *View) Load(domain string) map[string]int {
 		}
 	}
 	return load
+}
+
+// CountOwned counts the nodes of a domain that a cluster node owns.
+func (d *Domain) CountOwned(node string) (count int) {
+	for i := range d.Record.Nodes {
+		if d.Record.Nodes[i].Primary == node {
+			count++
+		}
+	}
+	return count
+}
+
+// CountOwned is Domain.CountOwned for all domains.
+func (v *View) CountOwned(node string) (count int) {
+	for _, d := range v.Domains() {
+		count += d.CountOwned(node)
+	}
+	return count
+}
+
+// IsMember reports whether a cluster node is in the committed membership.
+func (v *View) IsMember(node string) bool {
+	return slices.ContainsFunc(v.Membership.Members, func(m consensus.Member) bool { return m.Node == node })
 }
 
 // VisitCordoning keeps new owners away from a cluster node, or lets them come again.

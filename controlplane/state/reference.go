@@ -1,6 +1,7 @@
 package state
 
 import (
+	"crypto/rand"
 	"crypto/sha256"
 	"encoding/binary"
 
@@ -19,6 +20,13 @@ func Reference(text string) (canonical string, created int64, err error) {
 	var wide [8]byte
 	copy(wide[2:], id[:6])
 	return id.String(), int64(binary.BigEndian.Uint64(wide[:])), nil
+}
+
+// NewReference returns a reference that is created at an instant in Unix milliseconds.
+func NewReference(at int64) string {
+	var id uuid.UUID
+	binary.BigEndian.PutUint64(id[:], uint64(at)<<16)
+	return Derive(id.String(), rand.Text())
 }
 
 // Derive returns the reference of one part of a request: it shares the creation instant, and equal

@@ -37,6 +37,8 @@ func Outdated(s *record.Step, d *Domain) bool {
 		return c.Base != d.Record.Revision
 	case *record.DomainAlteration:
 		return c.Base != d.Record.Revision
+	case *record.Relocation:
+		return c.Base != d.Record.Revision
 	}
 	return false
 }

@@ -44,6 +44,8 @@ func placementOf(effect record.Effect) []record.ScheduledNode {
 		return c.Nodes
 	case *record.DomainAlteration:
 		return c.Nodes
+	case *record.Relocation:
+		return c.Nodes
 	}
 	return nil
 }

@@ -11,10 +11,15 @@ import (
 // Change classifies the frozen effect of a step against the domain that it is applied to. It returns
 // nil for an effect that changes neither models nor owners.
 func Change(d *state.Domain, effect record.Effect) (*quiesce.Result, error) {
-	c, ok := effect.(*record.ModelChange)
-	if moves, is := effect.(*record.DomainAlteration); is {
-		c = &record.ModelChange{Nodes: moves.Nodes}
-	} else if !ok {
+	var c *record.ModelChange
+	switch effect := effect.(type) {
+	case *record.ModelChange:
+		c = effect
+	case *record.DomainAlteration:
+		c = &record.ModelChange{Nodes: effect.Nodes}
+	case *record.Relocation:
+		c = &record.ModelChange{Nodes: effect.Nodes}
+	default:
 		return nil, nil
 	}
 	base, err := d.Graph()

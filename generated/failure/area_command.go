@@ -1393,6 +1393,190 @@ func (f *LiveNode) Locate(place Place) {
 	f.Place = place
 }
 
+// RelocationTarget reports: the destination of a move is not live, is terminating or is cordoned;
+// nothing moved.
+//
+// Code relocation_target, class State. Basis: CP-364.
+type RelocationTarget struct {
+	Node   string
+	Reason string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *RelocationTarget) Message() string {
+	return "nothing can move onto node '" + f.Node + "': " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *RelocationTarget) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives relocation_target.
+func (f *RelocationTarget) Code() Code {
+	return CodeRelocationTarget
+}
+
+// Class gives State.
+func (f *RelocationTarget) Class() Class {
+	return ClassState
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *RelocationTarget) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *RelocationTarget) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *RelocationTarget) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *RelocationTarget) Is(target error) bool {
+	return target == CodeRelocationTarget || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *RelocationTarget) WithCause(cause error) *RelocationTarget {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *RelocationTarget) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *RelocationTarget) Locate(place Place) {
+	f.Place = place
+}
+
+// MovesFailed reports: DRAIN NODE or REBALANCE could not make all of its moves. The message lists
+// each with its result.
+//
+// Code moves_failed, class State. Basis: CP-356.
+type MovesFailed struct {
+	Account string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *MovesFailed) Message() string {
+	return f.Account
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *MovesFailed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives moves_failed.
+func (f *MovesFailed) Code() Code {
+	return CodeMovesFailed
+}
+
+// Class gives State.
+func (f *MovesFailed) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *MovesFailed) Hint() string {
+	return "what has moved stays moved; run the statement again for the rest"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *MovesFailed) Fields() []Field {
+	return []Field{
+		{"Account", f.Account},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *MovesFailed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *MovesFailed) Is(target error) bool {
+	return target == CodeMovesFailed || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *MovesFailed) WithCause(cause error) *MovesFailed {
+	f.cause = cause
+	return f
+}
+
+// MoveTimeout reports: the move was given up, and the former owner goes on.
+//
+// Code move_timeout, class Timeout. Basis: IC-144.
+type MoveTimeout struct {
+	Domain string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *MoveTimeout) Message() string {
+	return "domain '" + f.Domain + "' did not drain in the time that a stopping node has for one move"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *MoveTimeout) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives move_timeout.
+func (f *MoveTimeout) Code() Code {
+	return CodeMoveTimeout
+}
+
+// Class gives Timeout.
+func (f *MoveTimeout) Class() Class {
+	return ClassTimeout
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *MoveTimeout) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *MoveTimeout) Fields() []Field {
+	return []Field{
+		{"Domain", f.Domain},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *MoveTimeout) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *MoveTimeout) Is(target error) bool {
+	return target == CodeMoveTimeout || target == ClassTimeout
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *MoveTimeout) WithCause(cause error) *MoveTimeout {
+	f.cause = cause
+	return f
+}
+
 // WrongResetScope reports: a reset selects a branch of an unbranched processor, or the other way
 // around.
 //

@@ -231,20 +231,18 @@ func (f *NoSchedulableNode) WithCause(cause error) *NoSchedulableNode {
 	return f
 }
 
-// StateImmovable reports: REQUIRE COLOCATION would take a node away from its saved state.
+// StateImmovable reports: a move would take a step away from its saved state.
 //
 // Code state_immovable, class Unsupported.
 type StateImmovable struct {
-	First      string
-	FirstNode  string
-	Second     string
-	SecondNode string
-	cause      error
+	Step  string
+	Node  string
+	cause error
 }
 
 // Message gives the text of the failure itself.
 func (f *StateImmovable) Message() string {
-	return f.First + " on node '" + f.FirstNode + "' and " + f.Second + " on node '" + f.SecondNode + "' must run together, but their state cannot move"
+	return "the state of " + f.Step + " cannot move from node '" + f.Node + "'"
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.
@@ -264,16 +262,14 @@ func (f *StateImmovable) Class() Class {
 
 // Hint advises what to do.
 func (f *StateImmovable) Hint() string {
-	return "use PREFER COLOCATION, or drop one of the two and create it again with the placement"
+	return "drop the step, and create it again where it shall run"
 }
 
 // Fields lists the non-sensitive subject fields.
 func (f *StateImmovable) Fields() []Field {
 	return []Field{
-		{"First", f.First},
-		{"FirstNode", f.FirstNode},
-		{"Second", f.Second},
-		{"SecondNode", f.SecondNode},
+		{"Step", f.Step},
+		{"Node", f.Node},
 	}
 }
 

@@ -92,6 +92,9 @@ const (
 	CodeMachineryMissing           Code = "machinery_missing"
 	CodeUnknownNode                Code = "unknown_node"
 	CodeLiveNode                   Code = "live_node"
+	CodeRelocationTarget           Code = "relocation_target"
+	CodeMovesFailed                Code = "moves_failed"
+	CodeMoveTimeout                Code = "move_timeout"
 	CodeWrongResetScope            Code = "wrong_reset_scope"
 	CodeNotDescribed               Code = "not_described"
 
@@ -1306,6 +1309,40 @@ func All() []Description {
 			Name:    "LiveNode",
 			New: func() Failure {
 				return &LiveNode{}
+			},
+		},
+		{
+			Area:    "command",
+			Class:   ClassState,
+			Code:    CodeRelocationTarget,
+			Meaning: "The destination of a move is not live, is terminating or is cordoned; nothing moved.",
+			Message: "nothing can move onto node '{Node}': {Reason}",
+			Name:    "RelocationTarget",
+			New: func() Failure {
+				return &RelocationTarget{}
+			},
+		},
+		{
+			Area:    "command",
+			Class:   ClassState,
+			Code:    CodeMovesFailed,
+			Hint:    "what has moved stays moved; run the statement again for the rest",
+			Meaning: "DRAIN NODE or REBALANCE could not make all of its moves. The message lists each with its result.",
+			Message: "{Account}",
+			Name:    "MovesFailed",
+			New: func() Failure {
+				return &MovesFailed{}
+			},
+		},
+		{
+			Area:    "command",
+			Class:   ClassTimeout,
+			Code:    CodeMoveTimeout,
+			Meaning: "The move was given up, and the former owner goes on.",
+			Message: "domain '{Domain}' did not drain in the time that a stopping node has for one move",
+			Name:    "MoveTimeout",
+			New: func() Failure {
+				return &MoveTimeout{}
 			},
 		},
 		{
@@ -2864,9 +2901,9 @@ func All() []Description {
 			Area:    "planner",
 			Class:   ClassUnsupported,
 			Code:    CodeStateImmovable,
-			Hint:    "use PREFER COLOCATION, or drop one of the two and create it again with the placement",
-			Meaning: "REQUIRE COLOCATION would take a node away from its saved state.",
-			Message: "{First} on node '{FirstNode}' and {Second} on node '{SecondNode}' must run together, but their state cannot move",
+			Hint:    "drop the step, and create it again where it shall run",
+			Meaning: "A move would take a step away from its saved state.",
+			Message: "the state of {Step} cannot move from node '{Node}'",
 			Name:    "StateImmovable",
 			New: func() Failure {
 				return &StateImmovable{}

@@ -36,6 +36,12 @@ const (
 	DrainStateSettling
 	// DrainStateEmpty: no node holds a row on its way. Nobody waits in this phase.
 	DrainStateEmpty
+	// DrainStateReporting: one round of telling senders what became of the rows that have passed the
+	// closed gates.
+	DrainStateReporting
+	// DrainStateHandedOver: the node has ended the steps that go to other owners, and has written
+	// their state for the last time.
+	DrainStateHandedOver
 )
 
 // DrainStates lists the values in order. The result is the caller's own.
@@ -51,6 +57,8 @@ func DrainStates() []DrainState {
 		DrainStateFreezing,
 		DrainStateSettling,
 		DrainStateEmpty,
+		DrainStateReporting,
+		DrainStateHandedOver,
 	}
 }
 
@@ -77,6 +85,10 @@ func (s DrainState) String() string {
 		return "SETTLING"
 	case DrainStateEmpty:
 		return "EMPTY"
+	case DrainStateReporting:
+		return "REPORTING"
+	case DrainStateHandedOver:
+		return "HANDED_OVER"
 	}
 	return "UNKNOWN"
 }
@@ -100,6 +112,8 @@ const (
 	DrainEventStop
 	// DrainEventBusy: a node was busy in the round. Every node is in the first one.
 	DrainEventBusy
+	// DrainEventMove: the change gives steps of a living owner to another.
+	DrainEventMove
 	// DrainEventDone: all nodes have finished the phase.
 	DrainEventDone
 )
@@ -112,6 +126,7 @@ func DrainEvents() []DrainEvent {
 		DrainEventPause,
 		DrainEventStop,
 		DrainEventBusy,
+		DrainEventMove,
 		DrainEventDone,
 	}
 }
@@ -129,6 +144,8 @@ func (e DrainEvent) String() string {
 		return "STOP"
 	case DrainEventBusy:
 		return "BUSY"
+	case DrainEventMove:
+		return "MOVE"
 	case DrainEventDone:
 		return "DONE"
 	}
@@ -138,7 +155,7 @@ func (e DrainEvent) String() string {
 // Terminal tells whether the machine has its outcome in the state.
 func (s DrainState) Terminal() bool {
 	switch s {
-	case DrainStateGatesClosed, DrainStateEmpty:
+	case DrainStateHandedOver:
 		return true
 	}
 	return false
@@ -176,6 +193,11 @@ func (s DrainState) Next(event DrainEvent) (DrainState, bool) {
 		case DrainEventDone:
 			return DrainStateGatesClosed, true
 		}
+	case DrainStateGatesClosed:
+		switch event {
+		case DrainEventMove:
+			return DrainStateReporting, true
+		}
 	case DrainStatePausing:
 		switch event {
 		case DrainEventBusy:
@@ -203,6 +225,18 @@ func (s DrainState) Next(event DrainEvent) (DrainState, bool) {
 			return DrainStateSettling, true
 		case DrainEventDone:
 			return DrainStateEmpty, true
+		}
+	case DrainStateEmpty:
+		switch event {
+		case DrainEventMove:
+			return DrainStateHandedOver, true
+		}
+	case DrainStateReporting:
+		switch event {
+		case DrainEventBusy:
+			return DrainStateReporting, true
+		case DrainEventDone:
+			return DrainStateHandedOver, true
 		}
 	}
 	return s, false

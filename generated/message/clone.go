@@ -557,6 +557,25 @@ func (v *Compliance) Clone() *Compliance {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Departure) Clone() *Departure {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DepartureStatus) Clone() *DepartureStatus {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Account = slices.Clone(v.Account)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Question) Clone() *Question {
 	if v == nil {
 		return nil

@@ -900,9 +900,19 @@ func (v *ClockReceipt) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Pause) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 3)
+	if v.Handoff {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Pause) Encode() ([]byte, error) {
-	return canonical.Encode("Pause", messagewire.NewRootPause, v.ToWire)
+	return canonical.Encode("Pause", canonical.Root[messagewire.Pause](v.WireSize()), v.ToWire)
 }
 
 // DecodePause reads canonical bytes and refuses any others with a *canonical.Error.
@@ -993,6 +1003,44 @@ func DecodeCompliance(data []byte) (*Compliance, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Compliance) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Departure) Encode() ([]byte, error) {
+	return canonical.Encode("Departure", messagewire.NewRootDeparture, v.ToWire)
+}
+
+// DecodeDeparture reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDeparture(data []byte) (*Departure, error) {
+	v := new(Departure)
+	if err := canonical.Decode("Departure", data, messagewire.ReadRootDeparture, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Departure) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DepartureStatus) Encode() ([]byte, error) {
+	return canonical.Encode("DepartureStatus", messagewire.NewRootDepartureStatus, v.ToWire)
+}
+
+// DecodeDepartureStatus reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDepartureStatus(data []byte) (*DepartureStatus, error) {
+	v := new(DepartureStatus)
+	if err := canonical.Decode("DepartureStatus", data, messagewire.ReadRootDepartureStatus, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DepartureStatus) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

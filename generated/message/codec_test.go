@@ -469,6 +469,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Compliance).Equal,
 		})
 	})
+	t.Run("Departure", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Departure]{
+			Clone:  (*message.Departure).Clone,
+			Decode: message.DecodeDeparture,
+			Draw:   messagetest.Departure(),
+			Encode: (*message.Departure).Encode,
+			Equal:  (*message.Departure).Equal,
+		})
+	})
+	t.Run("DepartureStatus", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.DepartureStatus]{
+			Clone:  (*message.DepartureStatus).Clone,
+			Decode: message.DecodeDepartureStatus,
+			Draw:   messagetest.DepartureStatus(),
+			Encode: (*message.DepartureStatus).Encode,
+			Equal:  (*message.DepartureStatus).Equal,
+		})
+	})
 	t.Run("Question", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Question]{
 			Clone:  (*message.Question).Clone,
@@ -801,6 +819,24 @@ func FuzzDecodeCompliance(f *testing.F) {
 		Draw:   messagetest.Compliance(),
 		Encode: (*message.Compliance).Encode,
 		Equal:  (*message.Compliance).Equal,
+	})
+}
+func FuzzDecodeDeparture(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Departure]{
+		Clone:  (*message.Departure).Clone,
+		Decode: message.DecodeDeparture,
+		Draw:   messagetest.Departure(),
+		Encode: (*message.Departure).Encode,
+		Equal:  (*message.Departure).Equal,
+	})
+}
+func FuzzDecodeDepartureStatus(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.DepartureStatus]{
+		Clone:  (*message.DepartureStatus).Clone,
+		Decode: message.DecodeDepartureStatus,
+		Draw:   messagetest.DepartureStatus(),
+		Encode: (*message.DepartureStatus).Encode,
+		Equal:  (*message.DepartureStatus).Equal,
 	})
 }
 func FuzzDecodeQuestion(f *testing.F) {

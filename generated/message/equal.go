@@ -493,7 +493,8 @@ func (a *Pause) Equal(b *Pause) bool {
 		a.Whole == b.Whole &&
 		slices.Equal(a.Relays, b.Relays) &&
 		slices.Equal(a.Entities, b.Entities) &&
-		slices.Equal(a.Forced, b.Forced)
+		slices.Equal(a.Forced, b.Forced) &&
+		a.Handoff == b.Handoff
 }
 
 // Equal compares all fields deeply.
@@ -544,6 +545,24 @@ func (a *Compliance) Equal(b *Compliance) bool {
 			return x.Equal(&y)
 		}) &&
 		a.Phase == b.Phase
+}
+
+// Equal compares all fields deeply.
+func (a *Departure) Equal(b *Departure) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Budget == b.Budget
+}
+
+// Equal compares all fields deeply.
+func (a *DepartureStatus) Equal(b *DepartureStatus) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Done == b.Done &&
+		a.Failed == b.Failed &&
+		slices.Equal(a.Account, b.Account)
 }
 
 // Equal compares all fields deeply.

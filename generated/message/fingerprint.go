@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "fd576bc17b94401dea4b14eaadac6adeab359ce0e8a4108bbb39da1ce96107d1"
+const Fingerprint = "db5831bce1e07ad42e218a6d89daa60c295e1cdc3036d798b98bd1ae93d943b1"

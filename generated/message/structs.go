@@ -439,6 +439,8 @@ type Pause struct {
 	Entities []string
 	// Forced: The emitters that do not drain.
 	Forced []string
+	// Handoff: Steps get another owner, so sources wait whatever their ON QUIESCE says.
+	Handoff bool
 }
 
 // Order: A request of the leader. Its repetitions ask how far the node has come.
@@ -506,6 +508,23 @@ type Compliance struct {
 	// Phase: The state of machine drain in which it waits. Empty from and for a node of release 2,
 	// and then it matches any.
 	Phase string
+}
+
+// Departure: Asks the leader to move the work of the sender, which stops. Its repetitions ask how
+// far that has come.
+type Departure struct {
+	// Budget: Nanoseconds for which the sender still waits.
+	Budget int64
+}
+
+// DepartureStatus: Answers a departure.
+type DepartureStatus struct {
+	// Done: The leader moves nothing more.
+	Done bool
+	// Failed: A move has failed.
+	Failed bool
+	// Account: The moves with their results, for the log of the sender.
+	Account []string
 }
 
 // Question: Asks a node for the answer to a statement that reads. The asking node has checked the

@@ -4,7 +4,19 @@ package message
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Pause) Unreleased() string {
+	if v.Handoff {
+		return "Pause.Handoff"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Order) Unreleased() string {
+	if name := v.Pause.Unreleased(); name != "" {
+		return name
+	}
 	if v.Detach {
 		return "Order.Detach"
 	}

@@ -632,6 +632,9 @@ func (v *Pause) ToWire(w messagewire.Pause, e *canonical.Encoder) {
 	canonical.PutTexts(e, "relays", v.Relays, w.NewRelays)
 	canonical.PutTexts(e, "entities", v.Entities, w.NewEntities)
 	canonical.PutTexts(e, "forced", v.Forced, w.NewForced)
+	if v.Handoff {
+		w.SetHandoff(v.Handoff)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -641,6 +644,7 @@ func (v *Pause) FromWire(w messagewire.Pause, d *canonical.Decoder) {
 	v.Relays = canonical.Texts(d, "relays", w.Relays)
 	v.Entities = canonical.Texts(d, "entities", w.Entities)
 	v.Forced = canonical.Texts(d, "forced", w.Forced)
+	v.Handoff = w.Handoff()
 }
 
 // ToWire fills the wire form of the record.
@@ -651,7 +655,7 @@ func (v *Order) ToWire(w messagewire.Order, e *canonical.Encoder) {
 	e.Text("domain", v.Domain, w.SetDomain)
 	w.SetIndex(v.Index)
 	w.SetBase(v.Base)
-	canonical.PutStruct(e, "pause", w.NewPause, v.Pause.ToWire)
+	canonical.PutStruct(e, "pause", canonical.Sized(w.Segment(), v.Pause.WireSize(), w.SetPause), v.Pause.ToWire)
 	w.SetMet(v.Met)
 	w.SetBusy(v.Busy)
 	if v.Detach {
@@ -723,6 +727,30 @@ func (v *Compliance) FromWire(w messagewire.Compliance, d *canonical.Decoder) {
 	v.State = w.State()
 	v.Handovers = canonical.Structs(d, "handovers", w.Handovers, (*Handover).FromWire)
 	v.Phase = d.Text("phase", w.Phase)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Departure) ToWire(w messagewire.Departure, e *canonical.Encoder) {
+	w.SetBudget(v.Budget)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Departure) FromWire(w messagewire.Departure, d *canonical.Decoder) {
+	v.Budget = w.Budget()
+}
+
+// ToWire fills the wire form of the record.
+func (v *DepartureStatus) ToWire(w messagewire.DepartureStatus, e *canonical.Encoder) {
+	w.SetDone(v.Done)
+	w.SetFailed(v.Failed)
+	canonical.PutTexts(e, "account", v.Account, w.NewAccount)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DepartureStatus) FromWire(w messagewire.DepartureStatus, d *canonical.Decoder) {
+	v.Done = w.Done()
+	v.Failed = w.Failed()
+	v.Account = canonical.Texts(d, "account", w.Account)
 }
 
 // ToWire fills the wire form of the record.

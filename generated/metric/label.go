@@ -55,6 +55,7 @@ const (
 	HoldEntityPause    = "entity_pause"
 	HoldDomainPause    = "domain_pause"
 	HoldMemoryPressure = "memory_pressure"
+	HoldHandoff        = "handoff"
 )
 
 // The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks.

@@ -64,9 +64,9 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
-		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
-		"'+'", "'*'", "'/'", "'%'",
+		"", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
+		"';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='",
+		"'<='", "'+'", "'*'", "'/'", "'%'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -117,13 +117,13 @@ func nspllexerLexerInit() {
 		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
 		"KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "ADMIN", "CERTIFICATE",
 		"CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS",
-		"USERS", "MODELS", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA",
-		"PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16",
-		"UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8",
-		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
-		"RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
-		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
-		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"USERS", "MODELS", "REBALANCE", "CASE", "WHEN", "THEN", "ELSE", "END",
+		"INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8",
+		"UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
+		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
+		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
+		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
@@ -135,7 +135,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 400, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 401, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -153,10 +153,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		372, 3, 373, 5, 374, 7, 375, 9, 376, 11, 377, 13, 378, 15, 379, 17, 380,
-		19, 381, 21, 382, 23, 383, 25, 384, 27, 385, 29, 386, 31, 387, 33, 388,
-		35, 389, 37, 390, 39, 391, 41, 392, 43, 393, 45, 394, 47, 395, 49, 396,
-		51, 397, 53, 398, 55, 399, 57, 400, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		373, 3, 374, 5, 375, 7, 376, 9, 377, 11, 378, 13, 379, 15, 380, 17, 381,
+		19, 382, 21, 383, 23, 384, 25, 385, 27, 386, 29, 387, 31, 388, 33, 389,
+		35, 390, 37, 391, 39, 392, 41, 393, 43, 394, 45, 395, 47, 396, 49, 397,
+		51, 398, 53, 399, 55, 400, 57, 401, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -608,55 +608,56 @@ const (
 	NsplLexerTOKENS            = 349
 	NsplLexerUSERS             = 350
 	NsplLexerMODELS            = 351
-	NsplLexerCASE              = 352
-	NsplLexerWHEN              = 353
-	NsplLexerTHEN              = 354
-	NsplLexerELSE              = 355
-	NsplLexerEND               = 356
-	NsplLexerINPUT             = 357
-	NsplLexerMETADATA          = 358
-	NsplLexerPARTIAL_OUTPUT    = 359
-	NsplLexerRELAY_STATE       = 360
-	NsplLexerUINT8             = 361
-	NsplLexerINT8              = 362
-	NsplLexerUINT16            = 363
-	NsplLexerINT16             = 364
-	NsplLexerUINT32            = 365
-	NsplLexerINT32             = 366
-	NsplLexerUINT64            = 367
-	NsplLexerINT64             = 368
-	NsplLexerFLOAT32           = 369
-	NsplLexerFLOAT64           = 370
-	NsplLexerUTF8              = 371
-	NsplLexerWORD              = 372
-	NsplLexerNUMERAL           = 373
-	NsplLexerQUOTED            = 374
-	NsplLexerDOLLAR_QUOTED     = 375
-	NsplLexerSPACE             = 376
-	NsplLexerCOMMENT           = 377
-	NsplLexerLEFT_BRACE        = 378
-	NsplLexerRIGHT_BRACE       = 379
-	NsplLexerLEFT_BRACKET      = 380
-	NsplLexerRIGHT_BRACKET     = 381
-	NsplLexerLEFT_PARENTHESIS  = 382
-	NsplLexerRIGHT_PARENTHESIS = 383
-	NsplLexerCOMMA             = 384
-	NsplLexerSEMICOLON         = 385
-	NsplLexerSCOPE_MARK        = 386
-	NsplLexerCOLON             = 387
-	NsplLexerDOT               = 388
-	NsplLexerMINUS             = 389
-	NsplLexerEQUAL             = 390
-	NsplLexerNOT_EQUAL         = 391
-	NsplLexerGREATER           = 392
-	NsplLexerLESS              = 393
-	NsplLexerGREATER_OR_EQUAL  = 394
-	NsplLexerLESS_OR_EQUAL     = 395
-	NsplLexerPLUS              = 396
-	NsplLexerSTAR              = 397
-	NsplLexerSLASH             = 398
-	NsplLexerPERCENT           = 399
-	NsplLexerUNKNOWN           = 400
+	NsplLexerREBALANCE         = 352
+	NsplLexerCASE              = 353
+	NsplLexerWHEN              = 354
+	NsplLexerTHEN              = 355
+	NsplLexerELSE              = 356
+	NsplLexerEND               = 357
+	NsplLexerINPUT             = 358
+	NsplLexerMETADATA          = 359
+	NsplLexerPARTIAL_OUTPUT    = 360
+	NsplLexerRELAY_STATE       = 361
+	NsplLexerUINT8             = 362
+	NsplLexerINT8              = 363
+	NsplLexerUINT16            = 364
+	NsplLexerINT16             = 365
+	NsplLexerUINT32            = 366
+	NsplLexerINT32             = 367
+	NsplLexerUINT64            = 368
+	NsplLexerINT64             = 369
+	NsplLexerFLOAT32           = 370
+	NsplLexerFLOAT64           = 371
+	NsplLexerUTF8              = 372
+	NsplLexerWORD              = 373
+	NsplLexerNUMERAL           = 374
+	NsplLexerQUOTED            = 375
+	NsplLexerDOLLAR_QUOTED     = 376
+	NsplLexerSPACE             = 377
+	NsplLexerCOMMENT           = 378
+	NsplLexerLEFT_BRACE        = 379
+	NsplLexerRIGHT_BRACE       = 380
+	NsplLexerLEFT_BRACKET      = 381
+	NsplLexerRIGHT_BRACKET     = 382
+	NsplLexerLEFT_PARENTHESIS  = 383
+	NsplLexerRIGHT_PARENTHESIS = 384
+	NsplLexerCOMMA             = 385
+	NsplLexerSEMICOLON         = 386
+	NsplLexerSCOPE_MARK        = 387
+	NsplLexerCOLON             = 388
+	NsplLexerDOT               = 389
+	NsplLexerMINUS             = 390
+	NsplLexerEQUAL             = 391
+	NsplLexerNOT_EQUAL         = 392
+	NsplLexerGREATER           = 393
+	NsplLexerLESS              = 394
+	NsplLexerGREATER_OR_EQUAL  = 395
+	NsplLexerLESS_OR_EQUAL     = 396
+	NsplLexerPLUS              = 397
+	NsplLexerSTAR              = 398
+	NsplLexerSLASH             = 399
+	NsplLexerPERCENT           = 400
+	NsplLexerUNKNOWN           = 401
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

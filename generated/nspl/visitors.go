@@ -48,6 +48,7 @@ type StatementVisitor[R any] interface {
 	VisitUncordonNode(IUncordonNodeContext) R
 	VisitDrainNode(IDrainNodeContext) R
 	VisitRelocate(IRelocateContext) R
+	VisitRebalance(IRebalanceContext) R
 	VisitBackup(IBackupContext) R
 	VisitRestore(IRestoreContext) R
 	VisitGrant(IGrantContext) R
@@ -102,6 +103,8 @@ func VisitStatement[R any](tree IStatementContext, visitor StatementVisitor[R]) 
 		return visitor.VisitDrainNode(tree.DrainNode())
 	case hasRule(tree, NsplParserRULE_relocate):
 		return visitor.VisitRelocate(tree.Relocate())
+	case hasRule(tree, NsplParserRULE_rebalance):
+		return visitor.VisitRebalance(tree.Rebalance())
 	case hasRule(tree, NsplParserRULE_backup):
 		return visitor.VisitBackup(tree.Backup())
 	case hasRule(tree, NsplParserRULE_restore):
@@ -375,6 +378,7 @@ type DescribeStatementVisitor[R any] interface {
 	VisitResource(IDescribeStatementContext) R
 	VisitDescribeTransaction(IDescribeTransactionContext) R
 	VisitRelocation(IDescribeStatementContext) R
+	VisitRebalance(IRebalanceContext) R
 	VisitBackupQuoted(IDescribeStatementContext) R
 }
 
@@ -396,6 +400,8 @@ func VisitDescribeStatement[R any](tree IDescribeStatementContext, visitor Descr
 		return visitor.VisitDescribeTransaction(tree.DescribeTransaction())
 	case hasToken(tree, NsplParserRELOCATION) && hasRule(tree, NsplParserRULE_relocation):
 		return visitor.VisitRelocation(tree)
+	case hasRule(tree, NsplParserRULE_rebalance):
+		return visitor.VisitRebalance(tree.Rebalance())
 	case hasToken(tree, NsplParserBACKUP) && hasToken(tree, NsplParserQUOTED):
 		return visitor.VisitBackupQuoted(tree)
 	}

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "ed18570606806327900968d4f0372496ee8ec303665f9b155afb6c2be1b1927d"
+const Fingerprint = "732f4b11d0633f2330692a7babd4b1c4cf964384d3a517efb04d530bfc97cb12"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -393,4 +393,12 @@ var DomainReadings = &Request[*message.Subject, *message.Readings]{
 var RuntimeNotices = &Event[*message.Notices]{
 	Operation: Operation{Name: "runtime_notices", Quota: QuotaManagement, Deadline: 2 * time.Second, Limit: 1024 << 10},
 	Request:   message.DecodeNotices,
+}
+
+// StoppingNodeDrain asks the leader to move the work of the authenticated node, and is answered
+// at the end of that, or after a while.
+var StoppingNodeDrain = &Request[*message.Departure, *message.DepartureStatus]{
+	Operation: Operation{Name: "stopping_node_drain", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10, Unreleased: true},
+	Request:   message.DecodeDeparture,
+	Answer:    message.DecodeDepartureStatus,
 }

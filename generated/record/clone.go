@@ -798,6 +798,19 @@ func (v *Cordoning) Clone() *Cordoning {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Relocation) Clone() *Relocation {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Nodes = slices.Clone(v.Nodes)
+	for i := range c.Nodes {
+		c.Nodes[i] = *v.Nodes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -879,6 +892,8 @@ func CloneEffect(value Effect) Effect {
 	case *ResourceRemoval:
 		return v.Clone()
 	case *Cordoning:
+		return v.Clone()
+	case *Relocation:
 		return v.Clone()
 	}
 	return nil

@@ -347,6 +347,9 @@ func (v *Execution) WireSize() canonical.Size {
 	if v.Token != "" {
 		size = canonical.Reach(size, canonical.SizeOf(0, 14))
 	}
+	if v.Deadline != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
 	return size
 }
 
@@ -1281,6 +1284,25 @@ func DecodeCordoning(data []byte) (*Cordoning, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Cordoning) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Relocation) Encode() ([]byte, error) {
+	return canonical.Encode("Relocation", recordwire.NewRootRelocation, v.ToWire)
+}
+
+// DecodeRelocation reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRelocation(data []byte) (*Relocation, error) {
+	v := new(Relocation)
+	if err := canonical.Decode("Relocation", data, recordwire.ReadRootRelocation, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Relocation) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -559,6 +559,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Cordoning).Equal,
 		})
 	})
+	t.Run("Relocation", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Relocation]{
+			Clone:  (*record.Relocation).Clone,
+			Decode: record.DecodeRelocation,
+			Draw:   recordtest.Relocation(),
+			Encode: (*record.Relocation).Encode,
+			Equal:  (*record.Relocation).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,

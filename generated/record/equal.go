@@ -234,7 +234,8 @@ func (a *Execution) Equal(b *Execution) bool {
 		a.Outcome.Equal(b.Outcome) &&
 		a.Finished == b.Finished &&
 		a.Client.Equal(b.Client) &&
-		a.Token == b.Token
+		a.Token == b.Token &&
+		a.Deadline == b.Deadline
 }
 
 // Equal compares all fields deeply.
@@ -803,6 +804,18 @@ func (a *Cordoning) Equal(b *Cordoning) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Relocation) Equal(b *Relocation) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Base == b.Base &&
+		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -896,6 +909,9 @@ func EqualEffect(a, b Effect) bool {
 		return same && x.Equal(y)
 	case *Cordoning:
 		y, same := b.(*Cordoning)
+		return same && x.Equal(y)
+	case *Relocation:
+		y, same := b.(*Relocation)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

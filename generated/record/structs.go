@@ -235,7 +235,7 @@ type Execution struct {
 	Reference string
 	// State: Value of machine.CommandState.
 	State uint8
-	// Owner: User.
+	// Owner: User; empty for a move that the leader has admitted itself.
 	Owner string
 	// Credentials: Revision of the user's credentials.
 	Credentials uint64
@@ -271,6 +271,9 @@ type Execution struct {
 	Client *Client
 	// Token: The hash of the token that CREATE TOKEN makes; empty once terminal.
 	Token string
+	// Deadline: Instant at which a move for a stopping node is given up, unless it is recorded; 0 for
+	// none.
+	Deadline int64
 }
 
 // Transaction: A replicated transaction or its tombstone.
@@ -850,6 +853,16 @@ type Cordoning struct {
 	Node string
 	// Cordoned: Whether it gets no new owners from now on.
 	Cordoned bool
+}
+
+// Relocation: The effect of RELOCATE, and of each move of DRAIN NODE, REBALANCE or a shutdown.
+type Relocation struct {
+	// Domain: The domain.
+	Domain string
+	// Base: Revision of the domain that it was planned against.
+	Base uint64
+	// Nodes: The complete placement that follows.
+	Nodes []ScheduledNode
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

@@ -22,6 +22,7 @@ func (*UserChange) isEffect()          {}
 func (*DomainRemoval) isEffect()       {}
 func (*ResourceRemoval) isEffect()     {}
 func (*Cordoning) isEffect()           {}
+func (*Relocation) isEffect()          {}
 
 // EffectVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -39,6 +40,7 @@ type EffectVisitor[R any] interface {
 	VisitDomainRemoval(*DomainRemoval) R
 	VisitResourceRemoval(*ResourceRemoval) R
 	VisitCordoning(*Cordoning) R
+	VisitRelocation(*Relocation) R
 }
 
 // VisitEffect calls the method of the value's variant; value must not be nil.
@@ -70,6 +72,8 @@ func VisitEffect[R any](value Effect, visitor EffectVisitor[R]) R {
 		return visitor.VisitResourceRemoval(v)
 	case *Cordoning:
 		return visitor.VisitCordoning(v)
+	case *Relocation:
+		return visitor.VisitRelocation(v)
 	}
 	panic("record: nil Effect")
 }

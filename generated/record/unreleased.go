@@ -2,11 +2,86 @@
 
 package record
 
+import "nervix/generated/statement"
+
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *Progress) Unreleased() string {
 	if v.Release != 0 {
 		return "Progress.Release"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Execution) Unreleased() string {
+	if name := statement.UnreleasedStatement(v.Statement); name != "" {
+		return name
+	}
+	if v.Deadline != 0 {
+		return "Execution.Deadline"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Operation) Unreleased() string {
+	if name := statement.UnreleasedStatement(v.Statement); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Step) Unreleased() string {
+	if name := UnreleasedEffect(v.Effect); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Admit) Unreleased() string {
+	if name := v.Execution.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Record) Unreleased() string {
+	if name := UnreleasedEffect(v.Effect); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Append) Unreleased() string {
+	if name := v.Operation.Unreleased(); name != "" {
+		return name
+	}
+	for i := range v.Steps {
+		if name := v.Steps[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *AdmitCommit) Unreleased() string {
+	for i := range v.Steps {
+		if name := v.Steps[i].Unreleased(); name != "" {
+			return name
+		}
 	}
 	return ""
 }
@@ -22,9 +97,39 @@ func (v *Envelope) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Freeze) Unreleased() string {
+	if name := v.Step.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *StoreReport) Unreleased() string {
+	for i := range v.Steps {
+		if name := v.Steps[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Reassignment) Unreleased() string {
 	if v.Premises != nil {
 		return "Reassignment.Premises"
+	}
+	return ""
+}
+
+// UnreleasedEffect names the first thing in v that the last release cannot decode; it is empty if
+// there is none.
+func UnreleasedEffect(v Effect) string {
+	switch v.(type) {
+	case *Relocation:
+		return "Relocation"
 	}
 	return ""
 }
@@ -33,6 +138,18 @@ func (v *Reassignment) Unreleased() string {
 // if there is none.
 func UnreleasedCommand(v Command) string {
 	switch v := v.(type) {
+	case *Admit:
+		return v.Unreleased()
+	case *Record:
+		return v.Unreleased()
+	case *Append:
+		return v.Unreleased()
+	case *AdmitCommit:
+		return v.Unreleased()
+	case *Freeze:
+		return v.Unreleased()
+	case *StoreReport:
+		return v.Unreleased()
 	case *Reassignment:
 		return v.Unreleased()
 	case *RaiseRelease:

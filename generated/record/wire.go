@@ -374,6 +374,9 @@ func (v *Execution) ToWire(w recordwire.Execution, e *canonical.Encoder) {
 	if v.Token != "" {
 		e.Text("token", v.Token, w.SetToken)
 	}
+	if v.Deadline != 0 {
+		w.SetDeadline(v.Deadline)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -420,6 +423,7 @@ func (v *Execution) FromWire(w recordwire.Execution, d *canonical.Decoder) {
 		canonical.Struct(d, "client", w.Client, v.Client.FromWire)
 	}
 	v.Token = d.Text("token", w.Token)
+	v.Deadline = w.Deadline()
 }
 
 // ToWire fills the wire form of the record.
@@ -1236,6 +1240,20 @@ func (v *Cordoning) FromWire(w recordwire.Cordoning, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Relocation) ToWire(w recordwire.Relocation, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	w.SetBase(v.Base)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Relocation) FromWire(w recordwire.Relocation, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Base = w.Base()
+	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1356,6 +1374,8 @@ func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewResourceRemoval, v.ToWire)
 	case *Cordoning:
 		canonical.PutVariant(e, w.NewCordoning, v.ToWire)
+	case *Relocation:
+		canonical.PutVariant(e, w.NewRelocation, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1415,6 +1435,10 @@ func EffectFromWire(w recordwire.Effect, d *canonical.Decoder) Effect {
 	case recordwire.Effect_Which_cordoning:
 		v := new(Cordoning)
 		canonical.Variant(d, w.Cordoning, v.FromWire)
+		return v
+	case recordwire.Effect_Which_relocation:
+		v := new(Relocation)
+		canonical.Variant(d, w.Relocation, v.FromWire)
 		return v
 	}
 	d.Missing()

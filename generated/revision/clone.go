@@ -111,6 +111,10 @@ func (v *ExecutionDelta) Clone() *ExecutionDelta {
 	c.PredecessorDigest = slices.Clone(v.PredecessorDigest)
 	c.DesiredDigest = slices.Clone(v.DesiredDigest)
 	c.Change = CloneChange(v.Change)
+	c.HandedOver = slices.Clone(v.HandedOver)
+	for i := range c.HandedOver {
+		c.HandedOver[i] = *v.HandedOver[i].Clone()
+	}
 	return &c
 }
 

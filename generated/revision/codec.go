@@ -159,9 +159,19 @@ func (v *Teardown) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ExecutionDelta) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 4)
+	if len(v.HandedOver) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ExecutionDelta) Encode() ([]byte, error) {
-	return canonical.Encode("ExecutionDelta", revisionwire.NewRootExecutionDelta, v.ToWire)
+	return canonical.Encode("ExecutionDelta", canonical.Root[revisionwire.ExecutionDelta](v.WireSize()), v.ToWire)
 }
 
 // DecodeExecutionDelta reads canonical bytes and refuses any others with a *canonical.Error.

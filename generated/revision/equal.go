@@ -99,7 +99,10 @@ func (a *ExecutionDelta) Equal(b *ExecutionDelta) bool {
 		a.ClusterRevision == b.ClusterRevision &&
 		bytes.Equal(a.PredecessorDigest, b.PredecessorDigest) &&
 		bytes.Equal(a.DesiredDigest, b.DesiredDigest) &&
-		EqualChange(a.Change, b.Change)
+		EqualChange(a.Change, b.Change) &&
+		slices.EqualFunc(a.HandedOver, b.HandedOver, func(x, y Identity) bool {
+			return x.Equal(&y)
+		})
 }
 
 // Equal compares all fields deeply.

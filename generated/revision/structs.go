@@ -65,6 +65,9 @@ type ExecutionDelta struct {
 	DesiredDigest []byte
 	// Change: What to do.
 	Change Change
+	// HandedOver: Nodes whose living owner hands them to another. Empty in a cluster of release 2,
+	// whose members make no waits for that.
+	HandedOver []Identity
 }
 
 // Load: Reads a whole column.

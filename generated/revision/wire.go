@@ -93,6 +93,7 @@ func (v *ExecutionDelta) ToWire(w revisionwire.ExecutionDelta, e *canonical.Enco
 	e.Bytes("predecessor_digest", v.PredecessorDigest, w.SetPredecessorDigest)
 	e.Bytes("desired_digest", v.DesiredDigest, w.SetDesiredDigest)
 	canonical.PutUnion(e, "change", v.Change, w.NewChange, ChangeToWire)
+	canonical.PutStructs(e, "handed_over", v.HandedOver, w.NewHandedOver, (*Identity).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -102,6 +103,7 @@ func (v *ExecutionDelta) FromWire(w revisionwire.ExecutionDelta, d *canonical.De
 	v.PredecessorDigest = d.Bytes("predecessor_digest", w.PredecessorDigest)
 	v.DesiredDigest = d.Bytes("desired_digest", w.DesiredDigest)
 	v.Change = canonical.Union(d, "change", w.Change, ChangeFromWire)
+	v.HandedOver = canonical.Structs(d, "handed_over", w.HandedOver, (*Identity).FromWire)
 }
 
 // ToWire fills the wire form of the record.

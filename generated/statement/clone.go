@@ -1180,6 +1180,24 @@ func (v *DropResource) Clone() *DropResource {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *Rebalance) Clone() *Rebalance {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DescribeRebalance) Clone() *DescribeRebalance {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1429,6 +1447,10 @@ func CloneStatement(value Statement) Statement {
 	case *DropDomain:
 		return v.Clone()
 	case *DropResource:
+		return v.Clone()
+	case *Rebalance:
+		return v.Clone()
+	case *DescribeRebalance:
 		return v.Clone()
 	}
 	return nil

@@ -2318,6 +2318,44 @@ func (v *DropResource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Rebalance) Encode() ([]byte, error) {
+	return canonical.Encode("Rebalance", statementwire.NewRootRebalance, v.ToWire)
+}
+
+// DecodeRebalance reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRebalance(data []byte) (*Rebalance, error) {
+	v := new(Rebalance)
+	if err := canonical.Decode("Rebalance", data, statementwire.ReadRootRebalance, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Rebalance) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DescribeRebalance) Encode() ([]byte, error) {
+	return canonical.Encode("DescribeRebalance", statementwire.NewRootDescribeRebalance, v.ToWire)
+}
+
+// DecodeDescribeRebalance reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDescribeRebalance(data []byte) (*DescribeRebalance, error) {
+	v := new(DescribeRebalance)
+	if err := canonical.Decode("DescribeRebalance", data, statementwire.ReadRootDescribeRebalance, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DescribeRebalance) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
 // EncodeWrittenMode gives the canonical bytes; it fails for values that the spec does not admit.
 func EncodeWrittenMode(value WrittenMode) ([]byte, error) {
 	return canonical.Encode("WrittenMode", statementwire.NewRootWrittenMode, func(w statementwire.WrittenMode, e *canonical.Encoder) {

@@ -1081,6 +1081,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*statement.DropResource).Equal,
 		})
 	})
+	t.Run("Rebalance", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Rebalance]{
+			Clone:  (*statement.Rebalance).Clone,
+			Decode: statement.DecodeRebalance,
+			Draw:   statementtest.Rebalance(),
+			Encode: (*statement.Rebalance).Encode,
+			Equal:  (*statement.Rebalance).Equal,
+		})
+	})
+	t.Run("DescribeRebalance", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeRebalance]{
+			Clone:  (*statement.DescribeRebalance).Clone,
+			Decode: statement.DecodeDescribeRebalance,
+			Draw:   statementtest.DescribeRebalance(),
+			Encode: (*statement.DescribeRebalance).Encode,
+			Equal:  (*statement.DescribeRebalance).Equal,
+		})
+	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.WrittenMode]{
 			Clone:  statement.CloneWrittenMode,

@@ -1060,6 +1060,22 @@ func (a *DropResource) Equal(b *DropResource) bool {
 		a.IfExists == b.IfExists
 }
 
+// Equal compares all fields deeply.
+func (a *Rebalance) Equal(b *Rebalance) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain
+}
+
+// Equal compares all fields deeply.
+func (a *DescribeRebalance) Equal(b *DescribeRebalance) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain
+}
+
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
 func EqualWrittenMode(a, b WrittenMode) bool {
 	switch x := a.(type) {
@@ -1422,6 +1438,12 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	case *DropResource:
 		y, same := b.(*DropResource)
+		return same && x.Equal(y)
+	case *Rebalance:
+		y, same := b.(*Rebalance)
+		return same && x.Equal(y)
+	case *DescribeRebalance:
+		y, same := b.(*DescribeRebalance)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

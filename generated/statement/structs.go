@@ -2743,3 +2743,87 @@ func (s *DropResource) BesideTransaction() bool {
 func (s *DropResource) Subject() (kind, name string) {
 	return "RESOURCE", s.Name
 }
+
+// Rebalance: Evens out the steps that the nodes own.
+type Rebalance struct {
+	// Domain: The domain whose steps may move; empty for all.
+	Domain string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *Rebalance) Class() Class {
+	return ClassAdmin
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *Rebalance) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *Rebalance) NeedsRight() Right {
+	return RightAdmin
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *Rebalance) Form() string {
+	return "REBALANCE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *Rebalance) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *Rebalance) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *Rebalance) Subject() (kind, name string) {
+	return "", ""
+}
+
+// DescribeRebalance: Previews a rebalancing.
+type DescribeRebalance struct {
+	// Domain: The domain whose steps may move; empty for all.
+	Domain string
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *DescribeRebalance) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *DescribeRebalance) NeedsDomain() bool {
+	return false
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *DescribeRebalance) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *DescribeRebalance) Form() string {
+	return "DESCRIBE REBALANCE"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *DescribeRebalance) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *DescribeRebalance) BesideTransaction() bool {
+	return false
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *DescribeRebalance) Subject() (kind, name string) {
+	return "", ""
+}

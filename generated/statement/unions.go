@@ -369,6 +369,8 @@ func (*ShowModels) isStatement()          {}
 func (*ShowCreateDomain) isStatement()    {}
 func (*DropDomain) isStatement()          {}
 func (*DropResource) isStatement()        {}
+func (*Rebalance) isStatement()           {}
+func (*DescribeRebalance) isStatement()   {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -426,6 +428,8 @@ type StatementVisitor[R any] interface {
 	VisitShowCreateDomain(*ShowCreateDomain) R
 	VisitDropDomain(*DropDomain) R
 	VisitDropResource(*DropResource) R
+	VisitRebalance(*Rebalance) R
+	VisitDescribeRebalance(*DescribeRebalance) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -537,6 +541,10 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitDropDomain(v)
 	case *DropResource:
 		return visitor.VisitDropResource(v)
+	case *Rebalance:
+		return visitor.VisitRebalance(v)
+	case *DescribeRebalance:
+		return visitor.VisitDescribeRebalance(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -645,6 +653,7 @@ func (*RevokeRight) isAdminStatement()  {}
 func (*CreateToken) isAdminStatement()  {}
 func (*DropToken) isAdminStatement()    {}
 func (*DropDomain) isAdminStatement()   {}
+func (*Rebalance) isAdminStatement()    {}
 
 // AdminStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -663,6 +672,7 @@ type AdminStatementVisitor[R any] interface {
 	VisitCreateToken(*CreateToken) R
 	VisitDropToken(*DropToken) R
 	VisitDropDomain(*DropDomain) R
+	VisitRebalance(*Rebalance) R
 }
 
 // VisitAdminStatement calls the method of the value's variant; value must not be nil.
@@ -696,6 +706,8 @@ func VisitAdminStatement[R any](value AdminStatement, visitor AdminStatementVisi
 		return visitor.VisitDropToken(v)
 	case *DropDomain:
 		return visitor.VisitDropDomain(v)
+	case *Rebalance:
+		return visitor.VisitRebalance(v)
 	}
 	panic("statement: nil AdminStatement")
 }
@@ -724,6 +736,7 @@ func (*ShowGrants) isReadStatement()         {}
 func (*ShowTokens) isReadStatement()         {}
 func (*ShowModels) isReadStatement()         {}
 func (*ShowCreateDomain) isReadStatement()   {}
+func (*DescribeRebalance) isReadStatement()  {}
 
 // ReadStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -744,6 +757,7 @@ type ReadStatementVisitor[R any] interface {
 	VisitShowTokens(*ShowTokens) R
 	VisitShowModels(*ShowModels) R
 	VisitShowCreateDomain(*ShowCreateDomain) R
+	VisitDescribeRebalance(*DescribeRebalance) R
 }
 
 // VisitReadStatement calls the method of the value's variant; value must not be nil.
@@ -781,6 +795,8 @@ func VisitReadStatement[R any](value ReadStatement, visitor ReadStatementVisitor
 		return visitor.VisitShowModels(v)
 	case *ShowCreateDomain:
 		return visitor.VisitShowCreateDomain(v)
+	case *DescribeRebalance:
+		return visitor.VisitDescribeRebalance(v)
 	}
 	panic("statement: nil ReadStatement")
 }
@@ -1028,5 +1044,7 @@ func All() []Statement {
 		&ShowCreateDomain{},
 		&DropDomain{},
 		&DropResource{},
+		&Rebalance{},
+		&DescribeRebalance{},
 	}
 }

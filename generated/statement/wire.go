@@ -1359,6 +1359,26 @@ func (v *DropResource) FromWire(w statementwire.DropResource, d *canonical.Decod
 	v.IfExists = w.IfExists()
 }
 
+// ToWire fills the wire form of the record.
+func (v *Rebalance) ToWire(w statementwire.Rebalance, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Rebalance) FromWire(w statementwire.Rebalance, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DescribeRebalance) ToWire(w statementwire.DescribeRebalance, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DescribeRebalance) FromWire(w statementwire.DescribeRebalance, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+}
+
 // WrittenModeToWire fills the wire form of the union.
 func WrittenModeToWire(value WrittenMode, w statementwire.WrittenMode, e *canonical.Encoder) {
 	switch v := value.(type) {
@@ -1876,6 +1896,10 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 		canonical.PutVariant(e, w.NewDropDomain, v.ToWire)
 	case *DropResource:
 		canonical.PutVariant(e, w.NewDropResource, v.ToWire)
+	case *Rebalance:
+		canonical.PutVariant(e, w.NewRebalance, v.ToWire)
+	case *DescribeRebalance:
+		canonical.PutVariant(e, w.NewDescribeRebalance, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2095,6 +2119,14 @@ func StatementFromWire(w statementwire.Statement, d *canonical.Decoder) Statemen
 	case statementwire.Statement_Which_dropResource:
 		v := new(DropResource)
 		canonical.Variant(d, w.DropResource, v.FromWire)
+		return v
+	case statementwire.Statement_Which_rebalance:
+		v := new(Rebalance)
+		canonical.Variant(d, w.Rebalance, v.FromWire)
+		return v
+	case statementwire.Statement_Which_describeRebalance:
+		v := new(DescribeRebalance)
+		canonical.Variant(d, w.DescribeRebalance, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -11,6 +11,8 @@ import (
 type Held struct {
 	// Released is closed when the hold ends.
 	Released <-chan struct{}
+	// Lossless tells that the source waits whatever its quiesce mode says, because steps move to another node (CP-337).
+	Lossless bool
 }
 
 func (h *Held) Error() string { return "admission is held" }

@@ -73,6 +73,9 @@ func (h *Holdback[M]) Admit(ctx context.Context) error {
 }
 
 func (h *Holdback[M]) hold(ctx context.Context, held *Held) error {
+	if held.Lossless {
+		return held.Wait(ctx)
+	}
 	switch h.quiesce.Mode {
 	case revision.QuiesceModeDrop:
 		h.drop(len(h.queue))

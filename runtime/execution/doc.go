@@ -24,6 +24,7 @@
 //
 // A drain must empty the graph of all hosts. They run the same phases and wait at a pause.Barrier (drain.go). A failover only
 // adds tasks to the hosts that live, so it pauses nothing. The rows that waited for the lost node go to the new owners (failover.go).
+// A planned move is a swap in which the former owner ends the step before any host builds (handoff.go).
 //
 // The package plans nothing and reads no Model: a revision states every decision. Main types:
 // Host, Domain, Snapshot.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/generated/machine"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
@@ -272,12 +273,14 @@ func (h *Host) apply(ctx context.Context, barrier pause.Barrier, s *slot, desire
 			for i := range change.Nodes {
 				nodes[i] = change.Nodes[i].Node
 			}
-			return current.change(ctx, barrier, desired, revision.EntitySwap{Dynamic: nodes}, s.force)
+			return current.change(ctx, barrier, desired, revision.EntitySwap{Dynamic: nodes}, nil, s.force)
 		})
 	case *revision.EntitySwap:
-		return h.narrow(ctx, barrier, s, desired, func() error { return current.change(ctx, barrier, desired, *change, s.force) })
+		return h.narrow(ctx, barrier, s, desired, func() error {
+			return current.change(ctx, barrier, desired, *change, delta.HandedOver, s.force)
+		})
 	}
-	return h.rebuild(ctx, barrier, s, desired)
+	return h.rebuild(ctx, barrier, s, desired, delta.HandedOver...)
 }
 
 // narrow tries a change of a running domain in place and widens it to a rebuild of the same
@@ -296,10 +299,14 @@ func (h *Host) narrow(ctx context.Context, barrier pause.Barrier, s *slot, desir
 	return outcome, err
 }
 
-// rebuild ends the current execution and builds the desired revision in full.
-func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision) (Outcome, error) {
+// rebuild ends the current execution and builds the desired revision in full. With steps that move, all nodes have
+// ended theirs in between.
+func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision, moved ...revision.Identity) (Outcome, error) {
 	fenced := s.current.fenced(desired)
 	outcome := h.end(ctx, barrier, s, desired.Mode != revision.BuildModeRunning)
+	if len(moved) > 0 {
+		barrier.Wait(ctx, machine.DrainStateHandedOver, false)
+	}
 	if fenced {
 		s.held.DiscardRelays() // they have missed rows, and may have some that no owner has
 	}

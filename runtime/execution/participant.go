@@ -63,7 +63,7 @@ func (h *Host) pause(ctx context.Context, barrier pause.Barrier, d *Domain, scop
 	defer cancel()
 	switch {
 	case !scope.Whole:
-		resume, err = d.pause(drain, barrier, scope.Relays, scope.Forced)
+		resume, err = d.pause(drain, barrier, scope)
 	case len(scope.Forced) > 0:
 		// Acknowledgements end with their execution, and a rebuild may change the schema of the rows.
 		return nil, &failure.ForceWithDomainPause{Domain: scope.Domain, Emitter: scope.Forced[0]}

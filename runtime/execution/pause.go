@@ -42,7 +42,8 @@ func (p *entityPause) covers(relays []string) bool {
 // pause holds what feeds the relays and closes their gates. A swap takes over the pause that was engaged for it:
 // a second drain would wait for steps that have come to the closed gates since, with rows of inputs that stay open.
 // Forced emitters take rows without publishing them, so that the backlog in front of them drains.
-func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, forced []string) (resume func(), err error) {
+func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, scope pause.Scope) (resume func(), err error) {
+	relays, forced := scope.Relays, scope.Forced
 	covered := d.paused != nil && d.paused.covers(relays)
 	// The pause may have ended on some nodes only. Those that drain again need the others open.
 	if len(relays) > 0 && barrier.Wait(ctx, machine.DrainStateCheckingGates, !covered) {
@@ -59,11 +60,19 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 	}
 	current := d.snapshot.Load()
 	feeding := current.feeding(relays)
-	release := holdAll(feeding, metric.HoldEntityPause)
+	hold, retaining := metric.HoldEntityPause, current.consumersOf(relays...)
+	var publishing []*node.Task
+	if scope.Purpose == pause.Handoff {
+		hold, publishing = metric.HoldHandoff, retaining
+	}
+	release := holdAll(feeding, hold)
 	current.divert(forced, true)
 	defer during(current.consumersOf(current.reached(relays)...), node.Unblocking)()
 	// What steps retain stays with them: it would meet a gate.
-	proceed := during(current.consumersOf(relays...), node.Retaining)
+	proceed := during(retaining, node.Retaining)
+	for _, task := range publishing {
+		task.SetMode(node.Retaining, false) // no successor on another node could take it over
+	}
 	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, relays) && overlap(f.to, relays) }), node.Frozen)
 	generators := current.tasks(func(f flow) bool { return f.identity.Kind == revision.NodeKindGenerator && f.begins(relays) })
 	generate := during(generators, node.Suspended)
@@ -83,12 +92,13 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, relays, force
 	if err := flush(ctx, generators); err != nil {
 		return p.end, err
 	}
-	return p.end, closeGates(ctx, barrier, current, feeding, relays)
+	return p.end, closeGates(ctx, barrier, current, feeding, relays, publishing)
 }
 
 // closeGates closes the gates of relays in the order of the flow. Behind each closed gate the consumers
-// finish what they hold before the next gate closes, so that nothing waits at a gate downstream.
-func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, feeding []*node.Ingestor, relays []string) error {
+// finish what they hold before the next gate closes, so that nothing waits at a gate downstream. The publishing tasks
+// begin to retain only when the first gate behind them closes.
+func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, feeding []*node.Ingestor, relays []string, publishing []*node.Task) error {
 	// What the held ingestors have taken leaves while the gates are open. Behind a closed gate it would
 	// wait for the end of the pause, which waits for it when such an ingestor is exchanged.
 	sources := make([]*node.Task, len(feeding))
@@ -100,7 +110,17 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 		return err
 	}
 	crossing := current.layout.crossing()
+	retains := map[*node.Task]bool{}
 	for _, name := range current.inFlowOrder(relays) {
+		for _, f := range current.layout.producers[name] {
+			if task := current.byID[f.identity].task; !retains[task] && slices.Contains(publishing, task) {
+				retains[task] = true
+				task.SetMode(node.Retaining, true)
+				if err := task.Flush(ctx); err != nil {
+					return err
+				}
+			}
+		}
 		if err := current.Relays[name].Gate().Close(ctx); err != nil {
 			return err
 		}

@@ -45,13 +45,13 @@ func (d *Domain) listening(desired *revision.ExecutionRevision) (gained, lost []
 }
 
 // change applies a delta in place.
-func (d *Domain) change(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change revision.EntitySwap, force forced) error {
+func (d *Domain) change(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change revision.EntitySwap, moved []revision.Identity, force forced) error {
 	gained, lost := d.listening(desired)
 	change.Added, change.Removed = slices.Concat(change.Added, gained), slices.Concat(change.Removed, lost)
 	if len(change.Added)+len(change.Changed)+len(change.Removed) == 0 {
 		return d.dynamic(desired, change.Dynamic)
 	}
-	return d.swap(ctx, barrier, desired, &change, force)
+	return d.swap(ctx, barrier, desired, &change, moved, force)
 }
 
 // adoptNodes applies hot changes in place; some may be applied when it fails.
@@ -118,16 +118,23 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 // new steps, lets the leaving ones finish what they hold, installs the new ones, publishes the
 // routing snapshot and opens the gates. With an error the domain must be rebuilt; it is still
 // complete then and can be drained, because no relay has lost a consumer.
-func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change *revision.EntitySwap, force forced) error {
+func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revision.ExecutionRevision, change *revision.EntitySwap, moved []revision.Identity, force forced) error {
 	drain, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
 	defer cancel()
-	current := d.snapshot.Load()
-	resume, err := d.pause(drain, barrier, change.GateRelays, force.emitters)
+	scope := pause.Scope{Relays: change.GateRelays, Forced: force.emitters}
+	if len(moved) > 0 {
+		scope.Purpose = pause.Handoff
+	}
+	resume, err := d.pause(drain, barrier, scope)
 	defer resume()
 	if err != nil {
 		return err
 	}
-	env, err := d.environment(desired, current)
+	detach, err := d.handOver(drain, barrier, moved, change.GateRelays, force)
+	if err != nil {
+		return err
+	}
+	env, err := d.environment(desired, d.snapshot.Load())
 	if err != nil {
 		return err
 	}
@@ -157,6 +164,7 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 	for _, purged := range change.Purges {
 		d.held.Purge(ctx, purged)
 	}
+	detach()
 	d.install(env, made)
 	d.complete(env)
 	d.run(made.tasks(desired))

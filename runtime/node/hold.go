@@ -33,7 +33,6 @@ func (n *Ingestor) Hold(cause string) {
 	}
 	if len(h.causes) == 0 {
 		h.causes, h.released = map[string]prometheus.Gauge{}, make(chan struct{})
-		h.current.Store(&connector.Held{Released: h.released})
 		n.progress.Stall(watermark.Paused, true)
 	}
 	shown := n.env.Metrics.IngestorHeld.With(metric.HoldLabels{
@@ -41,6 +40,12 @@ func (n *Ingestor) Hold(cause string) {
 	})
 	shown.Set(1)
 	h.causes[cause] = shown
+	h.publish()
+}
+
+// publish tells Admit of the causes. Beside another one, a handoff does not suspend the quiesce mode.
+func (h *holds) publish() {
+	h.current.Store(&connector.Held{Released: h.released, Lossless: len(h.causes) == 1 && h.causes[metric.HoldHandoff] != nil})
 }
 
 // Release ends the hold for one cause.
@@ -53,11 +58,13 @@ func (n *Ingestor) Release(cause string) {
 		return
 	}
 	shown.Set(0)
-	if delete(h.causes, cause); len(h.causes) == 0 {
-		h.current.Store(nil)
-		close(h.released)
-		n.progress.Stall(watermark.Paused, false)
+	if delete(h.causes, cause); len(h.causes) > 0 {
+		h.publish()
+		return
 	}
+	h.current.Store(nil)
+	close(h.released)
+	n.progress.Stall(watermark.Paused, false)
 }
 
 // Pause implements budget.Intake.

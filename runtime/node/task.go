@@ -193,6 +193,17 @@ func (t *Task) Stop(err error) {
 	t.reportLoss(err)
 }
 
+// Refuse attaches a stopped task again, so that the rows for it fail until the returned function is called. A relay
+// without it would acknowledge them.
+func (t *Task) Refuse() (detach func()) {
+	t.Attach()
+	return func() {
+		for _, in := range t.inputs {
+			in.relay.Detach(in.consumer)
+		}
+	}
+}
+
 // Call runs a function on the task's goroutine and waits for it. A task that has ended gives
 // relay.ErrClosed, whatever the context.
 func (t *Task) Call(ctx context.Context, run func(ctx context.Context)) error {
@@ -228,6 +239,7 @@ func (t *Task) Flush(ctx context.Context) error {
 		for i := range t.inputs {
 			t.processCollected(ctx, i)
 		}
+		t.states.retry(ctx)
 		t.work.flush(ctx)
 		t.awaitWrite(ctx)
 		t.flushRoutes(ctx)

@@ -27,8 +27,12 @@ func (id Identity) after(other Identity) bool {
 // Purpose is the reason for a pause.
 type Purpose uint8
 
-// Alteration pauses for a change of models.
-const Alteration Purpose = 0
+const (
+	// Alteration pauses for a change of models.
+	Alteration Purpose = iota
+	// Handoff pauses for a change that gives steps another owner. No source drops or refuses a record because of it.
+	Handoff
+)
 
 // Scope is what a pause engages. Its lists are sets: order and repetition mean nothing.
 type Scope struct {

@@ -13,7 +13,7 @@ labels:
   - {name: operation, doc: "Operation of the structured message error."}
   - {name: policy, values: [ignore, log, send], doc: "Message error policy that applied."}
   - {name: stage, values: [source, decode, timestamp], doc: "What failed at an ingestor: the connection of its source, a payload, or an event timestamp."}
-  - {name: hold, values: [entity_pause, domain_pause, memory_pressure], doc: "What holds an ingestor."}
+  - {name: hold, values: [entity_pause, domain_pause, memory_pressure, handoff], doc: "What holds an ingestor."}
   - {name: holding, values: [intake, relays, routes, state, sessions, clients], doc: "What memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks."}
   - {name: loss, values: [stopped, evicted, dropped, forwarded, missed], doc: "Why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, or their system deleted them before the ingestor had read them."}
   - {name: listener, values: [sessions, http, https, observability], doc: "The listener that a client came to."}

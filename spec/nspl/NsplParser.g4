@@ -37,6 +37,7 @@ statement
     | uncordonNode
     | drainNode
     | relocate
+    | rebalance
     | backup
     | restore
     | grant
@@ -411,6 +412,7 @@ describeStatement
       | RESOURCE resourceRef ( VERSION count )?
       | describeTransaction
       | RELOCATION relocation
+      | rebalance
       | BACKUP QUOTED formatSelector?
       )
     ;
@@ -439,6 +441,7 @@ cordonNode : CORDON NODE nodeRef ;
 uncordonNode : UNCORDON NODE nodeRef ;
 drainNode : DRAIN NODE nodeRef ;
 dropNode : NODE ifExists? nodeRef ;
+rebalance : REBALANCE ( DOMAIN domainRef )? ;
 relocate : RELOCATE relocation ;
 relocation
     : ( members | FROM members TO members )

@@ -38,5 +38,6 @@ structs:
       - {name: PredecessorDigest, type: bytes, doc: Applied digest that the delta was planned against.}
       - {name: DesiredDigest, type: bytes, doc: Digest of the desired revision.}
       - {name: Change, type: Change, doc: What to do.}
+      - {name: HandedOver, type: "[]Identity", doc: "Nodes whose living owner hands them to another. Empty in a cluster of release 2, whose members make no waits for that."}
 unions:
   - {name: Change, doc: Kinds of change., variants: [Unchanged, Install, Dynamic, EntitySwap, Lifecycle, Rebuild, Teardown]}

@@ -317,6 +317,7 @@ structs:
       - {name: Relays, type: "[]string", doc: Otherwise the gates that close.}
       - {name: Entities, type: "[]string", doc: The affected nodes.}
       - {name: Forced, type: "[]string", doc: The emitters that do not drain.}
+      - {name: Handoff, type: bool, doc: "Steps get another owner, so sources wait whatever their ON QUIESCE says."}
   - name: Order
     doc: A request of the leader. Its repetitions ask how far the node has come.
     fields:
@@ -353,6 +354,16 @@ structs:
       - {name: State, type: u8, doc: That of a pause.}
       - {name: Handovers, type: "[]Handover", doc: Those of a pause.}
       - {name: Phase, type: string, doc: "The state of machine drain in which it waits. Empty from and for a node of release 2, and then it matches any."}
+  - name: Departure
+    doc: Asks the leader to move the work of the sender, which stops. Its repetitions ask how far that has come.
+    fields:
+      - {name: Budget, type: i64, doc: Nanoseconds for which the sender still waits.}
+  - name: DepartureStatus
+    doc: Answers a departure.
+    fields:
+      - {name: Done, type: bool, doc: The leader moves nothing more.}
+      - {name: Failed, type: bool, doc: A move has failed.}
+      - {name: Account, type: "[]string", doc: "The moves with their results, for the log of the sender."}
   - name: Question
     doc: Asks a node for the answer to a statement that reads. The asking node has checked the right.
     fields:

@@ -155,7 +155,7 @@ structs:
     fields:
       - {name: Reference, type: string, doc: UUIDv7.}
       - {name: State, type: u8, doc: Value of machine.CommandState.}
-      - {name: Owner, type: string, doc: User.}
+      - {name: Owner, type: string, doc: "User; empty for a move that the leader has admitted itself."}
       - {name: Credentials, type: u64, doc: Revision of the user's credentials.}
       - {name: Domain, type: string, doc: Selected domain.}
       - {name: Content, type: bytes, doc: SHA-256 of the semantic request.}
@@ -172,6 +172,7 @@ structs:
       - {name: Finished, type: i64, doc: Instant of the terminal result.}
       - {name: Client, type: "?Client", doc: Who sent it; absent once terminal.}
       - {name: Token, type: string, sensitive: true, doc: The hash of the token that CREATE TOKEN makes; empty once terminal.}
+      - {name: Deadline, type: i64, doc: "Instant at which a move for a stopping node is given up, unless it is recorded; 0 for none."}
   - name: Transaction
     doc: A replicated transaction or its tombstone.
     fields:
@@ -499,10 +500,16 @@ structs:
     fields:
       - {name: Node, type: string, doc: The cluster node.}
       - {name: Cordoned, type: bool, doc: Whether it gets no new owners from now on.}
+  - name: Relocation
+    doc: The effect of RELOCATE, and of each move of DRAIN NODE, REBALANCE or a shutdown.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
+      - {name: Nodes, type: "[]ScheduledNode", doc: The complete placement that follows.}
 unions:
   - name: Effect
     doc: A change of authoritative state.
-    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning]
+    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation]
   - name: Command
     doc: What the state machine applies.
     variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease]

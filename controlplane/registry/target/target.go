@@ -57,14 +57,14 @@ func Members(m *statement.Relocation) []Member {
 	add("from", m.From)
 	add("to", m.To)
 	for i := range m.Exceptions {
-		all = append(all, Member{m.Exceptions[i].Member, fmt.Sprintf("relocation.exceptions[%d].member", i)})
+		all = append(all, exception(m, i))
 	}
 	return all
 }
 
 // Relocation checks what a relocation names: that each member has an owner which can change, and
-// that each exception is about another named member. The exceptions of a corridor may be about any
-// member. It fails with failure.RelocationMember; models that are not there are the caller's.
+// that each exception is about another one that may move. Select tells whether it does.
+// It fails with failure.RelocationMember; models that are not there are the caller's.
 func Relocation(graph *registry.Graph, m *statement.Relocation) error {
 	for _, member := range Members(m) {
 		found, exists := graph.Find(member.Key)
@@ -74,8 +74,8 @@ func Relocation(graph *registry.Graph, m *statement.Relocation) error {
 	}
 	for i := range m.Exceptions {
 		key := m.Exceptions[i].Member
-		at := Member{key, fmt.Sprintf("relocation.exceptions[%d].member", i)}
-		if len(m.Members) > 0 && !slices.Contains(m.Members, key) {
+		at := exception(m, i)
+		if !mayBeTaken(graph, m, key) {
 			return wrongMember(at, "it is not among those that move")
 		}
 		if slices.ContainsFunc(m.Exceptions[:i], func(e statement.RelocationException) bool { return e.Member == key }) {

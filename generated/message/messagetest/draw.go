@@ -796,6 +796,7 @@ func DrawPause(t *rapid.T, depth int) *message.Pause {
 		Forced: canonicaltest.List(t, "Forced", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Forced")
 		}),
+		Handoff: rapid.Bool().Draw(t, "Handoff"),
 	}
 }
 
@@ -864,6 +865,38 @@ func DrawCompliance(t *rapid.T, depth int) *message.Compliance {
 			return *DrawHandover(t, depth-1)
 		}),
 		Phase: canonicaltest.Text().Draw(t, "Phase"),
+	}
+}
+
+// Departure draws values of any shape.
+func Departure() *rapid.Generator[*message.Departure] {
+	return rapid.Custom(func(t *rapid.T) *message.Departure {
+		return DrawDeparture(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDeparture draws a value that nests freely for depth levels.
+func DrawDeparture(t *rapid.T, _ int) *message.Departure {
+	return &message.Departure{
+		Budget: rapid.Int64().Draw(t, "Budget"),
+	}
+}
+
+// DepartureStatus draws values of any shape.
+func DepartureStatus() *rapid.Generator[*message.DepartureStatus] {
+	return rapid.Custom(func(t *rapid.T) *message.DepartureStatus {
+		return DrawDepartureStatus(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDepartureStatus draws a value that nests freely for depth levels.
+func DrawDepartureStatus(t *rapid.T, depth int) *message.DepartureStatus {
+	return &message.DepartureStatus{
+		Done:   rapid.Bool().Draw(t, "Done"),
+		Failed: rapid.Bool().Draw(t, "Failed"),
+		Account: canonicaltest.List(t, "Account", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Account")
+		}),
 	}
 }
 

@@ -523,6 +523,8 @@ struct Pause {
   # The affected nodes.
   forced @4 :List(Text);
   # The emitters that do not drain.
+  handoff @5 :Bool;
+  # Steps get another owner, so sources wait whatever their ON QUIESCE says.
 }
 
 struct Order {
@@ -590,6 +592,23 @@ struct Compliance {
   phase @9 :Text;
   # The state of machine drain in which it waits. Empty from and for a node of release 2, and then
   # it matches any.
+}
+
+struct Departure {
+  # Asks the leader to move the work of the sender, which stops. Its repetitions ask how far that
+  # has come.
+  budget @0 :Int64;
+  # Nanoseconds for which the sender still waits.
+}
+
+struct DepartureStatus {
+  # Answers a departure.
+  done @0 :Bool;
+  # The leader moves nothing more.
+  failed @1 :Bool;
+  # A move has failed.
+  account @2 :List(Text);
+  # The moves with their results, for the log of the sender.
 }
 
 struct Question {

@@ -4541,6 +4541,13 @@ func (s Pause) NewForced(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
 	return l, err
 }
+func (s Pause) Handoff() bool {
+	return capnp.Struct(s).Bit(65)
+}
+
+func (s Pause) SetHandoff(v bool) {
+	capnp.Struct(s).SetBit(65, v)
+}
 
 // Pause_List is a list of Pause.
 type Pause_List = capnp.StructList[Pause]
@@ -4984,6 +4991,156 @@ type Compliance_List = capnp.StructList[Compliance]
 func NewCompliance_List(s *capnp.Segment, sz int32) (Compliance_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
 	return capnp.StructList[Compliance](l), err
+}
+
+type Departure capnp.Struct
+
+// Departure_TypeID is the unique identifier for the type Departure.
+const Departure_TypeID = 0xc17f09fb7a94148e
+
+func NewDeparture(s *capnp.Segment) (Departure, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return Departure(st), err
+}
+
+func NewRootDeparture(s *capnp.Segment) (Departure, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return Departure(st), err
+}
+
+func ReadRootDeparture(msg *capnp.Message) (Departure, error) {
+	root, err := msg.Root()
+	return Departure(root.Struct()), err
+}
+
+func (s Departure) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Departure) DecodeFromPtr(p capnp.Ptr) Departure {
+	return Departure(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Departure) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Departure) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Departure) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Departure) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Departure) Budget() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s Departure) SetBudget(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+// Departure_List is a list of Departure.
+type Departure_List = capnp.StructList[Departure]
+
+// NewDeparture creates a new list of Departure.
+func NewDeparture_List(s *capnp.Segment, sz int32) (Departure_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[Departure](l), err
+}
+
+type DepartureStatus capnp.Struct
+
+// DepartureStatus_TypeID is the unique identifier for the type DepartureStatus.
+const DepartureStatus_TypeID = 0x9fa06ccd071366f7
+
+func NewDepartureStatus(s *capnp.Segment) (DepartureStatus, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DepartureStatus(st), err
+}
+
+func NewRootDepartureStatus(s *capnp.Segment) (DepartureStatus, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DepartureStatus(st), err
+}
+
+func ReadRootDepartureStatus(msg *capnp.Message) (DepartureStatus, error) {
+	root, err := msg.Root()
+	return DepartureStatus(root.Struct()), err
+}
+
+func (s DepartureStatus) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DepartureStatus) DecodeFromPtr(p capnp.Ptr) DepartureStatus {
+	return DepartureStatus(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DepartureStatus) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DepartureStatus) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DepartureStatus) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DepartureStatus) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DepartureStatus) Done() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DepartureStatus) SetDone(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s DepartureStatus) Failed() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s DepartureStatus) SetFailed(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s DepartureStatus) Account() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s DepartureStatus) HasAccount() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DepartureStatus) SetAccount(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewAccount sets the account field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s DepartureStatus) NewAccount(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
+// DepartureStatus_List is a list of DepartureStatus.
+type DepartureStatus_List = capnp.StructList[DepartureStatus]
+
+// NewDepartureStatus creates a new list of DepartureStatus.
+func NewDepartureStatus_List(s *capnp.Segment, sz int32) (DepartureStatus_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[DepartureStatus](l), err
 }
 
 type Question capnp.Struct

@@ -365,7 +365,8 @@ func DrawExecution(t *rapid.T, depth int) *record.Execution {
 		Client: canonicaltest.Maybe(t, "Client", depth > 0, func() *record.Client {
 			return DrawClient(t, depth-1)
 		}),
-		Token: canonicaltest.Text().Draw(t, "Token"),
+		Token:    canonicaltest.Text().Draw(t, "Token"),
+		Deadline: rapid.Int64().Draw(t, "Deadline"),
 	}
 }
 
@@ -1252,6 +1253,24 @@ func DrawCordoning(t *rapid.T, _ int) *record.Cordoning {
 	}
 }
 
+// Relocation draws values of any shape.
+func Relocation() *rapid.Generator[*record.Relocation] {
+	return rapid.Custom(func(t *rapid.T) *record.Relocation {
+		return DrawRelocation(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRelocation draws a value that nests freely for depth levels.
+func DrawRelocation(t *rapid.T, depth int) *record.Relocation {
+	return &record.Relocation{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
+			return *DrawScheduledNode(t, depth-1)
+		}),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1350,9 +1369,9 @@ func Effect() *rapid.Generator[record.Effect] {
 
 // DrawEffect draws a value that nests freely for depth levels.
 func DrawEffect(t *rapid.T, depth int) record.Effect {
-	variants := 13
+	variants := 14
 	if depth <= 0 {
-		variants = 12
+		variants = 13
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Effect") {
 	case 0:
@@ -1379,6 +1398,8 @@ func DrawEffect(t *rapid.T, depth int) record.Effect {
 		return DrawResourceRemoval(t, depth-1)
 	case 11:
 		return DrawCordoning(t, depth-1)
+	case 12:
+		return DrawRelocation(t, depth-1)
 	default:
 		return DrawResourceImport(t, depth-1)
 	}

@@ -287,7 +287,7 @@ struct Execution {
   state @1 :UInt8;
   # Value of machine.CommandState.
   owner @2 :Text;
-  # User.
+  # User; empty for a move that the leader has admitted itself.
   credentials @3 :UInt64;
   # Revision of the user's credentials.
   domain @4 :Text;
@@ -321,6 +321,8 @@ struct Execution {
   # Who sent it; absent once terminal.
   token @18 :Text;
   # The hash of the token that CREATE TOKEN makes; empty once terminal.
+  deadline @19 :Int64;
+  # Instant at which a move for a stopping node is given up, unless it is recorded; 0 for none.
 }
 
 struct Transaction {
@@ -902,6 +904,16 @@ struct Cordoning {
   # Whether it gets no new owners from now on.
 }
 
+struct Relocation {
+  # The effect of RELOCATE, and of each move of DRAIN NODE, REBALANCE or a shutdown.
+  domain @0 :Text;
+  # The domain.
+  base @1 :UInt64;
+  # Revision of the domain that it was planned against.
+  nodes @2 :List(ScheduledNode);
+  # The complete placement that follows.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -983,6 +995,7 @@ struct Effect {
     domainRemoval @11 :DomainRemoval;
     resourceRemoval @12 :ResourceRemoval;
     cordoning @13 :Cordoning;
+    relocation @14 :Relocation;
   }
 }
 

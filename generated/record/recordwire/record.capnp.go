@@ -2144,12 +2144,12 @@ type Execution capnp.Struct
 const Execution_TypeID = 0x80d6d361081242d5
 
 func NewExecution(s *capnp.Segment) (Execution, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 14})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 14})
 	return Execution(st), err
 }
 
 func NewRootExecution(s *capnp.Segment) (Execution, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 14})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 14})
 	return Execution(st), err
 }
 
@@ -2515,12 +2515,20 @@ func (s Execution) SetToken(v string) error {
 	return capnp.Struct(s).SetText(13, v)
 }
 
+func (s Execution) Deadline() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s Execution) SetDeadline(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
 // Execution_List is a list of Execution.
 type Execution_List = capnp.StructList[Execution]
 
 // NewExecution creates a new list of Execution.
 func NewExecution_List(s *capnp.Segment, sz int32) (Execution_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 14}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 14}, sz)
 	return capnp.StructList[Execution](l), err
 }
 
@@ -8114,6 +8122,107 @@ func NewCordoning_List(s *capnp.Segment, sz int32) (Cordoning_List, error) {
 	return capnp.StructList[Cordoning](l), err
 }
 
+type Relocation capnp.Struct
+
+// Relocation_TypeID is the unique identifier for the type Relocation.
+const Relocation_TypeID = 0xc0ecc3151db72535
+
+func NewRelocation(s *capnp.Segment) (Relocation, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Relocation(st), err
+}
+
+func NewRootRelocation(s *capnp.Segment) (Relocation, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Relocation(st), err
+}
+
+func ReadRootRelocation(msg *capnp.Message) (Relocation, error) {
+	root, err := msg.Root()
+	return Relocation(root.Struct()), err
+}
+
+func (s Relocation) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Relocation) DecodeFromPtr(p capnp.Ptr) Relocation {
+	return Relocation(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Relocation) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Relocation) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Relocation) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Relocation) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Relocation) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Relocation) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Relocation) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Relocation) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Relocation) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Relocation) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Relocation) Nodes() (ScheduledNode_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ScheduledNode_List(p.List()), err
+}
+
+func (s Relocation) HasNodes() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Relocation) SetNodes(v ScheduledNode_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewNodes sets the nodes field to a newly
+// allocated ScheduledNode_List, preferring placement in s's segment.
+func (s Relocation) NewNodes(n int32) (ScheduledNode_List, error) {
+	l, err := NewScheduledNode_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ScheduledNode_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// Relocation_List is a list of Relocation.
+type Relocation_List = capnp.StructList[Relocation]
+
+// NewRelocation creates a new list of Relocation.
+func NewRelocation_List(s *capnp.Segment, sz int32) (Relocation_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Relocation](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -8656,10 +8765,11 @@ const (
 	Effect_Which_domainRemoval       Effect_Which = 11
 	Effect_Which_resourceRemoval     Effect_Which = 12
 	Effect_Which_cordoning           Effect_Which = 13
+	Effect_Which_relocation          Effect_Which = 14
 )
 
 func (w Effect_Which) String() string {
-	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemovalcordoning"
+	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemovalcordoningrelocation"
 	switch w {
 	case Effect_Which_none:
 		return s[0:4]
@@ -8689,6 +8799,8 @@ func (w Effect_Which) String() string {
 		return s[162:177]
 	case Effect_Which_cordoning:
 		return s[177:186]
+	case Effect_Which_relocation:
+		return s[186:196]
 
 	}
 	return "Effect_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -9154,6 +9266,38 @@ func (s Effect) NewCordoning() (Cordoning, error) {
 	ss, err := NewCordoning(capnp.Struct(s).Segment())
 	if err != nil {
 		return Cordoning{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Effect) Relocation() (Relocation, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		panic("Which() != relocation")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Relocation(p.Struct()), err
+}
+
+func (s Effect) HasRelocation() bool {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Effect) SetRelocation(v Relocation) error {
+	capnp.Struct(s).SetUint16(0, 14)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRelocation sets the relocation field to a newly
+// allocated Relocation struct, preferring placement in s's segment.
+func (s Effect) NewRelocation() (Relocation, error) {
+	capnp.Struct(s).SetUint16(0, 14)
+	ss, err := NewRelocation(capnp.Struct(s).Segment())
+	if err != nil {
+		return Relocation{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -144,6 +144,9 @@ func DrawExecutionDelta(t *rapid.T, depth int) *revision.ExecutionDelta {
 		PredecessorDigest: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "PredecessorDigest"),
 		DesiredDigest:     rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "DesiredDigest"),
 		Change:            DrawChange(t, depth-1),
+		HandedOver: canonicaltest.List(t, "HandedOver", 0, max(0, min(3, depth)), func() revision.Identity {
+			return *DrawIdentity(t, depth-1)
+		}),
 	}
 }
 

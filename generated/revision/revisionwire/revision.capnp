@@ -349,6 +349,9 @@ struct ExecutionDelta {
   # Digest of the desired revision.
   change @4 :Change;
   # What to do.
+  handedOver @5 :List(Identity);
+  # Nodes whose living owner hands them to another. Empty in a cluster of release 2, whose members
+  # make no waits for that.
 }
 
 struct Load {

@@ -1751,12 +1751,12 @@ type ExecutionDelta capnp.Struct
 const ExecutionDelta_TypeID = 0x8ef37f1af801cc40
 
 func NewExecutionDelta(s *capnp.Segment) (ExecutionDelta, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return ExecutionDelta(st), err
 }
 
 func NewRootExecutionDelta(s *capnp.Segment) (ExecutionDelta, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return ExecutionDelta(st), err
 }
 
@@ -1863,12 +1863,36 @@ func (s ExecutionDelta) NewChange() (Change, error) {
 	return ss, err
 }
 
+func (s ExecutionDelta) HandedOver() (Identity_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Identity_List(p.List()), err
+}
+
+func (s ExecutionDelta) HasHandedOver() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s ExecutionDelta) SetHandedOver(v Identity_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewHandedOver sets the handedOver field to a newly
+// allocated Identity_List, preferring placement in s's segment.
+func (s ExecutionDelta) NewHandedOver(n int32) (Identity_List, error) {
+	l, err := NewIdentity_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Identity_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+
 // ExecutionDelta_List is a list of ExecutionDelta.
 type ExecutionDelta_List = capnp.StructList[ExecutionDelta]
 
 // NewExecutionDelta creates a new list of ExecutionDelta.
 func NewExecutionDelta_List(s *capnp.Segment, sz int32) (ExecutionDelta_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
 	return capnp.StructList[ExecutionDelta](l), err
 }
 

@@ -1743,6 +1743,34 @@ func DrawDropResource(t *rapid.T, _ int) *statement.DropResource {
 	}
 }
 
+// Rebalance draws values of any shape.
+func Rebalance() *rapid.Generator[*statement.Rebalance] {
+	return rapid.Custom(func(t *rapid.T) *statement.Rebalance {
+		return DrawRebalance(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRebalance draws a value that nests freely for depth levels.
+func DrawRebalance(t *rapid.T, _ int) *statement.Rebalance {
+	return &statement.Rebalance{
+		Domain: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Domain"),
+	}
+}
+
+// DescribeRebalance draws values of any shape.
+func DescribeRebalance() *rapid.Generator[*statement.DescribeRebalance] {
+	return rapid.Custom(func(t *rapid.T) *statement.DescribeRebalance {
+		return DrawDescribeRebalance(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDescribeRebalance draws a value that nests freely for depth levels.
+func DrawDescribeRebalance(t *rapid.T, _ int) *statement.DescribeRebalance {
+	return &statement.DescribeRebalance{
+		Domain: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Domain"),
+	}
+}
+
 // WrittenMode draws values of any shape.
 func WrittenMode() *rapid.Generator[statement.WrittenMode] {
 	return rapid.Custom(func(t *rapid.T) statement.WrittenMode {
@@ -1923,9 +1951,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 53
+	variants := 55
 	if depth <= 0 {
-		variants = 41
+		variants = 43
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -2011,26 +2039,30 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 40:
 		return DrawDropResource(t, depth-1)
 	case 41:
-		return DrawCreateModel(t, depth-1)
+		return DrawRebalance(t, depth-1)
 	case 42:
-		return DrawAlterModel(t, depth-1)
+		return DrawDescribeRebalance(t, depth-1)
 	case 43:
-		return DrawDropModel(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 44:
-		return DrawResetState(t, depth-1)
+		return DrawAlterModel(t, depth-1)
 	case 45:
-		return DrawShowCreate(t, depth-1)
+		return DrawDropModel(t, depth-1)
 	case 46:
-		return DrawDescribeModel(t, depth-1)
+		return DrawResetState(t, depth-1)
 	case 47:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawShowCreate(t, depth-1)
 	case 48:
-		return DrawLookup(t, depth-1)
+		return DrawDescribeModel(t, depth-1)
 	case 49:
-		return DrawRelocate(t, depth-1)
+		return DrawDescribeRelocation(t, depth-1)
 	case 50:
-		return DrawGrantRight(t, depth-1)
+		return DrawLookup(t, depth-1)
 	case 51:
+		return DrawRelocate(t, depth-1)
+	case 52:
+		return DrawGrantRight(t, depth-1)
+	case 53:
 		return DrawRevokeRight(t, depth-1)
 	default:
 		return DrawCreateToken(t, depth-1)

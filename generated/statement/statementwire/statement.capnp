@@ -973,6 +973,18 @@ struct DropResource {
   # A missing one is a success.
 }
 
+struct Rebalance {
+  # Evens out the steps that the nodes own.
+  domain @0 :Text;
+  # The domain whose steps may move; empty for all.
+}
+
+struct DescribeRebalance {
+  # Previews a rebalancing.
+  domain @0 :Text;
+  # The domain whose steps may move; empty for all.
+}
+
 struct WrittenMode {
   # A publishing mode as SET MODE writes it.
   union {
@@ -1115,5 +1127,7 @@ struct Statement {
     showCreateDomain @51 :ShowCreateDomain;
     dropDomain @52 :DropDomain;
     dropResource @53 :DropResource;
+    rebalance @54 :Rebalance;
+    describeRebalance @55 :DescribeRebalance;
   }
 }

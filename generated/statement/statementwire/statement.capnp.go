@@ -9737,6 +9737,144 @@ func NewDropResource_List(s *capnp.Segment, sz int32) (DropResource_List, error)
 	return capnp.StructList[DropResource](l), err
 }
 
+type Rebalance capnp.Struct
+
+// Rebalance_TypeID is the unique identifier for the type Rebalance.
+const Rebalance_TypeID = 0x9bbaef2ddce95e60
+
+func NewRebalance(s *capnp.Segment) (Rebalance, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Rebalance(st), err
+}
+
+func NewRootRebalance(s *capnp.Segment) (Rebalance, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return Rebalance(st), err
+}
+
+func ReadRootRebalance(msg *capnp.Message) (Rebalance, error) {
+	root, err := msg.Root()
+	return Rebalance(root.Struct()), err
+}
+
+func (s Rebalance) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Rebalance) DecodeFromPtr(p capnp.Ptr) Rebalance {
+	return Rebalance(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Rebalance) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Rebalance) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Rebalance) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Rebalance) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Rebalance) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Rebalance) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Rebalance) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Rebalance) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// Rebalance_List is a list of Rebalance.
+type Rebalance_List = capnp.StructList[Rebalance]
+
+// NewRebalance creates a new list of Rebalance.
+func NewRebalance_List(s *capnp.Segment, sz int32) (Rebalance_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[Rebalance](l), err
+}
+
+type DescribeRebalance capnp.Struct
+
+// DescribeRebalance_TypeID is the unique identifier for the type DescribeRebalance.
+const DescribeRebalance_TypeID = 0xcf284ab2b0d23e4b
+
+func NewDescribeRebalance(s *capnp.Segment) (DescribeRebalance, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return DescribeRebalance(st), err
+}
+
+func NewRootDescribeRebalance(s *capnp.Segment) (DescribeRebalance, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return DescribeRebalance(st), err
+}
+
+func ReadRootDescribeRebalance(msg *capnp.Message) (DescribeRebalance, error) {
+	root, err := msg.Root()
+	return DescribeRebalance(root.Struct()), err
+}
+
+func (s DescribeRebalance) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DescribeRebalance) DecodeFromPtr(p capnp.Ptr) DescribeRebalance {
+	return DescribeRebalance(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DescribeRebalance) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DescribeRebalance) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DescribeRebalance) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DescribeRebalance) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DescribeRebalance) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DescribeRebalance) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DescribeRebalance) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DescribeRebalance) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// DescribeRebalance_List is a list of DescribeRebalance.
+type DescribeRebalance_List = capnp.StructList[DescribeRebalance]
+
+// NewDescribeRebalance creates a new list of DescribeRebalance.
+func NewDescribeRebalance_List(s *capnp.Segment, sz int32) (DescribeRebalance_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[DescribeRebalance](l), err
+}
+
 type WrittenMode capnp.Struct
 type WrittenMode_Which uint16
 
@@ -12120,10 +12258,12 @@ const (
 	Statement_Which_showCreateDomain    Statement_Which = 51
 	Statement_Which_dropDomain          Statement_Which = 52
 	Statement_Which_dropResource        Statement_Which = 53
+	Statement_Which_rebalance           Statement_Which = 54
+	Statement_Which_describeRebalance   Statement_Which = 55
 )
 
 func (w Statement_Which) String() string {
-	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokensshowModelsshowCreateDomaindropDomaindropResource"
+	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokensshowModelsshowCreateDomaindropDomaindropResourcerebalancedescribeRebalance"
 	switch w {
 	case Statement_Which_none:
 		return s[0:4]
@@ -12233,6 +12373,10 @@ func (w Statement_Which) String() string {
 		return s[577:587]
 	case Statement_Which_dropResource:
 		return s[587:599]
+	case Statement_Which_rebalance:
+		return s[599:608]
+	case Statement_Which_describeRebalance:
+		return s[608:625]
 
 	}
 	return "Statement_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -13978,6 +14122,70 @@ func (s Statement) NewDropResource() (DropResource, error) {
 	ss, err := NewDropResource(capnp.Struct(s).Segment())
 	if err != nil {
 		return DropResource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) Rebalance() (Rebalance, error) {
+	if capnp.Struct(s).Uint16(0) != 54 {
+		panic("Which() != rebalance")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Rebalance(p.Struct()), err
+}
+
+func (s Statement) HasRebalance() bool {
+	if capnp.Struct(s).Uint16(0) != 54 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetRebalance(v Rebalance) error {
+	capnp.Struct(s).SetUint16(0, 54)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRebalance sets the rebalance field to a newly
+// allocated Rebalance struct, preferring placement in s's segment.
+func (s Statement) NewRebalance() (Rebalance, error) {
+	capnp.Struct(s).SetUint16(0, 54)
+	ss, err := NewRebalance(capnp.Struct(s).Segment())
+	if err != nil {
+		return Rebalance{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) DescribeRebalance() (DescribeRebalance, error) {
+	if capnp.Struct(s).Uint16(0) != 55 {
+		panic("Which() != describeRebalance")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DescribeRebalance(p.Struct()), err
+}
+
+func (s Statement) HasDescribeRebalance() bool {
+	if capnp.Struct(s).Uint16(0) != 55 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetDescribeRebalance(v DescribeRebalance) error {
+	capnp.Struct(s).SetUint16(0, 55)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDescribeRebalance sets the describeRebalance field to a newly
+// allocated DescribeRebalance struct, preferring placement in s's segment.
+func (s Statement) NewDescribeRebalance() (DescribeRebalance, error) {
+	capnp.Struct(s).SetUint16(0, 55)
+	ss, err := NewDescribeRebalance(capnp.Struct(s).Segment())
+	if err != nil {
+		return DescribeRebalance{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -159,11 +159,13 @@ func (g *Graph) Backoffs() []time.Duration {
 }
 
 // Hold starts a hold.
-func (g *Graph) Hold() (release func()) {
+func (g *Graph) Hold() (release func()) { return g.hold(false) }
+
+func (g *Graph) hold(lossless bool) (release func()) {
 	released := make(chan struct{})
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.held = &connector.Held{Released: released}
+	g.held = &connector.Held{Released: released, Lossless: lossless}
 	return func() {
 		g.mu.Lock()
 		g.held = nil

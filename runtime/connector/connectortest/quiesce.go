@@ -33,22 +33,26 @@ var quiesceForms = map[string]struct {
 				s.config.Quiesce.Overflow = revision.OverflowNewest
 				s.keepsOnly("0", "1", "2")
 			},
-			"stops": (*sourceTest).stopsHeld,
+			"stops": (*sourceTest).stopsHeld, "waits out a handoff": (*sourceTest).waitsOutAHandoff,
 		},
 	},
 	"DROP": {
 		revision.Quiesce{Mode: revision.QuiesceModeDrop},
-		map[string]func(*sourceTest){"drops all": func(s *sourceTest) { s.keepsOnly() }},
+		map[string]func(*sourceTest){"drops all": func(s *sourceTest) { s.keepsOnly() }, "waits out a handoff": (*sourceTest).waitsOutAHandoff},
 	},
 	"REJECT": {
 		revision.Quiesce{Mode: revision.QuiesceModeReject, RetryAfter: int64(time.Second)},
-		map[string]func(*sourceTest){"refuses senders": (*sourceTest).rejects},
+		map[string]func(*sourceTest){"refuses senders": (*sourceTest).rejects, "waits out a handoff": (*sourceTest).waitsOutAHandoff},
 	},
 }
 
-func (s *sourceTest) keepsAll() {
+func (s *sourceTest) keepsAll() { s.waitsOut(false) }
+
+func (s *sourceTest) waitsOutAHandoff() { s.waitsOut(true) }
+
+func (s *sourceTest) waitsOut(handoff bool) {
 	s.start()
-	release := s.graph.Hold()
+	release := s.graph.hold(handoff)
 	sent := s.sending(numbers(10)...)
 	eventually(s.t, "the hold", func() bool { return s.graph.Refusals() > 0 })
 	release()

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
 
@@ -146,7 +145,7 @@ func (r *request) bring(i int, payloads connector.Payloads, mayReject bool) erro
 			return err
 		}
 		s.held.Store(held)
-		if mayReject && s.quiesce.Mode == revision.QuiesceModeReject {
+		if mayReject && s.rejects(held) {
 			return errRejected
 		}
 		r.standAside()

@@ -182,7 +182,12 @@ func (s *Source) buffers() bool { return s.quiesce.Mode == revision.QuiesceModeB
 
 // turnsAway reports whether the source is known to refuse requests at present.
 func (s *Source) turnsAway() bool {
-	return s.quiesce.Mode == revision.QuiesceModeReject && !s.held.Load().Over()
+	held := s.held.Load()
+	return !held.Over() && s.rejects(held)
+}
+
+func (s *Source) rejects(held *connector.Held) bool {
+	return s.quiesce.Mode == revision.QuiesceModeReject && !held.Lossless
 }
 
 // await waits for the end of a hold, of the request or of the source.

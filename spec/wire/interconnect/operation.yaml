@@ -230,3 +230,10 @@ operations:
     deadline: 2s
     limit_kib: 1024
     records: [Notices]
+  - name: stopping_node_drain
+    doc: Asks the leader to move the work of the authenticated node, and is answered at the end of that, or after a while.
+    form: request
+    quota: commands
+    deadline: 2s
+    limit_kib: 8192
+    records: [Departure, DepartureStatus]

@@ -4,7 +4,7 @@
 // testdata/disk what happens when the store is in trouble.
 //
 // The files cluster*_test.go run several nodes through startCluster and package localcluster. -cluster-kills lengthens
-// their crash test. -timed-commands and -timed-failovers turn their measurements on.
+// their crash test. -timed-commands and -timed-failovers turn their measurements on, and -stop-bound 2s holds stops to their bar.
 //
 // web_test.go runs HTTP emitters and WebSocket endpoints. -web-kills lengthens its crash test.
 //

@@ -1,0 +1,136 @@
+package command
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"strings"
+	"time"
+
+	"nervix/controlplane/handoff"
+	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// A drain or a rebalancing freezes no plan. It makes one move after the other, each as an execution of its own, so that
+// a failed one ends no other. When it is taken up again, it plans from the owners that it finds.
+
+// drainNode routes DRAIN NODE.
+func (s *Service) drainNode(m *statement.DrainNode) route {
+	if err := cmp.Or(s.View().Require(m.Form()), s.member(m.Node, "node")); err != nil {
+		return route{refusal: err}
+	}
+	return route{moves: func(ctx context.Context, e *record.Execution) error {
+		if err := s.progress(ctx, &record.Record{Reference: e.Reference, Effect: &record.Cordoning{Node: m.Node, Cordoned: true}}); err != nil {
+			return err
+		}
+		account, err := s.moveAll(ctx, time.Time{}, func(c handoff.Cluster) ([]handoff.Move, error) { return c.Drain(m.Node) })
+		if err != nil {
+			return err
+		}
+		return s.finish(ctx, e, accounted(account, drainLines(account, m.Node)))
+	}}
+}
+
+func drainLines(account *handoff.Account, node string) []string {
+	if account.Failed() {
+		return account.Lines("could not drain node '"+node+"'", "moved")
+	}
+	return account.Lines("drained node '"+node+"'", "moved")
+}
+
+// rebalance routes REBALANCE.
+func (s *Service) rebalance(m *statement.Rebalance) route {
+	if err := s.View().Require(m.Form()); err != nil {
+		return route{refusal: err}
+	}
+	return route{moves: func(ctx context.Context, e *record.Execution) error {
+		account, err := s.moveAll(ctx, time.Time{}, func(c handoff.Cluster) ([]handoff.Move, error) { return c.Rebalance(m.Domain) })
+		if err != nil {
+			return err
+		}
+		done := "rebalanced "
+		if account.Failed() {
+			done = "could not rebalance "
+		}
+		return s.finish(ctx, e, accounted(account, account.Lines(done+handoff.Rebalanced(m.Domain), "moved")))
+	}}
+}
+
+// accounted returns the result of a list of moves. One that has failed fails the command (CP-356).
+func accounted(account *handoff.Account, lines []string) record.Outcome {
+	if account.Failed() {
+		return record.Outcome{Faults: state.Faults(&failure.MovesFailed{Account: strings.Join(lines, "\n")})}
+	}
+	return record.Outcome{Lines: lines, Level: &account.Level}
+}
+
+// unit names what a move is about.
+type unit struct {
+	domain string
+	first  model.Key
+}
+
+// moveAll makes the moves of a plan, and plans again until nothing is left but what has failed. With an end, no move takes
+// more than half of the time that is left, so that a stuck one leaves some to the others (IC-144).
+func (s *Service) moveAll(ctx context.Context, end time.Time, plan func(handoff.Cluster) ([]handoff.Move, error)) (*handoff.Account, error) {
+	account, failed := &handoff.Account{}, map[unit]bool{}
+	for round, again := 1, true; again; round++ {
+		if round > attempts {
+			return account, &failure.InputsChanging{Attempts: attempts}
+		}
+		// One of a former leader may be at the same steps, and that of another command may bring more.
+		if err := s.AwaitRelocations(ctx); err != nil {
+			return account, err
+		}
+		moves, err := plan(s.Handoffs())
+		if err != nil {
+			return account, err
+		}
+		again = false
+		for _, m := range moves {
+			at, view := unit{m.Domain, m.Keys[0]}, s.View()
+			if failed[at] {
+				continue
+			}
+			if again = true; m.Due(view) == nil {
+				continue
+			}
+			level, err := s.move(ctx, m, end)
+			if undecided(ctx, err) {
+				return account, err
+			}
+			if errors.Is(err, failure.CodeRelocationTarget) {
+				break // The next plan has another destination.
+			}
+			failed[at], account.Level = err != nil, max(account.Level, level)
+			account.Add(view, m, err)
+		}
+	}
+	return account, nil
+}
+
+// move admits a relocation, and waits for its result.
+func (s *Service) move(ctx context.Context, m handoff.Move, end time.Time) (_ model.Level, err error) {
+	if m.To == "" {
+		return 0, &failure.NoSchedulableNode{Domain: m.Domain}
+	}
+	e := &record.Execution{Reference: state.NewReference(s.now()), Domain: m.Domain, Statement: m.Statement()}
+	if !end.IsZero() {
+		e.Deadline = s.now() + time.Until(end).Milliseconds()/2
+	}
+	if e.Content, err = s.content(ctx, e, ""); err != nil {
+		return 0, err
+	}
+	if _, err := s.try(ctx, &record.Admit{Execution: *e}); err != nil {
+		return 0, err
+	}
+	finished, err := s.concluded(ctx, e.Reference, true)
+	if err != nil {
+		return 0, interrupted{err}
+	}
+	return *cmp.Or(finished.Outcome.Level, new(model.LevelDynamic)), state.Failure(finished.Outcome.Faults)
+}

@@ -1,0 +1,193 @@
+package handoff
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/target"
+	"nervix/controlplane/registry/violation"
+	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
+	"nervix/controlplane/transaction"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	"nervix/generated/statement"
+)
+
+// Cluster is what moves are planned from.
+type Cluster struct {
+	View *state.View
+	// Members are eligible unless they are terminating. The cordons are those of the view.
+	Members scheduler.Members
+}
+
+// Relocation is the plan of RELOCATE.
+type Relocation struct {
+	*transaction.Step
+	// Lines are its answer, and that of DESCRIBE RELOCATION.
+	Lines []string
+}
+
+// Relocate plans a relocation. It fails with failure.UnknownDomain, failure.UnknownModel, failure.RelocationMember,
+// failure.UnknownNode or failure.RelocationTarget.
+func (c Cluster) Relocate(domain string, m *statement.Relocation) (*Relocation, error) {
+	d, err := c.View.Domain(domain)
+	if err != nil {
+		return nil, err
+	}
+	graph, err := d.Graph()
+	if err != nil {
+		return nil, err
+	}
+	rules := registry.NewRules(graph, d.Record.Placement)
+	selection, err := selected(graph, rules, m)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.accepts(m.Node); err != nil {
+		return nil, err
+	}
+	var keys []model.Key
+	for _, taken := range selection.Taken {
+		if entry := scheduler.Find(d.Schedule, taken.Key); entry != nil && !slices.Contains(c.Members.Live, entry.Primary) {
+			return nil, &failure.RelocationMember{Member: violation.Owner(taken.Key), Reason: "its owner '" + entry.Primary + "' is lost"}
+		}
+		keys = append(keys, taken.Key)
+	}
+	next := scheduler.HandOver(d.Schedule, keys, m.Node)
+	r := &Relocation{Step: transaction.Relocation(d, graph, next)}
+	for _, key := range r.Moved {
+		if err := scheduler.Immovable(d.Schedule, graph, key); err != nil {
+			return nil, err
+		}
+	}
+	r.Lines = slices.Concat(
+		[]string{
+			"relocation onto node '" + m.Node + "'", "quiesce level: " + r.Level.String(),
+			"gated relays: " + cmp.Or(strings.Join(r.Change.Scope.Relays, ", "), "(none)"),
+		},
+		coverageLines(selection.Coverage), unitLines(selection.Taken, d.Schedule, next),
+		[]string{fmt.Sprintf("unsatisfied preferences: %d", unsatisfied(rules, next, keys))}, gaps(d, r.Moved))
+	return r, nil
+}
+
+func selected(graph *registry.Graph, rules *registry.Rules, m *statement.Relocation) (*target.Selection, error) {
+	for _, member := range target.Members(m) {
+		if _, exists := graph.Find(member.Key); !exists {
+			key := member.Key
+			return nil, &failure.UnknownModel{Kind: key.Kind.Text(), Model: key.Name, Domain: graph.Domain(), Place: failure.AtPath(member.Path)}
+		}
+	}
+	if err := target.Relocation(graph, m); err != nil {
+		return nil, err
+	}
+	return target.Select(graph, rules, m)
+}
+
+// accepts returns why a node is no destination.
+func (c Cluster) accepts(node string) error {
+	refused := &failure.RelocationTarget{Node: node, Place: failure.AtPath("relocation.node")}
+	live, terminating := slices.Contains(c.Members.Live, node), slices.Contains(c.Members.Leaving, node)
+	switch {
+	case !live && !slices.Contains(c.Members.Away, node) && !c.View.IsMember(node):
+		return &failure.UnknownNode{Node: node, Place: refused.Place}
+	case !live || !terminating && !slices.Contains(c.Members.Eligible, node):
+		refused.Reason = "it is not live"
+	case terminating:
+		refused.Reason = "it is terminating"
+	case slices.Contains(c.View.Cordoned, node):
+		refused.Reason = "it is cordoned"
+	default:
+		return nil
+	}
+	return refused
+}
+
+func coverageLines(coverage []target.Coverage) (lines []string) {
+	if len(coverage) > 0 {
+		lines = []string{"coverage:"}
+	}
+	for _, c := range coverage {
+		var names []string
+		for _, key := range c.Covered {
+			names = append(names, key.Name)
+		}
+		lines = append(lines, fmt.Sprintf("- from=%s to=%s connected=%s covered=%s", c.From.Name, c.To.Name, yesOrNo(len(names) > 0), list(names)))
+	}
+	return lines
+}
+
+func unitLines(unit []target.Taken, present, next *record.DomainSchedule) []string {
+	lines := []string{"unit:"}
+	for _, taken := range unit {
+		strategy := "ignore"
+		if taken.Follow {
+			strategy = "follow"
+		}
+		// Every node has a hash map, so none owns it.
+		before, after := cmp.Or(scheduler.Find(present, taken.Key), &record.ScheduledNode{}), cmp.Or(scheduler.Find(next, taken.Key), &record.ScheduledNode{})
+		lines = append(lines, fmt.Sprintf("- %s group=%d strategy=%s reason=%s owner=%s moves=%s %s", named(taken.Key), taken.Group, strategy,
+			taken.Reason, cmp.Or(before.Primary, "-"), yesOrNo(before.Primary != after.Primary), replicas(before, after)))
+	}
+	return lines
+}
+
+// unsatisfied counts the pairs with a step of the unit that a schedule places against their preference.
+func unsatisfied(rules *registry.Rules, s *record.DomainSchedule, unit []model.Key) (pairs int) {
+	counted := map[model.Key]bool{}
+	for _, key := range unit {
+		counted[key] = true
+		for other, policy := range rules.Policies(key) {
+			one, partner := scheduler.Find(s, key), scheduler.Find(s, other)
+			if one == nil || partner == nil || counted[other] {
+				continue
+			}
+			together := one.Primary == partner.Primary
+			if policy == model.PlacementPolicyPreferColocation && !together || policy == model.PlacementPolicySuggestSeparation && together {
+				pairs++
+			}
+		}
+	}
+	return pairs
+}
+
+// gaps warns of the moved ingestors whose systems keep nothing for a subscriber that is away.
+func gaps(d *state.Domain, moved []model.Key) (lines []string) {
+	for _, m := range d.Schedule.Models {
+		if ingestor, is := m.(*model.Ingestor); is && d.Running() && slices.Contains(moved, m.ModelKey()) && keepsNothing(ingestor.Source) {
+			lines = append(lines, "warning: "+violation.Owner(m.ModelKey())+" misses what is published while it moves")
+		}
+	}
+	return lines
+}
+
+func keepsNothing(source model.Source) bool {
+	switch source := source.(type) {
+	case *model.NatsSource, *model.RedisSource, *model.WebsocketsSource, *model.ZeroMQSource:
+		return true
+	case *model.MQTTSource:
+		return !source.Persistent || source.QoS == 0
+	}
+	return false
+}
+
+func named(key model.Key) string {
+	return "kind=" + strings.ReplaceAll(strings.ToLower(key.Kind.Text()), " ", "_") + " name=" + key.Name
+}
+
+func replicas(before, after *record.ScheduledNode) string {
+	return "replicas=" + list(after.Replicas) + " promoted_replica=" + yesOrNo(slices.Contains(before.Replicas, after.Primary))
+}
+
+func list(names []string) string { return cmp.Or(strings.Join(names, ","), "-") }
+
+func yesOrNo(holds bool) string {
+	if holds {
+		return "yes"
+	}
+	return "no"
+}
