@@ -12,8 +12,8 @@ import (
 // visibilityTimeout bounds the wait for a node that answers and does not catch up. A command must still be able to cordon it.
 const visibilityTimeout = 5 * time.Second
 
-// Publish returns once every node that answers has applied what this one has (CC-088). Endpoints, open sessions and the
-// status use the state of their node without asking the leader. A node that does not answer is passed over: statements
+// Publish returns once every node that answers has applied what this one has (CC-088). Endpoints check tokens against
+// the state of their node, without asking the leader. A node that does not answer is passed over: statements
 // that read catch up first, and so does a process before it runs anything.
 func (r *Rollout) Publish(ctx context.Context) {
 	request := agent.Request{Duty: message.DutyStatus, Term: r.config.Term, Index: r.config.State.View().Position.Index}

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -34,6 +35,8 @@ func TestSettingsThatMakeNoMemberAreRefused(t *testing.T) {
 		{"--interconnect-listen", func(s *setting.Server) { s.InterconnectListen, s.Seeds = "", "a:1" }},
 		{"--interconnect-listen", func(s *setting.Server) { s.InterconnectListen, s.FoundCluster = "", true }},
 		{"--interconnect-listen", func(s *setting.Server) { s.InterconnectListen, s.InterconnectEndpoint = "", "a:1" }},
+		{"", func(s *setting.Server) { s.NodeUnavailabilityInterval = 3 * time.Second }},
+		{"--node-unavailability-interval", func(s *setting.Server) { s.NodeUnavailabilityInterval = 3*time.Second - 1 }},
 		{"--interconnect-certificate", func(s *setting.Server) { s.InterconnectCertificate = "" }},
 		{"--interconnect-key", func(s *setting.Server) { s.InterconnectKey = "" }},
 		{"--interconnect-ca", func(s *setting.Server) { s.InterconnectCa = "" }},

@@ -1,31 +1,31 @@
 package scenario
 
 import (
-	"fmt"
+	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/client"
-	"nervix/tools/harness/localcluster"
 )
 
-// TestEveryNodeHasWhatWasAnswered reads the status, which asks no leader, of each node right after each answer.
+// TestEveryNodeHasWhatWasAnswered tries a token at the followers, whose endpoints ask no leader, right after it was made and dropped.
 func TestEveryNodeHasWhatWasAnswered(t *testing.T) {
-	c := startCluster(t, steady)
+	c := startCluster(t, steady).in(t, "guarded")
+	c.run("CREATE DOMAIN guarded;", strings.Replace(servedGraph, "'/rows' TYPE HTTP", "'/guarded' TYPE HTTP REQUIRE TOKEN", 1), "START;")
 	leader := c.settle()
-	sessions := map[*localcluster.Node]*client.Client{}
-	for _, n := range c.Nodes {
-		sessions[n] = c.session(client.Config{Address: n.Session})
-	}
-	for round := range 40 {
-		verb, cordoned := "CORDON", leader.Name
-		if round%2 == 1 {
-			verb, cordoned = "UNCORDON", "(none)"
-		}
-		completed(t, c.ctx, sessions[leader], fmt.Sprintf("%s NODE %s;", verb, leader.Name))
+	s := c.session(client.Config{Address: leader.Session})
+	answers := func(token string, status int) {
+		t.Helper()
 		for _, n := range c.Running(leader) {
-			require.Contains(t, completed(t, c.ctx, sessions[n], "SHOW CLUSTER STATUS;"), "raft.cordoned_nodes: "+cordoned, n.Name)
+			require.Equal(t, status, postAs(http.DefaultClient, "http://"+n.HTTP+"/guarded", token, strings.NewReader(string(oneRow(1)))), n.Name)
 		}
+	}
+	for range 40 {
+		token := completed(t, c.ctx, s, "CREATE TOKEN t EXPIRES IN 1h;")[1]
+		answers(token, http.StatusOK)
+		completed(t, c.ctx, s, "DROP TOKEN t;")
+		answers(token, http.StatusUnauthorized)
 	}
 }
