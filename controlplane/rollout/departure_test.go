@@ -103,6 +103,7 @@ func TestDepartureOutlivesItsRequestAndItsLeader(t *testing.T) {
 			elapse(5 * time.Second)
 			require.Zero(w, w.machine.View().CountOwned("b"))
 			require.Empty(w, w.machine.View().Unfinished())
+			require.EqualValues(w, leaders-1, w.interruptions.Load())
 			w.post("a", "in", row("x", 2))
 			elapse(time.Second)
 			require.Equal(w, []string{row("x", 1), row("x", 2)}, w.take())

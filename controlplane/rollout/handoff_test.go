@@ -200,6 +200,23 @@ func TestDrainMovesOneUnitAfterTheOther(t *testing.T) {
 	})
 }
 
+func TestDrainVisitsTheDomainsInOrderAndSpreadsThem(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		for _, domain := range []string{"e", "c"} {
+			w.domain = domain
+			w.must("CREATE DOMAIN " + domain + ";")
+			w.on("b", "CREATE SCHEMA s (v I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE RELAY q SCHEMA s UNBRANCHED;")
+			w.on("b", "CREATE JUNCTION j FROM r UNBRANCHED TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;")
+			w.must(relocate("RELAY r, RELAY q", "a"))
+		}
+		require.Equal(w, []string{
+			"drained node 'b' (moved 2 of 2 scheduled graph node(s))", "quiesce level: DYNAMIC",
+			"domain 'c':", "- kind=junction name=j from=b to=a replicas=- promoted_replica=no",
+			"domain 'e':", "- kind=junction name=j from=b to=c replicas=- promoted_replica=no",
+		}, w.must("DRAIN NODE b;"))
+	})
+}
+
 // startStuck leaves a row at a stalled sink. Node b has a junction before that sink, and one that has nothing to do with it.
 func startStuck(w *world) (resume func()) {
 	startChain(w, unacknowledged)
@@ -309,6 +326,20 @@ func TestLossDuringAHoldRecordsNoMove(t *testing.T) {
 			require.Equal(w, []any{"c", uint64(1)}, []any{w.owners("one"), w.scheduled("one").Failovers})
 		})
 	})
+	t.Run("but not a former owner that is cordoned and terminating", func(t *testing.T) {
+		simulate(t, 1, func(w *world) {
+			resume := startStuck(w)
+			w.must("CORDON NODE b;")
+			wait := w.meanwhile(relocate("JUNCTION one", "c"))
+			elapse(time.Second)
+			w.mark("b", terminating)
+			elapse(time.Second)
+			resume()
+			lines, err := wait()
+			require.NoError(w, err)
+			require.Contains(w, lines[4], "owner=b moves=yes")
+		})
+	})
 	t.Run("destination", func(t *testing.T) {
 		simulate(t, 1, func(w *world) {
 			resume := startStuck(w)
@@ -347,13 +378,16 @@ func TestRelocationNeedsLivingNodes(t *testing.T) {
 // A source that ends before it has heard of a success delivers the record again, to its successor.
 func TestMovedIngestorHearsOfItsRecordsFirst(t *testing.T) {
 	simulate(t, 1, func(w *world) {
-		w.must(declarations + relays("r1", "r2", "r3") + "CREATE CLIENT kafka TYPE KAFKA CONFIG {'bootstrap.servers' = 'localhost:1'};")
+		w.must(declarations + relays("r1") + "CREATE CLIENT kafka TYPE KAFKA CONFIG {'bootstrap.servers' = 'localhost:1'};")
 		w.on("a", `CREATE INGESTOR in FROM KAFKA kafka TOPIC t OFFSET BY CONSUMER GROUP g MODE ACK PARALLEL MAX 100 BATCH TIMEOUT 1ms ACK TIMEOUT 1m
     RETRY POLICY BACKOFF 10ms MAX 1s ON QUIESCE SUSPEND DECODE USING json
     TO r1 INHERIT ALL BRANCHED BY by_k SET k = output.k FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`)
-		w.on("b", junction("one", "r1", "r2", slowly))
-		w.on("c", junction("two", "r2", "r3", slowly))
-		w.on("b", emitter("r3"))
+		// The way back is longer than the rest of a change takes.
+		const hops = 30
+		for i := 1; i <= hops; i++ {
+			w.on(names[1+i%2], relays(fmt.Sprint("r", i+1))+junction(fmt.Sprint("j", i), fmt.Sprint("r", i), fmt.Sprint("r", i+1), slowly))
+		}
+		w.on("b", emitter(fmt.Sprint("r", hops+1)))
 		w.must("START;")
 		attempt, _ := w.offer("a", "in", row("x", 1))
 		open := make(chan int, 1)
@@ -361,7 +395,8 @@ func TestMovedIngestorHearsOfItsRecordsFirst(t *testing.T) {
 		w.must(relocate("INGESTOR in", "c"))
 		require.Zero(w, <-open)
 		require.NoError(w, attempt.Err(0))
-		require.True(w, w.confirmed("c", "in", row("x", 2)))
+		w.post("c", "in", row("x", 2))
+		w.must("STOP;")
 		require.Equal(w, []string{row("x", 1), row("x", 2)}, w.take())
 	})
 }

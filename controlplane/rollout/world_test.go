@@ -2,6 +2,7 @@ package rollout_test
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -60,7 +61,11 @@ type world struct {
 	index   uint64
 	term    uint64
 
-	references atomic.Uint64
+	// domain is the one that statements act in, unless that is d.
+	domain string
+	// interruptions counts the drains of stopping nodes that a leader has logged as interrupted.
+	interruptions atomic.Int64
+	references    atomic.Uint64
 	// mismatches counts the nodes that a leader has found in another phase of a drain than the others.
 	mismatches atomic.Int64
 	// written counts the bytes of all requests between the nodes.
@@ -96,6 +101,8 @@ type world struct {
 	// closeDelay is what the close of a sink takes, and sinksOverlapped tells that two were open at a time.
 	closeDelay, openSinks atomic.Int64
 	sinksOverlapped       atomic.Bool
+	// refusedSinks is how many of the next sinks cannot be opened.
+	refusedSinks atomic.Int64
 }
 
 // node is one process.
@@ -262,6 +269,9 @@ func (w *world) Write(line []byte) (int, error) {
 	if bytes.Contains(line, []byte(failure.CodeDrainPhaseMismatch)) {
 		w.mismatches.Add(1)
 	}
+	if bytes.Contains(line, []byte(`the drain of a stopping node was interrupted" node=b account=`)) {
+		w.interruptions.Add(1)
+	}
 	return len(line), nil
 }
 
@@ -409,7 +419,7 @@ func (w *world) try(text string) (lines []string, _ error) {
 	admin, _ := w.machine.View().User("admin")
 	for _, s := range registrytest.Statements(w, text) {
 		result, err := leader.commands.Execute(w.Context(), command.Request{
-			Caller: command.Caller{Session: "s", User: "admin", Credentials: admin.Revision}, Domain: "d", Item: command.Item{Statement: s, Source: text},
+			Caller: command.Caller{Session: "s", User: "admin", Credentials: admin.Revision}, Domain: cmp.Or(w.domain, "d"), Item: command.Item{Statement: s, Source: text},
 			Reference: w.reference(),
 		})
 		if err != nil {
@@ -540,6 +550,9 @@ func (w *world) post(name, ingestor string, records ...string) {
 type sink struct{ *world }
 
 func (n *node) openSink(context.Context, connector.SinkConfig) (connector.Sink, error) {
+	if n.refusedSinks.Add(-1) >= 0 {
+		return nil, errors.New("the sink cannot be opened")
+	}
 	if n.openSinks.Add(1) > 1 {
 		n.sinksOverlapped.Store(true)
 	}

@@ -213,3 +213,23 @@ func TestSubscriptionsAreBounded(t *testing.T) {
 	_, err = handler.Sink().Subscribe(session.Opening{Name: "b"})
 	require.ErrorIs(t, err, failure.CodeSubscriptionLimit)
 }
+
+func TestOnlySubscribersOutliveTheAdmission(t *testing.T) {
+	opened := make(chan *session.Subscription, 1)
+	server := sessiontest.Start(t, session.DefaultConfig(), &sessiontest.Handler{OnExecute: func(_ context.Context, sink *session.Sink, _ session.Request) (wire.Result, error) {
+		subscription, err := sink.Subscribe(session.Opening{Name: "s", Domain: "d", Relay: "r"})
+		opened <- subscription
+		return wire.Result{}, err
+	}})
+	idle, subscriber := openRaw(t, server), openRaw(t, server)
+	subscriber.request(1, &wire.Execute{Text: "subscribe"})
+	require.IsType(t, &wire.SubscriptionOpened{}, subscriber.next().Report)
+	require.IsType(t, &wire.Result{}, subscriber.next().Report)
+
+	server.CloseAdmission()
+	require.Equal(t, wire.ByeReasonServerStopping, idle.next().Report.(*wire.Bye).Reason)
+	require.NoError(t, receive(t, opened).Deliver(t.Context(), session.Rows{Record: numbers(7, 1)}))
+	require.EqualValues(t, 7, firstNumber(t, subscriber.next().Report.(*wire.SubscriptionRows)))
+	server.Stop()
+	require.Equal(t, wire.ByeReasonServerStopping, subscriber.next().Report.(*wire.Bye).Reason)
+}
